@@ -12,6 +12,7 @@ from accord.core.errors import InputError, quote_value
 __all__ = [
     "Budget",
     "Cluster",
+    "Code",
     "Control",
     "Design",
     "DryRun",
@@ -168,6 +169,14 @@ TimeLimit = Annotated[
     float | None, typer.Option(metavar="SECONDS", help="Stop any run that takes longer than this.")
 ]
 
+Code = Annotated[
+    list[Path] | None,
+    typer.Option(
+        metavar="FILE.py",
+        help="A file with the classes or functions that the sweep got in Python. It is needed if they come from a "
+        "script or a notebook, have changed, or have not run on this machine. You can repeat this option.",
+    ),
+]
 Model = Annotated[
     str | None,
     typer.Option(

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 from accord.agents.language.records import Usage
 from accord.analysis.reports.catalogue_entries import catalogue
-from accord.commands.options import Model, check_writable, single_levels_of
+from accord.commands.options import Code, Model, check_writable, single_levels_of
 from accord.core.errors import InputError, quote_value
 from accord.core.shell import format_shell_command
 
@@ -65,6 +65,7 @@ def replay(
         typer.Option(metavar="FILE", help="Write the chart of the run to this .svg, .pdf or .png file."),
     ] = None,
     model: Model = None,
+    code: Code = None,
 ) -> None:
     """Show the verdict, deals, dialogue and messages of one run.
 
@@ -101,7 +102,7 @@ def replay(
             if is_new:
                 found = _new_run(where, given, seed, model)
             else:
-                found, remarks = _run_of(where, _run_number(given), model)
+                found, remarks = _run_of(where, _run_number(given), model, code)
         finally:  # the answers also explain a run that fails
             if usage.answers:
                 from accord.analysis.reports.dialogue import dialogue
@@ -144,6 +145,7 @@ def shrink(
         ),
     ] = None,
     model: Model = None,
+    code: Code = None,
 ) -> None:
     """Shorten the schedule of a run that violates a property.
 
@@ -164,7 +166,7 @@ def shrink(
         out = where.with_suffix(".shrunk.json") if run is None else where / "shrunk" / f"{run}.json"
     if out.suffix != ".json":
         raise InputError(f"{out}: a run file must end in .json; use {out.with_suffix('.json')}")
-    found, remarks = _run_of(where, run, model)
+    found, remarks = _run_of(where, run, model, code)
     _tell(remarks, WARNING)
     check_writable(out)
     before = len(Schedule.of(found))
@@ -264,20 +266,23 @@ Remark = tuple[int, str]
 """A sentence about a run and its record, with its level in a log."""
 
 
-def _run_of(where: Path, run: int | None, named: str | None) -> tuple["AgreementModel", list[Remark]]:
+def _run_of(
+    where: Path, run: int | None, named: str | None, code: list[Path] | None = None
+) -> tuple["AgreementModel", list[Remark]]:
     """Repeat a run. Return its model, and the remarks about the run and its record."""
     from accord.experiments import Result, read_run
-    from accord.experiments.user_code.loading import load_model
+    from accord.experiments.user_code.loading import forbid_sweeps, load_model
 
-    model = None if named is None else load_model(named)
+    with forbid_sweeps():
+        model = None if named is None else load_model(named)
     if where.suffix == ".json":
         if run is not None:
             raise InputError(f"{where} contains one run; remove the run number {run}")
         with _remarks() as found:
-            return read_run(where, model), found
+            return read_run(where, model, code=code), found
     if where.is_file():
         raise InputError(f"{where} is neither a folder of results nor a run file; use {where.parent}")
-    result = Result.open(where)
+    result = Result.open(where, code=code)
     if run is None:
         raise InputError(
             f"{where} contains {len(result.runs)} runs; add a run number, such as {_example(result)}"

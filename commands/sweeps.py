@@ -12,6 +12,7 @@ from accord.commands.libraries import import_libraries
 from accord.commands.options import (
     Budget,
     Cluster,
+    Code,
     Control,
     Design,
     DryRun,
@@ -239,6 +240,7 @@ def resume(
     cluster: Cluster = None,
     time_limit: TimeLimit = None,
     model: Model = None,
+    code: Code = None,
     retry: Annotated[
         list[str] | None,
         typer.Option(
@@ -269,6 +271,7 @@ def resume(
         cluster=cluster,
         time_limit=time_limit,
         model=model,
+        code=code,
         retry=[*filter(None, items_of(retry))],
         budget=budget_of(budget),
     )

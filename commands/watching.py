@@ -6,6 +6,7 @@ from typing import Annotated
 import typer
 from accord.commands.options import (
     Budget,
+    Code,
     MoreSettings,
     SeedOption,
     Settings,
@@ -51,6 +52,7 @@ def watch(
     ] = None,
     show: Annotated[bool, typer.Option("--open/--no-open", help="Open the page in a browser.")] = True,
     budget: Budget = None,
+    code: Code = None,
 ) -> None:
     """Watch a model in the browser, or explore the results of a sweep.
 
@@ -70,12 +72,17 @@ def watch(
     from accord.analysis.subjects.model_types import has_schedule
     from accord.core.parameters import get_public_name
     from accord.core.text_form import written
+    from accord.experiments.user_code.class_loading import register_code
     from accord.models.catalogue import models
 
     if model is not None and model not in models and Path(model).is_dir():
         if results is not None:
             raise InputError(f"{model} is a folder, and --results names another one; name only one of them")
         results, model = Path(model), None
+    if results is not None:
+        register_code(results, code)
+    elif code:
+        raise InputError("--code names the classes of a results folder; name the folder: accord watch FOLDER")
     chosen = {factor: written(level) for factor, level in single_levels_of(settings, more).items()}
     run = recorded_run(model, chosen) if model is not None and model.endswith(".json") else None
     site = Site.of(None if run else model, results)

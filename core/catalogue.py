@@ -9,11 +9,13 @@ synonym: it works everywhere, but the catalogue does not list it. A catalogue ca
 import os
 import re
 from collections.abc import Callable, Container, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
 from difflib import get_close_matches
 from functools import cached_property
 from importlib import import_module
 from pathlib import Path, PurePath
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any, Generic, TypeVar
 
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
@@ -25,7 +27,16 @@ from .parameters import Parameters, check_again, is_complete
 from .permissions import is_existing_permitted_file
 from .text_form import parse_text_form, split_outside_brackets, text_to_value
 
-__all__ = ["GUESTS", "OWN", "Catalogue", "FileCatalogue", "find_catalogue", "is_changed", "own_class"]
+__all__ = [
+    "GUESTS",
+    "OWN",
+    "Catalogue",
+    "FileCatalogue",
+    "find_catalogue",
+    "is_changed",
+    "own_class",
+    "resolve_labels",
+]
 
 
 T = TypeVar("T")
@@ -51,6 +62,17 @@ _OWN_CLASSES = {
 }
 _JOINED = 100  # largest number of parts that are joined with +
 _SHARED = 1_000  # limit of the cache, because a web server may receive any number of different choices
+_labelled: ContextVar[Mapping[str, Any] | None] = ContextVar("labelled", default=None)
+
+
+@contextmanager
+def resolve_labels(classes: Mapping[str, Any]) -> Iterator[None]:
+    """Inside the block, let labels such as "cautious" stand for the user's classes, in all catalogues."""
+    token = _labelled.set(classes)
+    try:
+        yield
+    finally:
+        _labelled.reset(token)
 
 
 def find_catalogue(noun: str) -> Mapping[str, Any]:
@@ -261,7 +283,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
             _, _, named = parse_text_form(f"{made[1]}({made[3] or ''})")
             return self._made(made[1], **{str(self._given): made[2]}, **named)
         # a class of the user can change, and an incomplete file was not checked, so neither is shared
-        if isinstance(choice, str) and (".py:" in choice or (not is_complete() and "file(" in choice)):
+        if isinstance(choice, str) and (
+            ".py:" in choice or _labelled.get() or (not is_complete() and "file(" in choice)
+        ):
             return self._joined([self._read(part) for part in split_outside_brackets(choice, "+")])
         if isinstance(choice, str):
             if choice not in self._chosen:  # the object is frozen, so it can be shared
@@ -324,7 +348,16 @@ class Catalogue(Mapping[str, T], Generic[T]):
             )
         if name in GUESTS:
             raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
-        entry: Any = OWN[name] if name in OWN else self[name]
+        labelled = _labelled.get() or {}
+        entry: Any = labelled.get(name) or OWN.get(name) or self[name]
+        if name in OWN and isinstance(entry, FunctionType):
+            if self.noun != "network" or values:
+                raise InputError(
+                    f"{name} is a function, and is not part of a scenario except as network={name}"
+                )
+            return self.choose(entry).but(**named)
+        if name in labelled and hasattr(entry, "as_part"):
+            return self._choose(entry).but(**named)
         return self._choose(entry) if hasattr(entry, "create_agents") else entry(*values, **named)
 
     def option(self, default: str, description: str) -> Any:

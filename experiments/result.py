@@ -48,6 +48,7 @@ from .maintenance.outdated import warn_of_missing_corrections
 from .maintenance.verifying import report_lost_runs, report_stray_shard_files
 from .sharing.replaying import replay_and_compare_run
 from .sharing.stored_run import StoredRun, read_point_levels
+from .user_code.class_loading import CodeFiles, register_code
 from .user_code.loading import find_known_model, register_model
 
 if TYPE_CHECKING:
@@ -112,7 +113,7 @@ class Result(Summarised):
         warn_of_missing_corrections(self.folder, self.manifest, self._layout)
 
     @classmethod
-    def open(cls, folder: Path | str, model: type | str | None = None) -> Self:
+    def open(cls, folder: Path | str, model: type | str | None = None, *, code: CodeFiles = None) -> Self:
         """Return the results in a folder. The sweep may be unfinished.
 
         Parameters
@@ -122,6 +123,8 @@ class Result(Summarised):
         model
             The model's class, or "file.py:Class". It is needed only for figures that repeat runs of your own model. A
             folder may name code of unknown origin, so figures do not import the code that it names.
+        code
+            One or several Python files with the classes that `replay` needs; see `accord.experiments.resume`.
 
         Raises
         ------
@@ -131,6 +134,7 @@ class Result(Summarised):
         result = cls(folder)
         if model is not None:
             register_model(result.model, model)
+        register_code(result.folder, code)
         return result
 
     @classmethod

@@ -208,6 +208,10 @@ def read_study(path: Path | str) -> Study:
         raise InputError(f"there is no study file {path}; check the path") from None
     except OSError as error:
         raise InputError(f"{path} cannot be read: {error.strerror}") from None
+    if (path.parent / "networks").is_dir():  # an archive has the graphs that were made in Python
+        from ..models.networks.stored import search_in
+
+        search_in(path.parent.absolute() / "networks")
     model = given.get("model")
     if isinstance(model, str) and ".py:" in model:
         given["model"] = str(path.parent.resolve() / model)
@@ -218,7 +222,7 @@ def read_study(path: Path | str) -> Study:
     for place, key in ((given, "factors"), (given.get("small"), "factors"), *inner):
         if isinstance(place, dict) and isinstance(place.get(key), dict):
             place[key] = _beside(path.parent, _flatten_factors(place[key]))
-    if ".py:" in repr(given):
+    if model is not None and ".py:" in repr(given):
         from .user_code.own_parts import (
             import_classes_and_rename_levels,  # imports pandas and pyarrow, which other studies need only later
         )

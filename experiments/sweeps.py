@@ -21,7 +21,9 @@ from .executors.packet import RunStatus
 from .executors.running import run_plan
 from .folders.manifest import get_stored_files, read_manifest_and_layout, recover_folder
 from .result import Result
-from .user_code.loading import load_model, load_trusted_model
+from .user_code.class_loading import ClassLoader, CodeFiles, register_code
+from .user_code.given_classes import describe_unlisted_code
+from .user_code.loading import load_model
 from .user_code.own_parts import import_trusted_parts
 
 if TYPE_CHECKING:
@@ -270,6 +272,7 @@ def resume(
     time_limit: float | None = None,
     progress: bool | None = None,
     model: object = None,
+    code: CodeFiles = None,
     retry: Iterable[str] = (),
     budget: Mapping[str, float] | None = None,
 ) -> Result:
@@ -287,6 +290,9 @@ def resume(
     model
         The model's class, or "file.py:Class". You need it only for a model that is not part of accord, and only if you
         have not run its code on this machine or its file has moved.
+    code
+        One or several Python files with the classes and functions that the sweep got as objects. You need them if these
+        come from a script or a notebook, have changed, or have not run on this machine.
     retry
         Repeat the finished runs that have one of these statuses: "failed", "crashed", "timeout", "invalid", "refused"
         or "filtered". A repeated run reuses the recorded answers, including the invalid ones.
@@ -307,21 +313,28 @@ def resume(
     manifest, layout = read_manifest_and_layout(Path(folder))
     recorded = manifest["plan"]
     import_trusted_parts(manifest.get("parts", {}), Path(folder))
+    register_code(Path(folder), code)
+    loader = ClassLoader(manifest, Path(folder))
+    model_class = loader.load_model(model)
 
     files = get_stored_files(Path(folder), manifest)
     contents = manifest["identity"]["factors"]
     levels = {}
     for factor, stored in layout.design.levels.items():
         originals = tuple(map(restore_level, stored, contents[factor]))
-        levels[factor] = files.replace_changed_files_by_copies(originals, exact=False)
+        labels = files.replace_changed_files_by_copies(originals, exact=False)
+        levels[factor] = tuple(
+            loader.rebuild_level(model_class, factor, place, label, contents[factor][place])
+            for place, label in enumerate(labels)
+        )
 
-    plan = Plan.of(
-        model or load_trusted_model(recorded["model"], Path(folder), manifest.get("source")),
-        replace(layout.design, levels=levels),
-        layout.replicates,
-        layout.seed,
-        recorded["record"],
-    )
+    design = replace(layout.design, levels=levels)
+    try:
+        plan = Plan.of(model_class, design, layout.replicates, layout.seed, recorded["record"])
+    except InputError as error:
+        if advice := describe_unlisted_code(manifest):
+            raise InputError(f"{error}; {advice}") from None
+        raise
     # A stored level omits a typed size that equals the default. Sweeps with a wording were checked when they began.
     if "wording" in manifest:
         plan.points.warnings.accept_default_sizes()

@@ -4,9 +4,11 @@ Each row links to the page that shows the run step by step, if the run can be op
 """
 
 import json
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from html import escape
+from typing import Any
 
 import pandas as pd
 
@@ -14,11 +16,26 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
 from ...core.shell import format_shell_command
 from ...core.side_effects import guard_repeat
+from ...experiments.designs.levels import restore_level
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
 from ...experiments.result import Result
+from ...experiments.user_code.class_loading import ClassLoader
+from ...experiments.user_code.given_classes import (
+    read_given_classes,
+    rename_content,
+    rename_label,
+    select_classes,
+)
 from ...experiments.user_code.loading import get_model_address as named
-from ...experiments.user_code.origins import describe_differing_versions, list_edited_user_code_names
+from ...experiments.user_code.origins import (
+    LOADED,
+    VALUE,
+    describe_differing_versions,
+    list_changed_names,
+    list_edited_user_code_names,
+)
+from ...experiments.user_code.own_parts import import_trusted_parts, select_named_parts
 from ...experiments.user_code.provenance import fingerprint_accord_code, read_package_versions
 from ...experiments.user_code.read_values import ReadValues
 from ...experiments.user_code.stored_files import StoredFiles
@@ -116,10 +133,11 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     point, replicate = divmod(int(run), result.replicates)
     files = get_stored_files(result.folder, result.manifest)
     try:
-        settings = files.replace_changed_files_by_copies(result.design.point(point))
+        labels, contents = _read_point(result, point)
+        settings = files.replace_changed_files_by_copies(labels)
         scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
-        changed = _difference(result, point, kind, scenario, files)
-        seed = result.manifest["plan"]["seed"]
+        changed = _difference(result, contents, kind, scenario, files)
+        seed = int(result._layout.design.derive_point_seeds(point, result._layout.seed))
         if listed_seeds := result.manifest["plan"].get("listed_seeds"):
             seed = listed_seeds[replicate]
             replicate = 0
@@ -138,6 +156,40 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     return address
 
 
+def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Return the labels and the recorded contents of a point's levels, with names such as "mine.py:Cautious".
+
+    This imports the classes that the point needs, if the user has named their files or has run them before.
+    """
+    design = result._layout.design
+    contents = dict(result.recorded_levels(point))
+    import_trusted_parts(select_named_parts(result.manifest.get("parts", {}), contents), result.folder)
+    loader = ClassLoader(result.manifest, result.folder)
+
+    labels = {}
+    for factor, (place,) in design.find_level_indices([point]).items():
+        label = design.levels[factor][place]
+        for given in select_classes(loader.classes, factor, place):
+            name = loader.import_by_address(given)
+            label = rename_label(label, contents[factor], given, name)
+            contents[factor] = rename_content(contents[factor], {given.label: name})
+        labels[factor] = restore_level(label, contents[factor])
+    return labels, contents
+
+
+def _may_hide_own_class(manifest: Mapping[str, Any], contents: Mapping[str, Any]) -> bool:
+    """Return whether a built-in name can stand for a user's class, in a folder that does not list its classes."""
+    code = manifest["identity"]["code"]
+    if "classes" in manifest or not code["model"]:
+        return False
+    own = {key.removeprefix(LOADED).rpartition(".")[2] for key in code if key.startswith(LOADED)}
+    if not own:  # the earliest versions recorded no names
+        return "parts" not in manifest
+    own -= {name.rpartition(":")[2] for name in manifest.get("parts", {})}
+    used = re.findall(r'"name": "(\w+)"', json.dumps(contents).replace("-", ""))
+    return any(name.lower() in used for name in own if name[0].isupper())
+
+
 def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
     """Return the name of a result's model in `models`.
 
@@ -151,6 +203,14 @@ def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
         for name in models:
             if named(models[name]) == model:
                 return name
+        # the sweep got the class itself, whose file the user has now named; `reopened` compares the code
+        for name, kind in models.items():
+            is_namesake = kind.__qualname__ == model.rpartition(":")[2] and not is_of_accord(kind)
+            if is_namesake and ".py:" not in model:
+                return name
+    for given in read_given_classes(result.manifest, result.folder):
+        if given.form == "model":
+            model = f"FILE.py:{given.name}" if given.obstacle else given.address
     raise InputError(
         f"the runs are of the model {model}, which this site does not have"
         + (
@@ -171,7 +231,11 @@ def changed_since(result: Result) -> str:
 
 
 def _difference(
-    result: Result, point: int, kind: type[AgreementModel], scenario: Scenario, files: StoredFiles
+    result: Result,
+    contents: Mapping[str, Any],
+    kind: type[AgreementModel],
+    scenario: Scenario,
+    files: StoredFiles,
 ) -> str:
     """Return a text with the first difference between a recorded run and a new run of its scenario.
 
@@ -179,10 +243,15 @@ def _difference(
     does.
     """
     identity = result.manifest["identity"]
-    has_own_levels = is_of_accord(kind) and identity["code"]["model"]
-    if has_own_levels or list_edited_user_code_names([identity, {"code": ReadValues(kind, ()).code}]):
-        return "a scenario of the sweep contains an object of your own class, or the code of the model has changed"
-    for factor, level in result.recorded_levels(point).items():
+    if is_of_accord(kind) and _may_hide_own_class(result.manifest, contents):
+        return "its scenario may contain an object of your own class; run your script again to add its code"
+    parts = [getattr(scenario, factor.partition(".")[0], None) for factor in contents]
+    origins = [identity, {"code": ReadValues(kind, parts).code}]
+    if edited := list_edited_user_code_names(origins):
+        return f"the code of the model has changed ({edited[0]})"
+    if values := list_changed_names(origins, VALUE):
+        return f"{values[0]} had another value, and your code reads it"
+    for factor, level in contents.items():
         part = getattr(scenario, factor, None)
         # a factor such as `network.n` changes the network, which then differs from the recorded level
         refined = any(each.startswith(f"{factor}.") for each in result.factors)

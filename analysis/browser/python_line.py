@@ -8,6 +8,7 @@ from ...agents.bargaining.turns import played_by
 from ...agents.language.speaker import find_language_model_parts
 from ...core.text_form import text_to_value
 from ...experiments.user_code.loading import from_here, get_model_address, load_model
+from ...experiments.user_code.own_parts import import_classes_and_rename_levels, locate_named_parts
 from ...models.mesa_model import add_open_parameters
 from .game import Script, has_person
 from .playback import Playback
@@ -35,6 +36,12 @@ def write_python(playback: Playback) -> str:
         arguments.append(f"replicate={run.replicate}")
 
     imports, model_class = _write_class(playback)
+    settings = " ".join(run.settings.values())
+    if addresses := [*locate_named_parts(settings).values()]:
+        load = import_classes_and_rename_levels
+        imports += f"; {_write_import(load)}; {load.__name__}({addresses!r})"
+    if SITE.results and "#" in settings:  # the folder has the graphs and tables that were made in Python
+        imports += f"; from accord import Result; Result.open({str(SITE.results)!r})"
     statement = f"model = {model_class}({', '.join(arguments)}).run()"
     if any(speaker.needs_server for speaker in find_language_model_parts(playback.scenario)):
         statement += "  # asks the language model again, whose answers can differ"

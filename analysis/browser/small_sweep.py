@@ -18,6 +18,9 @@ from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
 from ...experiments.frames.bounds import declare_shares
 from ...experiments.frames.truth_values import convert_truth_columns
+from ...experiments.user_code.loading import from_here, get_model_address
+from ...experiments.user_code.own_parts import locate_named_parts
+from ...experiments.user_code.stored_files import renamed
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
 from ...models.verdict import Status
@@ -104,8 +107,10 @@ class SmallSweep:
                 f"{runs:,} runs: a page computes 1 to {_MOST:,} runs; use fewer levels, or the command accord sweep"
             )
         settings = [f"{name}={text}" for name, text in (*held.items(), *varied.items())]
+        settings = renamed(settings, locate_named_parts(" ".join(settings)))
+        model = from_here(get_model_address(playback.kind))
         self.command = format_shell_command(
-            "accord", "sweep", address.model, *settings, "--replicates", replicates, "--seed", address.seed
+            "accord", "sweep", model, *settings, "--replicates", replicates, "--seed", address.seed
         )
         self.levels = {name: [written(each) for each in given] for name, given in levels.items()}
         self.properties = [each.name for each in playback.kind.properties]

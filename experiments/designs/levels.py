@@ -8,6 +8,7 @@ from contextlib import suppress
 from decimal import Context, Decimal, localcontext
 from itertools import chain, islice
 from math import isfinite
+from types import FunctionType
 from typing import Any
 
 import numpy as np
@@ -32,6 +33,7 @@ __all__ = [
     "MOST_LEVELS",
     "NUMBER",
     "PLAIN",
+    "RECORDED_LEVEL",
     "WRONG_RANGE",
     "are_equivalent_levels",
     "check_levels_are_distinct",
@@ -58,6 +60,8 @@ MOST_LEVELS = 1_000_000
 """The largest number of levels of a factor, and of points of all designs except a full grid."""
 PLAIN = frozenset({bool, int, float, type(None)})
 """The types of levels that have no parts and no parameters."""
+RECORDED_LEVEL = "__accord_level__"
+"""The attribute with the label and the content that a class or function has in the folder for which it was loaded."""
 _MAX_ENTRIES_IN_LABEL = 10  # largest number of entries of an array that its label lists
 _ADDRESS = re.compile(r"(<function \S+|<\S+ object) at 0x[0-9a-fA-F]+>")
 _ASSIGNMENT = re.compile(r"[^\W\d]\w*\s*=")
@@ -242,6 +246,8 @@ def level_to_label(level: Any) -> Any:
     """
     if level is None or isinstance(level, bool | int | float):
         return level
+    if isinstance(level, type | FunctionType) and RECORDED_LEVEL in vars(level):
+        return vars(level)[RECORDED_LEVEL][0]
     if isinstance(level, Mapping) and "name" in level:
         settings = ", ".join(_format_setting(key, value) for key, value in level.items() if key != "name")
         return make_repr_stable(f"{level['name']}({settings})") if settings else str(level["name"])
@@ -339,6 +345,8 @@ def level_to_json(level: Any, checksum_of: Callable[[Any], str] = compute_object
         return {str(key): level_to_json(item, checksum_of) for key, item in level.items()}
 
     if checksum_of is compute_object_checksum:
+        if isinstance(level, type | FunctionType) and RECORDED_LEVEL in vars(level):
+            return vars(level)[RECORDED_LEVEL][1]
         with suppress(InputError):  # an object with a lock or an open file has no such checksum
             # the text of an object can differ between processes, but recorded levels have it
             return make_repr_stable(f"{level} #{compute_object_checksum(level)}")

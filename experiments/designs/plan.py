@@ -20,7 +20,12 @@ from ...models.seeds import ListedSeed, Seed, defer_restoring_generators
 from ..executors.block import Job
 from ..folders.layout import Layout
 from ..frames.columns import schema
-from ..user_code.loading import get_model_address, load_model, name_model_for_results
+from ..user_code.loading import (
+    check_sweeps_are_allowed,
+    get_model_address,
+    load_model,
+    name_model_for_results,
+)
 from ..user_code.origins import DECISIVE
 from ..user_code.provenance import fingerprint_accord_code, read_package_versions
 from ..user_code.read_values import ReadValues
@@ -112,6 +117,7 @@ class Plan:
         InputError
             If an argument is invalid. The message names the factor or the point, the rule that it violates, and a fix.
         """
+        check_sweeps_are_allowed()
         model_class = load_model(model)
         check_integer("replicates", replicates, 1)
         check_seed(seed)

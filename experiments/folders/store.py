@@ -31,6 +31,7 @@ from ..maintenance.growing import grow
 from ..maintenance.mixtures import check_same_corrections
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
+from ..user_code.given_classes import collect_given_classes
 from ..user_code.model_source import ModelSource
 from ..user_code.origins import INCOMPLETE, INPUT, VALUE
 from ..user_code.own_parts import collect_part_origins, store_parts
@@ -175,6 +176,9 @@ class Store:
             parts = collect_part_origins(self._manifest["identity"]["factors"], folder)
             if parts:
                 self._manifest["parts"] = parts
+            classes = collect_given_classes(plan.model, plan.design.levels)
+            if classes or "classes" in self._manifest:
+                self._manifest["classes"] = [given.to_json(folder) for given, _ in classes]
             with self._writing():
                 write_manifest(self.folder, self._manifest)
                 self._open_journal()
@@ -186,6 +190,9 @@ class Store:
                 if source is not None:
                     source.store(folder)
                 store_parts(parts, folder)
+                for _, code in classes:
+                    code.store(folder)
+                    code.remember()
         except BaseException:
             if hasattr(self, "_journal"):
                 self._journal.close()

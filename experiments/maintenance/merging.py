@@ -30,6 +30,7 @@ from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
 from ..folders.writing import write_file_atomically
 from ..result import Result
+from ..user_code.given_classes import read_given_classes
 from ..user_code.origins import (
     VALUE,
     have_comparable_code_checksums,
@@ -114,6 +115,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
                 finished[runs] = True
             whole = {name: each for name, each in manifest.items() if name != "part"}
             whole |= packed(folder, sources)
+            if classes := read_given_classes(manifest, first):
+                whole["classes"] = [given.to_json(folder) for given in classes]
             # the corrections that all parts include
             whole["corrections"] = [
                 name

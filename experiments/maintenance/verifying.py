@@ -353,7 +353,7 @@ def _faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]
                 or original.stat().st_size <= LIMIT
             ):
                 expected[stored.copy(path)] = checksum
-    parts = manifest.get("parts", {}).values()
+    parts = [*manifest.get("parts", {}).values(), *manifest.get("classes", ())]
     for source in (manifest.get("source") or {}, *(each["source"] for each in parts)):
         expected |= {
             locate_source_copies(folder.absolute(), source) / key: each for key, each in source.items()

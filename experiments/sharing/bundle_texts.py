@@ -10,9 +10,11 @@ from importlib.metadata import PackageNotFoundError, packages_distributions, req
 from pathlib import Path
 from typing import Any
 
+from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ...core.text_form import parse_text_form
 from ..result import Result
+from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes, rename_label
 from ..user_code.model_source import locate_source_copies
 from ..user_code.origins import describe_differing_versions
 from ..user_code.stored_files import HERE, renamed
@@ -67,9 +69,20 @@ Run these commands in this folder:
 ```
 accord verify .      # check that the files with the runs are unchanged
 accord plot .        # write the report again
-accord replay . {run:<4} # repeat a run, and compare it with its record
-accord resume .      # compute missing runs
-```
+{repeat}```
+"""
+
+_REPEAT = """\
+accord replay . {run:<4} {code}# repeat a run, and compare it with its record
+accord resume .      {code}# compute missing runs
+"""
+
+_NOT_IMPORTED = """
+## Code that accord does not import
+
+{reasons}
+
+{advice}
 """
 
 _CONTINUE_QUESTION = """
@@ -80,8 +93,7 @@ these commands in this folder:
 
 ```
 accord verify .  # check that the files of all sweeps are unchanged
-{replay}  # repeat a run, and compare it with its record
-```
+{replay}```
 
 If you ask the same question again in a new folder, `accord compare` shows whether its runs are equal to these.
 """
@@ -89,7 +101,7 @@ If you ask the same question again in a new folder, `accord compare` shows wheth
 _EXTEND = """
 ## Extend
 
-`study.toml` describes the sweep. Change its levels or the number of replicates, and run it into a new folder:
+`study.toml` describes the sweep. Change its levels or the number of replicates, and run it into a new folder{consent}:
 
 ```
 accord run study.toml --out ../extended
@@ -107,7 +119,64 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
     text = _beginning(
         {".": result}, manifest, packages, title=title, what="a sweep", settings="`manifest.json`"
     )
-    return text + _CONTINUE.format(run=_first_run(result)) + (_EXTEND if study(manifest) else "")
+    options = _list_code_options(result, manifest, Path())
+    repeat = ""
+    if options is not None:
+        code = f"{format_shell_command(*options)}  " if options else ""
+        repeat = _REPEAT.format(run=_first_run(result), code=code)
+    text += _CONTINUE.format(repeat=repeat)
+
+    toml = study(manifest)
+    consent = (
+        ".\nIt runs code of the authors, so first remove the `#` before `model`"
+        if "\n# model" in toml
+        else ""
+    )
+    return text + _EXTEND.format(consent=consent) if toml else text
+
+
+def _list_code_options(result: Result, manifest: Mapping[str, Any], sweep: Path) -> list[str] | None:
+    """Return the options that name the authors' scripts; None if the files of the archive cannot repeat the runs."""
+    classes = [given for given in read_given_classes(manifest) if given.obstacle]
+    if list_unlisted_code(manifest) or not all(_is_in_guarded_script(given, result) for given in classes):
+        return None
+    return _name_files(classes, sweep)
+
+
+def _name_files(classes: Iterable[GivenClass], sweep: Path) -> list[str]:
+    files = dict.fromkeys((sweep / given.file).as_posix() for given in classes)
+    return [word for file in files for word in ("--code", file)]
+
+
+def _is_in_guarded_script(given: GivenClass, result: Result) -> bool:
+    """Return whether a script defines a class before the part that runs only in the main program."""
+    copy = result.folder / given.file
+    if given.form == "object" or "<locals>" in given.address or not copy.is_file():
+        return False
+    pattern = rf"^(class|def) {re.escape(given.name)}\b.*^if __name__ == .__main__.:"
+    return re.search(pattern, copy.read_text(encoding="utf-8", errors="replace"), re.M | re.S) is not None
+
+
+def _explain_obstacles(manifest: Mapping[str, Any], sweep: Path, *, has_commands: bool) -> str:
+    """Return the section on the classes from scripts and notebooks; empty if there are none."""
+    classes = [given for given in read_given_classes(manifest) if given.obstacle]
+    reasons = [f"- The code of `{name}` is missing." for name in list_unlisted_code(manifest)]
+    for given in classes:
+        place = f"in `{(sweep / given.file).as_posix()}`" if given.source else "missing"
+        reasons.append(f"- `{given.name}` {given.obstacle}. Its code is {place}.")
+    if not reasons:
+        return ""
+
+    if has_commands:
+        advice = "The option `--code` in the commands below imports this code, so read it first."
+    elif classes and all(given.form != "object" for given in classes):
+        advice = (
+            "To replay or resume the runs, copy these definitions with their imports into a file without a sweep,\n"
+            "and name this file with the option `--code`."
+        )
+    else:
+        advice = "Only the authors' script or notebook can repeat the runs that use this code."
+    return _NOT_IMPORTED.format(reasons="\n".join(reasons), advice=advice)
 
 
 def question_readme(
@@ -126,7 +195,11 @@ def question_readme(
         what="a search in several sweeps",
         settings="`search.json` has the question, and the `manifest.json` of each sweep has its settings",
     )
-    replay = format_shell_command("accord", "replay", place, _first_run(first))
+    options = _list_code_options(first, manifest, Path(place))
+    replay = ""
+    if options is not None:
+        command = format_shell_command("accord", "replay", place, _first_run(first), *options)
+        replay = f"{command}  # repeat a run, and compare it with its record\n"
     return text + _CONTINUE_QUESTION.format(sweep=place, replay=replay)
 
 
@@ -139,7 +212,13 @@ def _beginning(
     model, inside = manifest["plan"]["model"], Path(place)
     addresses = [_from_above(each["address"], inside) for each in manifest.get("parts", {}).values()]
     commands = [format_shell_command("accord", "show", each) for each in addresses]
-    if ":" in model:
+    classes = read_given_classes(manifest)
+    options = _list_code_options(first, manifest, inside)
+    if options is not None and not all(given.obstacle for given in classes):
+        named = ["--model", _from_above(model, inside)] if ".py:" in model else []
+        named += _name_files(classes, inside)
+        commands.append(format_shell_command("accord", "replay", place, _first_run(first), *named))
+    elif ":" in model and not any(given.form == "model" for given in classes):
         code = locate_source_copies(inside, manifest.get("source", {})).as_posix()
         commands.append(_naming(_from_above(model, inside), place, _first_run(first), code))
     text = _README.format(
@@ -152,6 +231,7 @@ def _beginning(
         ),
     )
     text += _CODE.format(commands="\n".join(commands)) if commands else ""
+    text += _explain_obstacles(manifest, inside, has_commands=options is not None)
     return text + (_ANSWERS if manifest.get("answers") else "")
 
 
@@ -227,10 +307,18 @@ def study(manifest: Mapping[str, Any]) -> str:
     if "listed_seeds" in plan:
         return ""  # a study has one seed
     factors = renamed(factors, {name: each["address"] for name, each in parts.items()})
-    own = ":" in plan["model"] or bool(parts)
+    classes = read_given_classes(manifest)
+    model = next((given.address for given in classes if given.form == "model"), plan["model"])
+    if list_unlisted_code(manifest) or any(given.obstacle or "/" in given.key for given in classes):
+        return ""  # a study can name only files that can be imported alone
+    try:
+        factors = _insert_addresses(factors, manifest)
+    except InputError:
+        return ""
+    own = ":" in model or bool(parts or classes)
     fields = {
         "question": about.get("question", ""),
-        "model": plan["model"],
+        "model": model,
         "replicates": plan["replicates"],
         "seed": plan["seed"],
         "record": plan["record"],
@@ -249,6 +337,19 @@ def study(manifest: Mapping[str, Any]) -> str:
             *(f"{json.dumps(name)} = {_toml(factors[name][-1])}" for name in plan["control"]),
         ]
     return "\n".join(lines) + "\n"
+
+
+def _insert_addresses(factors: Mapping[str, list[Any]], manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
+    """Return the levels with the addresses of the classes that the sweep got as objects."""
+    levels = {factor: list(labels) for factor, labels in factors.items()}
+    for given in read_given_classes(manifest):
+        for factor, places in given.levels.items():
+            contents = manifest["identity"]["factors"][factor]
+            for place in places:
+                levels[factor][place] = rename_label(
+                    levels[factor][place], contents[place], given, given.address
+                )
+    return levels
 
 
 def _toml(value: Any) -> str:

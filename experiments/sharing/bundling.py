@@ -39,6 +39,7 @@ from ..folders.writing import write_file_atomically
 from ..maintenance.verifying import check_question, check_runs
 from ..result import Result
 from ..study import is_folder_name
+from ..user_code.given_classes import GivenClass, describe_unlisted_code, read_given_classes
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
 from ..user_code.stored_files import HERE, renamed, with_absolute_paths, without_folders
@@ -98,6 +99,7 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
     out.parent.mkdir(parents=True, exist_ok=True)
     write_file_atomically(out, lambda file: _write(file, file_name(name), files))
     _warn_of_names(contents[0].code)
+    _warn_of_missing_code(results)
     if not is_many:
         _warn_of_old_report(results[0])
     if answers := sum(len(each.answers) for each in contents):
@@ -106,6 +108,24 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
             *(f"{answers:,}", ANSWERS, PACKED),
         )
     return out
+
+
+def _warn_of_missing_code(results: Iterable[Result]) -> None:
+    """Name the classes that readers of the archive cannot simply import."""
+    messages = []
+    for result in results:
+        messages.append(describe_unlisted_code(result.manifest))
+        for given in read_given_classes(result.manifest):
+            if not given.source:
+                messages.append(
+                    f"the archive lacks the code of {given.name}, which {given.obstacle}; send it separately"
+                )
+            elif given.obstacle:
+                messages.append(
+                    f"{given.name} {given.obstacle}; the archive has this file, and its README says how to use it"
+                )
+    for message in dict.fromkeys(filter(None, messages)):
+        _LOG.warning("%s", message)
 
 
 def _warn_of_old_report(result: Result) -> None:
@@ -229,6 +249,9 @@ class _Content:
             self._add_code(self._layout.model, self._manifest.get("source"))
         for each in self._manifest.get("parts", {}).values():
             self._add_code(make_address_absolute(each["address"], folder), each["source"])
+        for given in read_given_classes(self._manifest, folder):
+            if given.source:
+                self._add_given_class(given)
         # the names of these folders can contain blanks, so that no pattern finds where they end
         known = [Path.home(), Path.cwd(), packed.resolve().parent]
         known += [Path(each.rpartition(":")[0]).parent for each in self.addresses if ".py:" in each]
@@ -291,6 +314,20 @@ class _Content:
         self.code |= {f"{here}/{key}": content for key, content in found.items()}
         self.addresses[address] = f"{here}/{Path(place).name}:{name}" if place.endswith(".py") else address
 
+    def _add_given_class(self, given: GivenClass) -> None:
+        """Add the code of a class that the sweep got as an object. Its file can be inside a package."""
+        self._add_code(given.address, given.source)
+        copy = locate_source_copies(Path(), given.source) / given.key
+        self.addresses[given.address] = f"{copy.as_posix()}:{given.address.rpartition(':')[2]}"
+
+    def _move_classes(self, content: Mapping[str, Any], folder: Path, up: str) -> list[dict[str, Any]]:
+        """Return the entry `classes` of a manifest or run file in a folder. `up` leads from there to the results."""
+        entries = []
+        for given in read_given_classes(content, folder):
+            copy = self.addresses.get(given.address)
+            entries.append({**vars(given), "address": up + copy if copy else Path(given.address).name})
+        return entries
+
     def new_manifest(self) -> dict[str, Any]:
         """Return the manifest with the new paths."""
         old = self._manifest
@@ -320,6 +357,8 @@ class _Content:
             new["wording"] = {
                 factor: self._move_wording(own, names) for factor, own in old["wording"].items()
             }
+        if "classes" in old:
+            new["classes"] = self._move_classes(old, self._folder, "")
         if "parts" in old:
             new["parts"] = self._new_parts(old["parts"], self._folder, "")
         return new
@@ -386,6 +425,8 @@ class _Content:
             model = make_address_absolute(content["model"], path.parent)
             if model in self.addresses:
                 content["model"] = up + self.addresses[model]
+            if "classes" in content:
+                content["classes"] = self._move_classes(content, path.parent, up)
             if "parts" in content:
                 content["parts"] = self._new_parts(content["parts"], path.parent, up)
             return run_text(content)

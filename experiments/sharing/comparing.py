@@ -127,8 +127,10 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
     results = [each if isinstance(each, Result) else Result.open(each) for each in (first, second)]
     _check(results)
     runs = _shared_runs(results)
+    named = {name for result in results for name in result.manifest.get("parts", {})}
     known = {
-        field: [distinct_levels(each, field) for each in results] for field in compared_settings(results)
+        field: [distinct_levels(result, field, named) for result in results]
+        for field in compared_settings(results)
     }
     numbers = {field: level_numbers(*each) for field, each in known.items()}
     # parameters with one level in each result, if these levels differ, and the seed

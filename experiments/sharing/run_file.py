@@ -37,6 +37,8 @@ from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.links import check_destination
 from ..folders.writing import write_file_atomically
+from ..user_code.class_loading import ClassLoader, CodeFiles, register_code
+from ..user_code.given_classes import collect_given_classes
 from ..user_code.loading import get_model_address, load_model, make_address_absolute, relative, way_out
 from ..user_code.own_parts import collect_part_origins, import_trusted_parts
 from ..user_code.stored_files import (
@@ -84,6 +86,11 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
         [*(each.linked for each in made if isinstance(each, Given)), *tables]
     )
     parts = collect_part_origins(made_by["factors"], Path(path).parent)
+    levels = {field: [getattr(scenario, field)] for field in scenario.collect_given_parameters()}
+    classes = []
+    for given, source in collect_given_classes(None, levels):
+        classes.append(given.to_json(Path(path).parent))
+        source.remember()
     answers = model.recorded_answers
     without_answers = _WITH_FILES if copies or networks else _PLAIN
     if parts:
@@ -99,6 +106,7 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
         "verdict": {name: judgement.status.value for name, judgement in model.verdict.items()},
         "made_by": made_by,
         **({"parts": parts} if parts else {}),
+        **({"classes": classes} if classes else {}),
         **({"files": copies} if copies else {}),
         **(
             {"networks": {name: b64encode(each).decode() for name, each in networks.items()}}
@@ -125,7 +133,9 @@ def run_text(content: Mapping[str, Any]) -> str:
     return json.dumps(head, indent=1).removesuffix("\n}") + f',\n "choices": [\n  {choices}\n ]\n}}\n'
 
 
-def read_run(path: Path | str, model: type[AgreementModel] | str | None = None) -> AgreementModel:
+def read_run(
+    path: Path | str, model: type[AgreementModel] | str | None = None, *, code: CodeFiles = None
+) -> AgreementModel:
     """Replay the run in a file and return the finished model, so that you can examine its state.
 
     The file may be of unknown origin. The function therefore runs only the code of accord and of the given model.
@@ -136,6 +146,9 @@ def read_run(path: Path | str, model: type[AgreementModel] | str | None = None) 
         The file.
     model
         The model's class, or "file.py:Class". It is needed only if the model is not part of accord.
+    code
+        One or several Python files with the classes and functions that the run got as objects. You need them if these
+        come from a script or a notebook, have changed, or have not run on this machine.
 
     Raises
     ------
@@ -186,7 +199,13 @@ def read_run(path: Path | str, model: type[AgreementModel] | str | None = None) 
         raise InputError(f"{path} needs the code of {named}, which is not part of accord; {way_out(named)}")
     import_trusted_parts({name: dict(each) for name, each in run.parts.items()}, path.parent)
     kind = load_model(model or run.model)
-    scenario = kind.Scenario(**files.replace_changed_files_by_copies(run.scenario))
+    register_code(path.parent, code)
+    loader = ClassLoader({"classes": run.classes}, path.parent)
+    settings = dict(files.replace_changed_files_by_copies(run.scenario))
+    for field in {field for given in loader.classes for field in given.levels} & settings.keys():
+        (recorded,) = run.made_by.factors[field]
+        settings[field] = loader.rebuild_level(kind, field, 0, settings[field], recorded)
+    scenario = kind.Scenario(**settings)
     if not _has_scheduler(kind):
         raise InputError(
             f"{path}: {get_public_name(kind)} has no schedule, because no scheduler orders its events; "
@@ -306,6 +325,7 @@ class _File(BaseModel):
     verdict: dict[str, str]
     made_by: _Origin
     parts: dict[str, _Part] = {}
+    classes: list[dict[str, Any]] = []
     files: dict[str, str] = {}
     networks: dict[Annotated[str, Field(pattern=r"^[0-9a-f]{64}\.npz$")], str] = {}
     answers: dict[str, dict[str, Any]] = {}

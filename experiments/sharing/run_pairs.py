@@ -1,6 +1,6 @@
 """Pairs of runs: find the runs of two results that have the same settings and the same replicate."""
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Container, Hashable, Mapping, Sequence
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
@@ -13,6 +13,7 @@ from ..designs.levels import level_to_label
 from ..folders.identities import common, with_former_defaults
 from ..folders.manifest import get_stored_files
 from ..result import Result
+from ..user_code.given_classes import read_given_classes, rename_content
 from ..user_code.loading import find_known_model
 
 if TYPE_CHECKING:
@@ -51,10 +52,13 @@ def _recorded_fields(result: Result) -> Mapping[str, Any]:
     return fields
 
 
-def distinct_levels(result: Result, field: str) -> tuple[list[Any], Places]:
-    """Return the distinct levels of a parameter, and the place of each run's level in this list."""
+def distinct_levels(result: Result, field: str, named: Container[str] = ()) -> tuple[list[Any], Places]:
+    """Return the distinct levels of a parameter, and the place of each run's level in this list.
+
+    A class that the sweep got as an object counts as "mine.py:Class" if this text is in `named`.
+    """
     names = [each for each in result.factors if each.partition(".")[0] == field]
-    factors = {name: result.manifest["identity"]["factors"][name] for name in names}
+    factors = {name: _read_levels(result, name, named) for name in names}
     recorded = get_stored_files(result.folder, result.manifest).with_unix_checksums(factors)
     if not names:
         return [_default(result, field)], np.zeros(len(result.runs), dtype=np.intp)
@@ -71,6 +75,18 @@ def distinct_levels(result: Result, field: str) -> tuple[list[Any], Places]:
             level |= {name.partition(".")[2]: each for name, each in given.items()}
         numbers.append(levels.setdefault(_key(level), (len(levels), level))[0])
     return [level for _, level in levels.values()], np.array(numbers, dtype=np.intp)[place.ravel()]
+
+
+def _read_levels(result: Result, factor: str, named: Container[str]) -> list[Any]:
+    """Return the recorded levels of a factor, in the same form whether a class was given or named by its file."""
+    levels = list(result.manifest["identity"]["factors"][factor])
+    for given in read_given_classes(result.manifest):
+        name = f"{given.file.name}:{given.name}"
+        if name not in named:
+            continue
+        for place in given.levels.get(factor, ()):
+            levels[place] = rename_content(levels[place], {given.label: name})
+    return levels
 
 
 def _default(result: Result, field: str) -> Any:

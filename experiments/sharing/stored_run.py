@@ -15,9 +15,11 @@ from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.layout import Layout
 from ..folders.manifest import get_original_defaults, get_stored_files
-from ..user_code.loading import get_model_address, load_model, load_trusted_model
+from ..user_code.class_loading import ClassLoader
+from ..user_code.given_classes import describe_unlisted_code
+from ..user_code.loading import get_model_address
 from ..user_code.model_source import ModelSource
-from ..user_code.own_parts import import_trusted_parts
+from ..user_code.own_parts import import_trusted_parts, select_named_parts
 
 __all__ = ["StoredRun", "read_point_levels"]
 
@@ -76,22 +78,27 @@ class StoredRun:
 
     def _rebuild_plan(self, model: type[AgreementModel] | str | None, design: Design, seed: int) -> Plan:
         """Return the plan of the run's point, with the given model or the one that the folder names."""
-        source = self.manifest.get("source")
-        import_trusted_parts(self.manifest.get("parts", {}), self.folder)
-        model_class = (
-            load_model(model) if model else load_trusted_model(self.layout.model, self.folder, source)
-        )
+        point = self.number // self.layout.replicates
+        contents = read_point_levels(self.manifest, self.layout, point)
+        import_trusted_parts(select_named_parts(self.manifest.get("parts", {}), contents), self.folder)
+        loader = ClassLoader(self.manifest, self.folder)
+        loader.remember_named_files()
+        model_class = loader.load_model(model)
         if ":" in get_model_address(model_class):
             ModelSource.of(get_model_address(model_class), loaded=True).remember()
 
+        levels = {}
+        for factor, (place,) in self.layout.design.find_level_indices([point]).items():
+            (label,) = design.levels[factor]
+            levels[factor] = (loader.rebuild_level(model_class, factor, place, label, contents[factor]),)
+
         record = self.manifest["identity"]["record"]
         try:
-            return Plan.of(model_class, design, self.layout.replicates, seed, record)
+            return Plan.of(model_class, Design(levels), self.layout.replicates, seed, record)
         except InputError as error:
+            advice = describe_unlisted_code(self.manifest) or "use the Result that sweep() returned"
             raise InputError(
-                f"run {self.number} cannot be repeated from the settings in its folder: {error}; "
-                "if you defined a part of the scenario yourself, use the Result that sweep() returned, or repeat "
-                "the sweep with its class named as 'mine.py:MyClass'"
+                f"run {self.number} cannot be repeated from the settings in its folder: {error}; {advice}"
             ) from None
 
     def _check_identity(self, identity: Mapping[str, Any], levels: Mapping[str, Any], seed: int) -> None:

@@ -2,11 +2,13 @@
 
 import os
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
 from importlib import import_module, util
 from importlib.machinery import PathFinder
 from pathlib import Path
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any
 
 from ...core.errors import InputError, UnknownNameError
@@ -20,8 +22,10 @@ from .own_modules import compiled, is_own_module, module_name, offer
 from .user_modules import OWN_PACKAGE, is_outdated, is_users, loaded_source
 
 __all__ = [
+    "check_sweeps_are_allowed",
     "file_address",
     "find_known_model",
+    "forbid_sweeps",
     "from_here",
     "get_model_address",
     "imported",
@@ -33,6 +37,27 @@ __all__ = [
     "relative",
     "way_out",
 ]
+
+_is_loading: ContextVar[bool] = ContextVar("is_loading", default=False)
+
+
+@contextmanager
+def forbid_sweeps() -> Iterator[None]:
+    """Refuse sweeps inside the block, which imports a file only to get the classes for a results folder."""
+    token = _is_loading.set(True)
+    try:
+        yield
+    finally:
+        _is_loading.reset(token)
+
+
+def check_sweeps_are_allowed() -> None:
+    """Raise InputError inside `forbid_sweeps`."""
+    if _is_loading.get():
+        raise InputError(
+            'this file starts a sweep when it is imported; put the sweep below if __name__ == "__main__":, '
+            "or copy the classes into a file of their own"
+        )
 
 
 def load_model(model: object, folder: Path | None = None) -> type[AgreementModel]:
@@ -62,7 +87,7 @@ def get_model_address(model: type[AgreementModel]) -> str:
     return file_address(model) or f"{model.__module__}:{model.__qualname__}"
 
 
-def file_address(kind: type) -> str | None:
+def file_address(kind: type | FunctionType) -> str | None:
     """Return the address of a class in a user's file, with the path of this file; None for other classes."""
     named = _named.get((kind.__module__, kind.__qualname__))
     if named is None and kind.__module__.startswith(OWN_PACKAGE):
@@ -197,7 +222,8 @@ def register_model(text: str, model: object) -> None:
     This also works if the file of the model has moved. Raises InputError if the name of the given model differs from
     the name in `text`.
     """
-    kind = load_model(model)
+    with forbid_sweeps():
+        kind = load_model(model)
     name = text.rpartition(":")[2] if ":" in text else text
     if name not in (kind.__qualname__, get_public_name(kind)):
         raise InputError(

@@ -41,10 +41,11 @@ class ModelSource:
     local: frozenset[str] = frozenset()
 
     @classmethod
-    def of(cls, address: str, *, loaded: bool = False) -> "ModelSource":
+    def of(cls, address: str, *, loaded: bool = False, folder: str | None = None) -> "ModelSource":
         """Return the source of a model. This runs no code of the model.
 
         With `loaded`, the result has the code that this process has loaded, even if a file has changed since.
+        A module is also searched in `folder`.
         """
         invalidate_caches()
         place = address.rpartition(":")[0]
@@ -55,7 +56,6 @@ class ModelSource:
         waiting = [place] if place else []
         seen: set[str] = set()
         local: set[str] = set()
-        folder: str | None = None
         if place.endswith(".py"):
             main = Path(place).resolve()
             folder = str(main.parent)  # the file may import modules from its folder

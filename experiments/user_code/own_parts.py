@@ -15,6 +15,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from types import FunctionType
 from typing import Any
 
 import cloudpickle
@@ -36,6 +37,8 @@ __all__ = [
     "import_named_negmas_negotiators",
     "import_trusted_parts",
     "is_guest",
+    "locate_named_parts",
+    "select_named_parts",
     "store_parts",
 ]
 
@@ -128,6 +131,18 @@ def collect_part_origins(settings: Any, folder: Path) -> dict[str, Any]:
     }
 
 
+def locate_named_parts(text: str) -> dict[str, str]:
+    """Return the address from the current folder of each imported class that a text names, by its name in results."""
+    names = [f"{file}:{name}" for file, name in _PART.findall(text)]
+    return {name: from_here(_address(name)) for name in names if name in OWN}
+
+
+def select_named_parts(recorded: Mapping[str, Any], settings: Any) -> dict[str, Any]:
+    """Return those of the recorded classes that the settings of a run name."""
+    text = json.dumps(settings, default=str, ensure_ascii=False)
+    return {name: origin for name, origin in recorded.items() if name in text}
+
+
 def store_parts(recorded: Mapping[str, Any], folder: Path) -> None:
     """Write copies of the code of classes to a results folder. `recorded` is the result of `collect_part_origins`."""
     for name in recorded:
@@ -190,13 +205,15 @@ def _import(file: str, name: str, folder: Path) -> str:
             f"{path}:{name}",
             partial(imported, f"{path}:{name}"),
         )
+    elif isinstance(kind, FunctionType) and file_address(kind):
+        setattr(kind, OWN_NAME, short)
     elif not (isinstance(kind, type) and issubclass(kind, Parameters | Agent) and file.endswith(".py")):
         raise InputError(
             f"{file}:{name} is not part of a scenario; derive it from a class such as accord.Negotiator or "
             "accord.agents.Rule, or a NegMAS agent from negmas.sao.SAONegotiator"
         )
     if OWN.get(short) is not kind:
-        if not issubclass(kind, Agent):
+        if isinstance(kind, type) and not issubclass(kind, Agent):
             type.__setattr__(kind, OWN_NAME, short)
         OWN[short] = kind
         # workers cannot import the file by its name

@@ -15,13 +15,14 @@ COMBINED = {
     "odd": "set",
     "play": "set",
     "plot": "measure figure set against",
-    "replay": "set",
-    "resume": "retry budget",
+    "replay": "set code",
+    "resume": "retry budget code",
     "run": "set where control until budget",
     "sensitivity": "set",
+    "shrink": "code",
     "sweep": "set where control until record budget",
     "threshold": "set where response",
-    "watch": "set name budget",
+    "watch": "set name budget code",
 }
 SINGLE = {
     "attack": "response budget replicates checks seed workers out time-limit",

@@ -311,11 +311,7 @@ def test_runs_with_user_parts_are_replayed_from_the_result(tmp_path: Path) -> No
     result = sweep("generals", {"protocol": [Majority()], "initial": "bits"}, out=tmp_path)
     assert result.replay(0).verdict.violated == ("agreement",)
     assert len(result.shrink(0).schedule) == 2  # type: ignore[attr-defined]
-    with pytest.raises(InputError, match="unknown protocol 'majority'") as caught:
-        Result.open(tmp_path).replay(0)
-    assert "if you defined a part of the scenario yourself, use the Result that sweep() returned" in str(
-        caught.value
-    )
+    assert Result.open(tmp_path).replay(0).verdict.violated == ("agreement",)
 
 
 @pytest.mark.parametrize("run", [None, "a", 0.5, 0.0, True, -1, 1])

@@ -9,6 +9,7 @@ import numpy as np
 from pydantic import Field
 
 from ....core.errors import InputError
+from ....core.parameters import OWN_NAME, list_changed_parameters
 from ....core.signatures import read_signature
 from ...seeds import GlobalNumbers
 from ..network import Network
@@ -89,7 +90,14 @@ class FromFunction(RandomTopology):
     def canonical(self) -> dict[str, Any]:
         """Return the digests of some graphs in the place of the function."""
         digests = [example.digest for example in self._examples]
-        return {"name": "function", "examples": digests, "connected": self.connected, "seed": self.seed}
+        content = {"name": "function", "examples": digests, "connected": self.connected, "seed": self.seed}
+        address = getattr(self.function, OWN_NAME, None)
+        return content if address is None else {**content, "address": address}
 
     def __str__(self) -> str:
-        return f"function({self._function_name})"
+        address = getattr(self.function, OWN_NAME, None)
+        if address is None:
+            return f"function({self._function_name})"
+        changed = sorted(list_changed_parameters(self) - {"function"})
+        settings = ", ".join(f"{name}={getattr(self, name)}" for name in changed)
+        return f"{address}({settings})" if settings else str(address)

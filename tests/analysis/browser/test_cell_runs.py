@@ -82,13 +82,14 @@ class Mine(Linear):
 
 
 Mine.__name__ = "Linear"  # the name of a rule in accord
+Mine.__qualname__ = "make.<locals>.Mine"
 
 
 @pytest.mark.parametrize(
     ("factors", "told"),
     [
         ({"network": [nx.path_graph(4)]}, "was made in Python"),
-        ({"rule": [Mine()]}, "a scenario of the sweep contains an object of your own class"),
+        ({"rule": [Mine()]}, "Mine, which was defined inside a function"),
         ({"network": "{}/mine.csv"}, "mine.csv has changed or is missing"),
     ],
 )
@@ -104,6 +105,14 @@ def test_runs_without_an_address_have_a_reason(factors: dict[str, Any], told: st
     assert told in row.wrong
     assert "run 0 cannot be opened" in row.wrong
     assert "\n" not in row.wrong
+
+
+def test_a_run_of_a_sample_opens_with_the_seed_of_its_point() -> None:
+    factors = {"tolerance": "0.001..0.1", "max_steps": 3}
+    result = sweep("averaging", factors, design="random", points=3, replicates=2, seed=5)
+    addresses = [reopened(result, run, models) for run in result.runs["run"]]
+    assert [address.seed for address in addresses] == result.runs["seed"].tolist()
+    assert len({address.seed for address in addresses}) == 3
 
 
 def test_a_run_is_opened_with_the_copy_of_a_changed_file(tmp_path: Path) -> None:

@@ -83,7 +83,8 @@ def test_another_user_can_continue_without_the_files_of_the_author(
     assert result.to_pandas()["network"].cat.categories.tolist() == ["ring.csv", "petersen"]
     assert result.runs["value"].equals(frame["value"])
     with pytest.raises(InputError, match=r"not run in this place before; .*: accord show ") as told:
-        result.replay(0)
+        result.replay(2)
+    assert result.replay(0).network.n == 6  # this run has only built-in parts
     assert not OWN
     import_classes_and_rename_levels(str(told.value).rpartition("accord show ")[2])
     with warnings.catch_warnings():
