@@ -13,7 +13,6 @@ from unittest.mock import patch
 
 import numpy as np
 from accord import sweep
-from accord.agents.mechanisms import mechanisms
 from accord.experiments.studies.mechanisms import mechanisms as study
 from accord.models import PriceLedger
 
@@ -75,7 +74,7 @@ def compare_with_products() -> Iterator[str]:
 
 def measure_memory() -> Iterator[str]:
     """Yield the peak memory of a process that makes one large run."""
-    for mechanism in mechanisms:
+    for mechanism in SPEEDUPS:
         program = _PEAK.format(_choose_settings(mechanism, MANY_SERVERS, 100))
         kilobytes = int(subprocess.check_output([sys.executable, "-c", program]))
         yield f"{mechanism}, {MANY_SERVERS:,} servers: {kilobytes / 1024:.0f} MB (target: 1,000)"

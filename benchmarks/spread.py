@@ -6,13 +6,13 @@ from typing import Any
 from unittest.mock import patch
 
 import accord
-from accord.agents.mechanisms import mechanisms
 from accord.core.compiled import is_fast
 from accord.models.dissemination import playing
 
 from ._timing import fastest
 
 CALLS = 20
+COMPILED = ("averaging", "merkle", "quorum", "signed-quorum", "trimmed-averaging")
 
 
 def _spread_prices(society: Any, panels: list[list[Any]], mechanism: str) -> list[Any]:
@@ -30,7 +30,7 @@ def measure() -> Iterator[str]:
         network="torus(rows=6, columns=6)", traitors=6, conduct="stubborn(value=100)", rng=1
     )
     panels = [society.random.sample(society.at, 13) for _ in range(CALLS)]
-    for mechanism in mechanisms:
+    for mechanism in COMPILED:
         work = partial(_spread_prices, society, panels, mechanism)
         assert work() == _avoid_arrays(work)
         fast, plain = fastest(5, work, partial(_avoid_arrays, work))

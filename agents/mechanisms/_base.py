@@ -32,7 +32,7 @@ class Entry:
     commitment
         The result of `Mechanism.commit`, which every server has received over a trusted channel.
     book
-        The prices of all deals if the server is a witness; otherwise empty.
+        The prices of all deals as the server has observed them, if it is a witness; otherwise empty.
     votes, memory
         Initially empty. A mechanism keeps its state here, because all servers share one mechanism.
     outbox

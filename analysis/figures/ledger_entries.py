@@ -19,15 +19,16 @@ from . import Overview, figure
 __all__ = ["ledger_entries"]
 
 _SHARES = {"True price": "true_share", "False price": "false_share"}
+_SKY, _BROWN = "#56B4E9", "#8C510A"
 # Colour, marker and dashes. A mechanism looks the same in all figures, and needs no colour to be recognised.
 _LOOKS = {
     "averaging": (VERMILION, "v", ":"),
     "trimmed-averaging": (ORANGE, "^", "--"),
     "quorum": (GREEN, "s", "-"),
     "signed-quorum": (BLUE, "D", "-."),
+    "signed-median": (_SKY, "d", "--"),
     "merkle": (BLACK, "o", "-"),
 }
-_SKY, _BROWN = "#56B4E9", "#8C510A"
 _OTHER_LOOKS = [
     (colour, marker, dashes)
     for marker, dashes in (("P", "-"), ("*", "--"), ("X", ":"))

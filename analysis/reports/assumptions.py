@@ -6,6 +6,7 @@ from typing import Any
 import pandas as pd
 
 from ...agents.mechanisms.quorum import Quorum
+from ...agents.mechanisms.signed_median import SignedMedian
 from ...core.parameters import get_public_name
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
@@ -110,6 +111,9 @@ def _describe_choice(name: str, scenario: Scenario) -> str:
         value = scenario.tolerated(scenario.count_parties())
     if type(value) is Quorum:
         value = f"quorum(size={value.size})"
+    if type(value) is SignedMedian and value.size is None:
+        setting = code(f"{name}=signed-median(trim={value.trim})")
+        return f"{setting} with the votes of more than two thirds of the witnesses"
     if isinstance(value, HighestDegree):
         value = f"highest-degree(ties={value.ties})"
 

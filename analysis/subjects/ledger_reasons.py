@@ -14,6 +14,7 @@ from ...agents.mechanisms import Entry
 from ...agents.mechanisms.averaging import Averaging
 from ...agents.mechanisms.merkle import Merkle
 from ...agents.mechanisms.quorum import Quorum
+from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.signed_quorum import SignedQuorum
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ...models.dissemination.evidence import Evidence
@@ -58,12 +59,14 @@ class Reasons:
 
     def find_outvoted_claims(self) -> list[tuple[int, int]]:
         """Return the witnesses whose signed vote has lost, each with an honest neighbour that has counted it."""
-        if not self._entries or type(self._mechanism) is not SignedQuorum:
+        if not self._entries or type(self._mechanism) not in (SignedQuorum, SignedMedian):
             return []
 
         claims = []
         for node in self._worst_deals:
-            outvoted = {signer for entry in self._entries[node] for signer in _find_outvoted_signers(entry)}
+            outvoted = {
+                signer for entry in self._entries[node] for signer in self._find_outvoted_signers(entry)
+            }
             claims += [(int(sender), node) for sender in self._model.neighbours(node) if sender in outvoted]
         return claims
 
@@ -106,6 +109,7 @@ class Reasons:
         explanations: dict[type, Callable[[Entry], str]] = {
             Quorum: self._explain_votes,
             SignedQuorum: self._explain_signatures,
+            SignedMedian: self._explain_median,
             Merkle: self._explain_proof,
             Averaging: self._explain_mean,
             TrimmedAveraging: self._explain_mean,
@@ -127,9 +131,31 @@ class Reasons:
             return _explain_waiting(entry, "signed vote", len(entry.witnesses) // 2 + 1)
         signers = [signer for signer, price in entry.votes.items() if price == entry.price]
         text = f", which a majority of the witnesses has signed: {self._name_servers(signers)}"
-        if outvoted := _find_outvoted_signers(entry):
+        if outvoted := self._find_outvoted_signers(entry):
             text += f". They outvoted {self._name_servers(outvoted)}"
         return text
+
+    def _explain_median(self, entry: Entry) -> str:
+        assert isinstance(self._mechanism, SignedMedian)
+        if not entry.votes:
+            return ", because no signed vote has reached it"
+        votes = plural(len(entry.votes), "signed vote")
+        if entry.price is None:
+            return f". It has {votes}, but needs {self._mechanism.count_needed_votes(len(entry.witnesses))}"
+
+        statistic = {0.0: "mean", 0.5: "median"}.get(self._mechanism.trim, "trimmed mean")
+        text = f", the {statistic} of {votes} from {self._name_servers(list(entry.votes))}"
+        if outvoted := self._find_outvoted_signers(entry):
+            text += f". It ignored {self._name_servers(outvoted)} as too extreme"
+        return text
+
+    def _find_outvoted_signers(self, entry: Entry) -> list[int]:
+        """Return the witnesses that have signed a price which is no part of the entry."""
+        if entry.price is None:
+            return []
+        mechanism = self._mechanism
+        kept = set(mechanism.trim_votes(entry)) if isinstance(mechanism, SignedMedian) else {entry.price}
+        return [signer for signer, price in entry.votes.items() if price not in kept]
 
     def _explain_proof(self, entry: Entry) -> str:
         if entry.source is None:
@@ -204,7 +230,7 @@ def _find_worst_deals(model: "PriceLedger") -> dict[int, int]:
 
 
 def _find_unsigned_liars(model: "PriceLedger") -> set[int]:
-    if type(model.scenario.mechanism) is not SignedQuorum:
+    if type(model.scenario.mechanism) not in (SignedQuorum, SignedMedian):
         return set()
     task = model.rounds.task
     unsigned = set()
@@ -213,12 +239,6 @@ def _find_unsigned_liars(model: "PriceLedger") -> set[int]:
         if not (coalition.signers or evidence.forges or evidence.replays):
             unsigned.update(coalition.nodes)
     return unsigned.intersection(task.liars)
-
-
-def _find_outvoted_signers(entry: Entry) -> list[int]:
-    if entry.price is None:
-        return []
-    return [signer for signer, price in entry.votes.items() if price != entry.price]
 
 
 def _explain_waiting(entry: Entry, noun: str, needed: int) -> str:

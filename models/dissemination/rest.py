@@ -10,6 +10,7 @@ from math import inf
 
 from ...agents.conducts import Conduct
 from ...agents.mechanisms import Mechanism
+from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.party.parts import Agents
 from ...core.parameters import has_own_code, is_of_accord
 from ..messages.borders import Border
@@ -37,8 +38,9 @@ class Rest:
         self._is_predictable = all(map(has_no_plan_for_later_rounds, parts))
         self._has_own_code = any(map(has_own_code, parts))
 
-        # unlike a decision, an entry of the user's `Mechanism` can change, for example after a late lie
-        can_revise = has_own_code(task.mechanism) and not isinstance(task.mechanism, Agents)
+        # unlike a decision, a median or an entry of the user's `Mechanism` can change, for example after a late lie
+        is_own_mechanism = has_own_code(task.mechanism) and not isinstance(task.mechanism, Agents)
+        can_revise = is_own_mechanism or isinstance(task.mechanism, SignedMedian)
         has_late_events = task.mechanism.settles is False or not all(
             map(has_no_plan_for_later_rounds, singles)
         )
@@ -103,7 +105,7 @@ class Rest:
         return ending
 
     def _find_ending_of_records(self) -> Ending | None:
-        """Apply the rule for servers that record a price once."""
+        """Apply the rule for servers that record prices, and then fall silent."""
         clock, post = self._history.clock, self._post
         if self._changed_at == clock:
             return None

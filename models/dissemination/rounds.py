@@ -93,7 +93,7 @@ class Rounds:
                 mechanism.learn(entry, inbox)
             else:
                 if post.clock == task.first_honest_round:
-                    mechanism.announce(entry, task.prices[entry.deal])
+                    mechanism.announce(entry, task.get_observed_prices(node)[entry.deal])
                 mechanism.relay(entry, inbox)
 
             if entry.outbox:

@@ -1,7 +1,7 @@
 """The task of a dissemination: which prices must spread, over which network, and against which faults."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from math import ceil
 from typing import Any, NamedTuple
@@ -46,6 +46,8 @@ class Task:
         The conduct of each traitor, by node. Traitors with the same object form a coalition.
     prices
         The true price of each deal.
+    observations
+        The prices that a witness has observed, by node, if they differ from the true ones. Liars ignore them.
     guesses : (n, deals) array
         Each server's private estimates.
     hull
@@ -87,6 +89,7 @@ class Task:
     secret: bytes
     conduct_rng: np.random.Generator
     channel_rng: np.random.Generator
+    observations: Mapping[int, tuple[float, ...]] = field(default_factory=dict)
     lies_use_channel: bool = False
     audits_followers: bool = False
     statements: Mapping[int, Values] | None = None
@@ -158,18 +161,30 @@ class Task:
         links = np.flatnonzero(is_chosen.take(network.indices))
         return links[np.argsort(network.indices[links], kind="stable")]
 
+    def get_observed_prices(self, node: int) -> tuple[float, ...]:
+        """Return the price of each deal that a witness announces and keeps if it follows the mechanism."""
+        return self.observations.get(node, self.prices)
+
+    def tabulate_observations(self) -> Values:
+        """Return the observed prices of all servers, (n, deals). Only the rows of witnesses have a meaning."""
+        table = np.full(self.guesses.shape, self.prices)
+        for node, observed in self.observations.items():
+            table[node] = observed
+        return table
+
     def create_entry(self, node: int, deal: int) -> Entry:
         """Return what a server knows about a deal before it has heard anything."""
         is_witness = node in self.witnesses
+        observed = self.get_observed_prices(node)
         return Entry(
             node=node,
             deal=deal,
-            price=self.prices[deal] if is_witness else None,
+            price=observed[deal] if is_witness else None,
             guess=float(self.guesses[node, deal]),
             witnesses=self.witnesses,
             keys=Keys((node,), self.secret),
             commitment=self.commitment,
-            book=self.prices if is_witness else (),
+            book=observed if is_witness else (),
         )
 
     def audit_ledgers(self, ledgers: Values) -> Audit:

@@ -53,8 +53,8 @@ def generate_scenario_notes(scenario: _Settings, mechanisms_of_sweep: Sequence[M
     nodes, links = count_nodes_and_edges(scenario.network)
     if links > _MAX_LINKS_WITHOUT_NOTE and not scenario.has_fast_path:
         yield (
-            "speed: with changing lies, liars that crash, a faulty channel, resends or a class of yours, the servers "
-            "act one by one, which can take hundreds of times as long; try a smaller network first"
+            "speed: with changing lies, liars that crash, a faulty channel, resends, signed-median or a class of "
+            "yours, the servers act one by one, which can take hundreds of times as long; try a smaller network first"
         )
 
     is_waiting_slow = nodes * min(scenario.patience, scenario.max_steps) > _MAX_IDLE_STEPS_WITHOUT_NOTE

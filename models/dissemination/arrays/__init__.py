@@ -1,4 +1,4 @@
-"""The fast path: a whole dissemination on arrays, for the built-in mechanisms and constant lies.
+"""The fast path: a whole dissemination on arrays, for most built-in mechanisms and constant lies.
 
 `Rounds` and the files in `agents/mechanisms/` are the definition. This folder computes the same `History`, to the last
 bit, without objects for servers or messages. `choice.py` decides whether a run takes this path, and `playing.py` plays

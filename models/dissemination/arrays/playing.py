@@ -19,10 +19,13 @@ _MAX_LIE = 1e150  # sums of larger prices could overflow
 def play_on_arrays(task: Task, max_rounds: int) -> History | None:
     """Return the history that `Rounds` would have at its end, or after `max_rounds`.
 
-    The task must fit the arrays. The result is None in the rare cases that only `Rounds` handles.
+    The task must fit the arrays. The result is None in the cases that only `Rounds` handles.
     """
     if not task.prices or max_rounds <= task.first_honest_round:
         return None
+    if task.observations and not task.mechanism.converges:
+        return None  # the loops for votes assume that all honest witnesses name the same price
+
     audit = task.audit_ledgers(np.full(task.guesses.shape, np.nan))
     claims = Claims(task, audit)
     if (np.abs(claims.prices) > _MAX_LIE).any():
@@ -48,7 +51,7 @@ def play_on_arrays(task: Task, max_rounds: int) -> History | None:
 def _play_opinions(task: Task, servers: Servers, truth: Truth, claims: Claims) -> History:
     from .opinions import average_opinions
 
-    opening = np.where(task.is_witness, truth.prices[:, None], task.guesses.T)
+    opening = np.where(task.is_witness, task.tabulate_observations().T, task.guesses.T)
     opening = np.where(servers.last_rounds >= servers.first_round, opening, np.nan)
     opinions = np.ascontiguousarray(np.hstack([opening, claims.prices.T]))
     trim = min(task.mechanism.f, task.network.n) if isinstance(task.mechanism, TrimmedAveraging) else -1
@@ -114,7 +117,8 @@ def _write_history(
 ) -> History:
     """Return the history of a run whose final `entries` have one row for each deal."""
     ledgers = entries.T.copy()
-    ledgers[task.is_witness & ~claims.is_liar] = task.prices
+    keeps_observation = task.is_witness & ~claims.is_liar
+    ledgers[keeps_observation] = task.tabulate_observations()[keeps_observation]
     return History(
         ledgers=ledgers,
         audit=task.audit_ledgers(ledgers),

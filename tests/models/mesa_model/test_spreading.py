@@ -107,7 +107,7 @@ def test_worth_of_a_ledger(both_paths, mechanism, conduct, cap, blank, worth, we
     assert np.mean(0.51 * beliefs**2 / 2) / 100 == pytest.approx(sellers, abs=0.0051)
 
 
-@pytest.mark.parametrize("mechanism", list(mechanisms))
+@pytest.mark.parametrize("mechanism", [name for name in mechanisms if name != "signed-median"])
 @pytest.mark.parametrize(
     "conduct", ["random", "equivocating + forging", "silent", "crash(stagger=2)", Rising()], ids=str
 )

@@ -14,6 +14,7 @@ from accord.models import PriceLedger, Seed
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+COMPILED = [name for name in mechanisms if name != "signed-median"]
 CONDUCTS = [
     "misreport(factor=1.5)",
     "misreport(factor=1.004)",
@@ -62,7 +63,7 @@ def has_used_arrays(model):
     return "rounds" not in vars(model)
 
 
-@pytest.mark.parametrize("mechanism", mechanisms)
+@pytest.mark.parametrize("mechanism", COMPILED)
 @settings(max_examples=120, deadline=None)
 @given(random=st.randoms(use_true_random=True))
 def test_both_paths_agree_on_random_graphs(mechanism, random):
@@ -107,7 +108,7 @@ def test_votes_span_several_words(traitors, conduct):
     )
 
 
-@pytest.mark.parametrize("mechanism", mechanisms)
+@pytest.mark.parametrize("mechanism", COMPILED)
 def test_news_travels_the_longest_path(mechanism):
     assert has_used_arrays(
         compare_paths(mechanism=mechanism, network="path(n=9)", witnesses=[0], max_steps=30)
