@@ -19,7 +19,7 @@ import numpy as np
 
 from .code_owners import is_user_code
 
-__all__ = ["named_in", "remembering"]
+__all__ = ["list_reachable_objects", "named_in", "remembering"]
 
 _ATOMS = {bool, int, float, complex, str, bytes, type(None), CodeType, FrameType, BuiltinFunctionType}
 _CONTAINERS = list, tuple, dict, set, frozenset, deque
@@ -40,6 +40,11 @@ def named_in(levels: Iterable[Any], model: type) -> dict[int, Any]:
         else {}
     )
     return {key: objects[key] for key in objects.keys() & reached.keys()}
+
+
+def list_reachable_objects(values: Iterable[Any], model: type) -> list[Any]:
+    """Return the objects in some values, and those that their code or that of a model can refer to."""
+    return [*_find_reachable_objects([model, *values]).values()]
 
 
 @contextmanager

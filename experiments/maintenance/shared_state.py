@@ -98,7 +98,7 @@ def _has_corrected_lie(model: SocietyRun) -> bool:
 
 def _have_liars_spoken_first(model: AgreementModel) -> bool:
     assert isinstance(model, PriceLedger)
-    return isinstance(model.rounds, ServerRounds) and model.rounds.have_liars_spoken_first
+    return isinstance(model.rounds, ServerRounds) and bool(model.rounds.forger.may_speak_first)
 
 
 def _streams(model: AgreementModel) -> set[str]:

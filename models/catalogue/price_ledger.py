@@ -17,7 +17,7 @@ If this is not certain, as with code of the user, it ends after `patience` uneve
 """
 
 from collections.abc import Collection, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from math import isnan, nan
 from typing import Any, ClassVar, Self
 from warnings import warn
@@ -56,6 +56,7 @@ from ..price_ledger.negotiation import (
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..price_ledger.setup import assign_conducts, build_dissemination_task, place_traitors
 from ..price_ledger.stage import LedgerStage
+from ..price_ledger.trial import try_plain_lies
 from ..records import Column, Detail, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
@@ -181,7 +182,8 @@ class PriceLedger(LedgerModel):
         if self.stage is None:
             return self._repeat_skipped_rounds(Rounds(task))
         if self.stage.followers:
-            return ServerRounds(task, self.stage, self.scenario.max_steps, self.stage.ask_traitor)
+            trial = partial(try_plain_lies, self)
+            return ServerRounds(task, self.stage, self.scenario.max_steps, self.stage.ask_traitor, trial)
         return Rounds(task, self.stage.ask_traitor)
 
     def _repeat_skipped_rounds(self, rounds: Rounds) -> Rounds:

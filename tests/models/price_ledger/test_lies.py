@@ -4,11 +4,13 @@ import random
 
 import accord
 import networkx as nx
+import numpy as np
 import pytest
 from accord.agents.mechanisms import Mechanism, mechanisms
 from accord.core.errors import SettingWarning
 from accord.models import PriceLedger
 
+SHARED_RNG = np.random.default_rng(4)
 LIAR = {"network": "path(n=7)", "traitors": 1, "placement": "last"}
 PATH = LIAR | {"witnesses": [0], "pairs": 1, "mechanism": "quorum(size=1)"}
 
@@ -37,6 +39,20 @@ def count_hops(inbox):
 class LateWithPositions(Late):
     def vote(self):
         self.say(self.decision, "", count_hops(self.inbox))
+
+
+class LateWithIndices(Late):
+    def vote(self):
+        self.say(self.decision, "", 0 if self.is_witness else self.inbox[0][3] + 1)
+
+
+class LateWithPassword(Late):
+    def step(self):
+        if self.is_witness or all(mail.data == "sesame" for mail in self.inbox):
+            super().step()
+
+    def vote(self):
+        self.say(self.decision, data="sesame")
 
 
 class Guessing(Mechanism):
@@ -113,19 +129,62 @@ def test_plain_lies_do_not_wait_for_the_witnesses():
     assert (outcome["false_share"], outcome["rounds"]) == (1, 6)
 
 
-def test_no_step_of_a_waiting_server_is_repeated():
-    steps = []
-
+def test_the_trial_writes_no_file(tmp_path):
     class Logging(Late):
         def step(self):
-            steps.append((self.node, self.model.steps, len(self.data)))
+            with (tmp_path / "log").open("a") as log:
+                print(self.node, self.model.steps, file=log)
             super().step()
 
-    assert run(mechanism=Logging)["false_share"] == 1
+    with pytest.warns(SettingWarning, match="the liars waited"):
+        assert run(mechanism=Logging)["false_share"] == 0.4
+    steps = (tmp_path / "log").read_text().splitlines()
     assert len(steps) == len(set(steps)) > 0
 
 
-@pytest.mark.parametrize("server", [LateWithHops, LateWithPositions])
+def test_the_trial_prints_nothing_and_disturbs_no_generator(monkeypatch, capsys):
+    def collect_draws():
+        class Drawing(Late):
+            plain = random.Random(3)  # noqa: S311
+
+            def step(self):
+                generators = random, np.random, self.random, self.model.rng, self.plain, SHARED_RNG
+                print([generator.random() for generator in generators])  # noqa: T201
+                super().step()
+
+        SHARED_RNG.bit_generator.state = np.random.PCG64(4).state
+        assert run(mechanism=Drawing)["false_share"] == 1
+        return capsys.readouterr().out
+
+    with_trial = collect_draws()
+    monkeypatch.setattr("accord.models.catalogue.price_ledger.try_plain_lies", lambda model: True)
+    assert with_trial == collect_draws()
+
+
+def test_the_trial_of_spread_leaves_the_channel_alone(monkeypatch):
+    def collect_entries():
+        society = accord.Society(**LIAR, conduct="stubborn(value=45)", channel="loss(p=0.3)", rng=1)
+        return [spread(society, Late, lies_use_channel=True) for _ in range(4)]
+
+    with_trial = collect_entries()
+    monkeypatch.setattr("accord.models.mesa_model.server_room.run_guarded_trial", lambda *_: True)
+    assert with_trial == collect_entries()
+
+
+def test_liars_in_spread_wait_if_a_trial_could_change_the_society():
+    class Reporting(Late):
+        def vote(self):
+            self.model.society.voters.append(self.node)
+            super().vote()
+
+    society = accord.Society(**LIAR, conduct="stubborn(value=45)", rng=1)
+    society.voters = []
+    with pytest.warns(SettingWarning, match="the liars waited"):
+        assert spread(society, Reporting) == [30, 30, 30, 45, 45]
+    assert sorted(society.voters) == [*range(7)]
+
+
+@pytest.mark.parametrize("server", [LateWithHops, LateWithPositions, LateWithIndices, LateWithPassword])
 def test_lies_that_need_data_wait_with_a_warning(server):
     with pytest.warns(SettingWarning, match="the liars waited"):
         assert run(mechanism=server)["false_share"] == 0.4
