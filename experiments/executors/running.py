@@ -39,7 +39,7 @@ from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_run_numbers_and_statuses, read_table
 from ..folders.store import Store
 from ..folders.writing import write_file_atomically
-from ..maintenance.earlier_plans import keep_plan_of_earlier_version
+from ..maintenance.earlier_plans import keep_earlier_ties_of_study, keep_plan_of_earlier_version
 from ..maintenance.growing import locate_points_in_larger_plan
 from ..maintenance.meanings import describe_changed_meanings, read_column_meanings
 from ..maintenance.mixtures import check_same_corrections
@@ -141,6 +141,8 @@ def run_plan(
     asked = plan  # a new folder must not inherit the points and seeds of an old one
     if out is not None:
         with suppress(CannotContinueError):  # the attempt below handles it
+            if study is not None and not overwrite:
+                asked = keep_earlier_ties_of_study(Path(out), asked, study["name"])
             plan = keep_plan_of_earlier_version(Path(out), asked)
     _log_notes_and_warnings(plan)
 

@@ -1,8 +1,10 @@
 """Plans for folders that an earlier version has begun with other points or seeds."""
 
+import logging
 from dataclasses import replace
 from pathlib import Path
 
+from ...models.placements.highest_degree import HighestDegree
 from ..designs.design import Design
 from ..designs.plan import Plan
 from ..designs.reach import SIZE
@@ -10,7 +12,9 @@ from ..folders.file_names import MANIFEST
 from ..folders.manifest import read_manifest_and_layout
 from .corrections import has_lost_control_seats
 
-__all__ = ["keep_plan_of_earlier_version"]
+__all__ = ["keep_earlier_ties_of_study", "keep_plan_of_earlier_version"]
+
+_LOG = logging.getLogger("accord")
 
 
 def keep_plan_of_earlier_version(folder: Path, plan: Plan) -> Plan:
@@ -18,6 +22,29 @@ def keep_plan_of_earlier_version(folder: Path, plan: Plan) -> Plan:
     for adapt_plan in (_keep_earlier_sizes, _keep_earlier_seats, _keep_earlier_points, _keep_earlier_seeds):
         plan = adapt_plan(folder, plan)
     return plan
+
+
+def keep_earlier_ties_of_study(folder: Path, plan: Plan, study_name: str) -> Plan:
+    """Return the plan of a study without random ties between hubs if its folder, or another part, was begun so.
+
+    Up to version 0.5.0, the studies `mechanisms` and `traitors` took the first nodes in a tie.
+    """
+    if study_name not in ("mechanisms", "traitors") or "placement" not in plan.design.levels:
+        return plan
+    if plan.format_levels_for_manifest("placement") != ("random", "highest-degree(ties=random)"):
+        return plan
+    recorded = [design.levels.get("placement") for design in _read_earlier_designs(folder, plan)]
+    if ("random", "highest-degree") not in recorded:
+        return plan
+
+    _LOG.warning(
+        "%s was begun with placement=highest-degree, and can continue only with this level; the study now uses "
+        "ties=random, which needs a new folder",
+        folder,
+    )
+    placements = (plan.design.levels["placement"][0], HighestDegree())
+    levels = {**plan.design.levels, "placement": placements}
+    return plan.with_checked_design(replace(plan.design, levels=levels))
 
 
 def _keep_earlier_seats(folder: Path, plan: Plan) -> Plan:
