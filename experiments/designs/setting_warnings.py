@@ -3,11 +3,12 @@
 import re
 from collections.abc import Iterator, Mapping, Sized
 
-from ...core.errors import NoEffectWarning, SettingWarning
+from ...core.errors import InputError, NoEffectWarning, SettingWarning, quote_value
 from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.hooks import ignored_hooks
 from ...models.parties.scenario import PartyScenario
+from ...models.placements.attribute import Attribute
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
@@ -38,6 +39,7 @@ class SettingWarnings:
         self._needed: set[str] = set()  # the same for `Scenario.idle_in_baselines`
         self._calls: dict[tuple[type, str], None] = {}  # a hook needs only one point that calls it
         self._most: dict[str, int] = {}  # the greatest number of traitors so far, by parameter
+        self._unmarked_column = ""  # a column for `placement` that marks nobody
         self._sizes: dict[str, int] = {}  # the nodes of each topology that has its default size
         self._chosen: dict[str, set[int]] = {}  # the numbers of nodes that the user gave to each topology
 
@@ -61,6 +63,8 @@ class SettingWarnings:
         self._needed |= set(scenario.idle_in_baselines).difference(map(_subject, sentences))
         for count, number in scenario.count_traitors_by_parameter().items():
             self._most[count] = max(self._most.get(count, 0), number)
+        if self._most.get("traitors") == 0 and not self._unmarked_column:
+            self._unmarked_column = _find_unmarked_column(scenario)
         network = scenario.__dict__.get("network")
         if isinstance(network, Topology) and network.size is not None:
             name, nodes = get_public_name(type(find_innermost_topology(network))), int(network.size[0])
@@ -118,6 +122,11 @@ class SettingWarnings:
         fixes = {count: f"add {count}=1" for count in _COUNTS.values()}
         if SHARE in named:
             fixes["traitors"] = f"use a larger {SHARE}"
+        if self._unmarked_column:
+            fixes["traitors"] = (
+                f"the column {quote_value(self._unmarked_column)} marks nobody, so mark the traitors there with 1, "
+                "yes, true or traitor"
+            )
         silent = (self._used - varied) | self._needed
         return [
             *ignored_hooks(self._calls),
@@ -147,6 +156,18 @@ def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[s
         for text in (each for each in texts if each not in known and "(" in each):
             if (meant := str(build_part(kind.model_fields[factor], text))) in known:
                 yield f"where: no level of {factor} is written as {text!r}; write {meant!r}"
+
+
+def _find_unmarked_column(scenario: Scenario) -> str:
+    """Return the name of the column that places the traitors if it marks nobody; otherwise an empty string."""
+    placement = vars(scenario).get("placement")
+    if not isinstance(placement, Attribute) or not isinstance(scenario, PartyScenario):
+        return ""
+    try:
+        marked = placement.marked(scenario._get_party_network())
+    except InputError:  # a run without traitors may not need the column
+        return ""
+    return "" if marked else placement.attribute
 
 
 def _subject(sentence: str) -> str:

@@ -4,6 +4,7 @@ import warnings
 from pathlib import Path
 from typing import Any
 
+import networkx as nx
 import pytest
 from accord.agents import NoEffectWarning
 from accord.analysis.reports.report import write_report
@@ -19,6 +20,22 @@ def warned(model: str, factors: dict[str, Any], **options: Any) -> list[str]:
         assert (sweep(model, factors, **options).runs["status"] == "ok").all()
     assert all(each.category is NoEffectWarning for each in said)
     return [str(each.message) for each in said]
+
+
+def test_a_column_that_marks_nobody_is_named(tmp_path: Path) -> None:
+    table = tmp_path / "people.csv"
+    table.write_text("name,liar\nAda,no\nBen,no\nCleo,no\n")
+    (sentence,) = warned("averaging", {"parties": table, "placement": "attribute(name=liar)"})
+    assert "the column 'liar' marks nobody" in sentence
+    assert "add traitors" not in sentence
+
+
+@pytest.mark.parametrize(("mark", "advice"), [(0, "'liar' marks nobody"), (1, "add traitors=1")])
+def test_more_traitors_are_advised_only_if_a_node_is_marked(mark: int, advice: str) -> None:
+    graph = nx.complete_graph(3)
+    nx.set_node_attributes(graph, {0: 0, 1: 0, 2: mark}, "liar")
+    (sentence,) = warned("averaging", {"network": graph, "placement": "attribute(name=liar)"})
+    assert advice in sentence
 
 
 def test_the_default_liar_of_a_negotiation_gets_one_warning() -> None:
