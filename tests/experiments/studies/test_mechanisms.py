@@ -34,7 +34,6 @@ def test_signatures_and_proofs_keep_their_guarantees(small):
     assert set(false.index[false == 0]) == {"signed-quorum", "merkle"}
 
 
-@pytest.mark.slow
 def test_the_page_has_the_rankings_of_the_scale_free_network():
     docs = Path(accord.__file__).resolve().parent / "docs"
     assert {panel["network"] for panel in rankings.TOPOLOGIES.values()} == set(STUDY.factors["network"])

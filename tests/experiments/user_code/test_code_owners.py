@@ -68,7 +68,7 @@ def load_town(tmp_path, monkeypatch):
 
 
 @everywhere
-@pytest.mark.parametrize("workers", [1, pytest.param(2, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("workers", [1, 2])
 def test_runs_see_named_levels_and_assigned_values(load_town, place, workers):
     town, firms = load_town(place)
     firms.RENT = 700
