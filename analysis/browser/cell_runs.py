@@ -16,6 +16,7 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
 from ...core.shell import format_shell_command
 from ...core.side_effects import guard_repeat
+from ...experiments.designs.factors import build_part
 from ...experiments.designs.levels import restore_level
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
@@ -135,6 +136,10 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     try:
         labels, contents = _read_point(result, point)
         settings = files.replace_changed_files_by_copies(labels)
+        for part in {factor.partition(".")[0] for factor in settings if "." in factor} & settings.keys():
+            field = kind.Scenario.model_fields.get(part)
+            if field is not None:  # a factor such as `protocol.k` cannot change a text with joined parts
+                settings[part] = build_part(field, settings[part])
         scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
         changed = _difference(result, contents, kind, scenario, files)
         seed = int(result._layout.design.derive_point_seeds(point, result._layout.seed))

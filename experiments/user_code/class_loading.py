@@ -23,7 +23,7 @@ from ...core.text_form import parse_text_form
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.factors import build_part
-from ..designs.levels import RECORDED_LEVEL
+from ..designs.levels import RECORDED_LEVEL, level_to_label
 from .given_classes import (
     GivenClass,
     locate_import_folder,
@@ -107,10 +107,9 @@ class ClassLoader:
         field = model.Scenario.model_fields.get(factor)
         with resolve_labels(loaded):
             part = label if field is None else build_part(field, label)
-            if isinstance(part, str) and issubclass(
-                loaded[first.label], Parameters
-            ):  # as for `tactic.accept`
-                _, values, named = parse_text_form(part)
+            # a factor such as `tactic.accept` has no field that could build its level
+            if isinstance(part, str | Mapping) and issubclass(loaded[first.label], Parameters):
+                _, values, named = parse_text_form(level_to_label(part))
                 return loaded[first.label](*values, **named)
         return part
 

@@ -203,7 +203,8 @@ def _find_code(level: Any, *, is_parameter: bool = False) -> Iterator[tuple[Any,
         kind = type(level)
         if not is_of_accord(kind) and OWN_NAME not in vars(kind):
             yield getattr(kind, "agent_class", kind), "part", get_public_name(kind)
-        yield from _find_code([*level.collect_given_parameters().values()], is_parameter=True)
+        parameters = level.collect_given_parameters() | (level.model_extra or {})
+        yield from _find_code([*parameters.values()], is_parameter=True)
     elif isinstance(level, list | tuple | dict):
         for entry in level.items() if isinstance(level, dict) else level:
             if type(entry) not in PLAIN:

@@ -256,6 +256,13 @@ def test_a_folder_without_addresses_opens_its_built_in_runs(caplog: pytest.LogCa
     assert "lacks the code of Median" in caplog.text
 
 
+def test_classes_of_single_parties_are_found() -> None:
+    conduct = {1: import_code(CLASSES).Discounter, 2: "silent"}
+    sweep("averaging", conduct=[conduct], max_steps=3, out="runs")
+    run_command("accord resume runs")
+    assert "mine.py:Discounter" in reopened(Result.open("runs"), 0, models).settings["conduct"]
+
+
 def test_a_run_file_names_a_given_class() -> None:
     model = models["generals"](protocol=import_code(OTHERS).Hasty, rng=1).run()
     write_run(model, "run.json")
