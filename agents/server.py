@@ -18,7 +18,8 @@ class Server(Host):
     """An honest server, which stores its clients' data.
 
     A subclass with a `step` can be the `protocol` of `Generals`, or the `mechanism` of `PriceLedger` and
-    `Society.spread`. As a mechanism, its first `opinion` is the price if it is a witness, and otherwise its guess.
+    `Society.spread`. As a mechanism, its first `opinion` is the observed price if it is a witness, and otherwise
+    its guess.
 
     Attributes
     ----------

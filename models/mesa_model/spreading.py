@@ -1,6 +1,6 @@
 """Spreading: one price passes from its witnesses to the agents of a `Society`, in the rounds of `dissemination`."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from itertools import accumulate, chain
 from math import inf, isnan
@@ -40,6 +40,11 @@ _SECRET = b"society"  # conducts never see it, so it need not be random
 # of the 0.01 % that we promise.
 _TOLERANCE = 1e-3
 
+_IGNORED_VALUES = (
+    "spread ignores the values of a mapping that is given as witnesses; to let each witness announce its value, also "
+    "pass the mapping as observations, and otherwise give a list of the witnesses"
+)
+
 
 def spread_price(
     society: SocietyState[_Member],
@@ -48,6 +53,7 @@ def spread_price(
     mechanism: Any,
     prices: tuple[float, float],
     *,
+    observations: Mapping[_Member, float] | None,
     head_start: bool,
     lies_use_channel: bool | None,
 ) -> dict[_Member, float | None]:
@@ -56,17 +62,20 @@ def spread_price(
     Raises
     ------
     InputError
-        If the range, the price, the witnesses, the mechanism, a switch or a conduct is invalid.
+        If the range, the price, the witnesses, an observation, the mechanism, a switch or a conduct is invalid.
     """
     low, high = _validate_price_range(prices)
-    price = _validate_price_in_range(price, low, high)
+    price = _validate_price_in_range("price", price, low, high)
+    witness_nodes = _read_witnesses(society, witnesses)
+    observed = _read_observations(society, observations, witness_nodes, low, high)
 
     task = Task(
         network=_build_network_of_links(society.at),
         mechanism=_resolve_spreading_mechanism(mechanism),
-        witnesses=_read_witnesses(society, witnesses),
+        witnesses=witness_nodes,
         conducts=_collect_price_conducts_by_node(society),
         prices=(price,),
+        observations={node: (value,) for node, value in observed.items() if value != price},
         guesses=np.full((len(society.at), 1), low / 2 + high / 2),
         hull=(np.array([low]), np.array([high])),
         tolerance=_TOLERANCE,
@@ -82,6 +91,10 @@ def spread_price(
         channel_rng=society._channel_luck,
         audits_followers=True,
     )
+    _check_commitment(task)
+    if isinstance(witnesses, Mapping) and not observations:
+        get_caution_counts(society).tell(_IGNORED_VALUES, _IGNORED_VALUES)
+
     task = freeze_first_round_lies(task, partial(_ask_traitor, society.at))
     _record_use_of_conducts(society, task)
     society._acts_of_accord.warn_of_truth_in_hear(society)
@@ -135,10 +148,10 @@ def _validate_price_range(prices: Any) -> tuple[float, float]:
     return float(ends[0]), float(ends[1])
 
 
-def _validate_price_in_range(price: Any, low: float, high: float) -> float:
+def _validate_price_in_range(name: str, price: Any, low: float, high: float) -> float:
     if not (is_finite(price) and low <= price <= high):
         raise InputError(
-            f"price={quote_value(price)} is not a number within prices=({low:g}, {high:g}); "
+            f"{name}={quote_value(price)} is not a number within prices=({low:g}, {high:g}); "
             "give one, or widen the range"
         )
     return float(price) + 0.0  # -0.0 would have another signature than 0.0
@@ -174,6 +187,42 @@ def _read_witnesses(society: SocietyState, witnesses: Iterable[Member]) -> froze
     if not nodes:
         raise InputError("witnesses is empty, so nobody knows the price; give at least one agent")
     return frozenset(nodes)
+
+
+def _read_observations(
+    society: SocietyState, observations: object, witnesses: frozenset[int], low: float, high: float
+) -> dict[int, float]:
+    """Return the given observations by node."""
+    if observations is None:
+        return {}
+    if not isinstance(observations, Mapping):
+        raise InputError(
+            f"observations={quote_value(observations)} is not a mapping from witnesses to numbers; "
+            "give one, such as dict(zip(witnesses, values))"
+        )
+
+    by_node = {}
+    for agent, value in observations.items():
+        if not society._is_agent_on_a_node(agent):
+            raise InputError(
+                f"observations: {quote_value(agent)} is not an agent with a node in this society; "
+                "use the witnesses themselves as keys"
+            )
+        if agent.node not in witnesses:
+            raise InputError(
+                f"observations: agent {agent.label} is not a witness; add it to witnesses, or remove its observation"
+            )
+        by_node[agent.node] = _validate_price_in_range(f"observations[agent {agent.label}]", value, low, high)
+    return by_node
+
+
+def _check_commitment(task: Task) -> None:
+    """Raise InputError if the mechanism commits to a price that a witness has not observed."""
+    if task.observations and task.commitment is not None:
+        raise InputError(
+            f"observations differ from the price, but the trusted root of mechanism={task.mechanism} commits to one "
+            "value; remove the observations, or use signed-median"
+        )
 
 
 def _build_network_of_links(agents: Sequence[Member]) -> Network:

@@ -22,6 +22,7 @@ from .activity import ActivityWatch
 from .entries import read_ledger_price
 from .forging import Forger
 from .warnings import ServerWarnings
+from .watched_root import WatchedRoot
 
 __all__ = ["ServerRounds"]
 
@@ -57,7 +58,8 @@ class ServerRounds(Rounds):
         """Give each agent what it knows at the start, and call its ``__init__``."""
         task, stage = self.task, self._stage
         book = Ledger([self._price])
-        root, proof = book.root, book.proof(0)
+        self._root = WatchedRoot(book.root) if task.observations else book.root
+        proof = book.proof(0)
         witnesses = NodeSet(task.witnesses)
         for node, agent in stage.followers.items():
             if not hasattr(type(agent), "witnesses"):  # the class may use this name for something else
@@ -65,11 +67,17 @@ class ServerRounds(Rounds):
 
             knows_price = node in task.witnesses or node in self.lies
             guess = float(task.guesses[node, 0]) if task.prices else nan
-            known: dict[str, Any] = {"root": root, "proof": proof if knows_price else None, "inbox": ()}
+            known: dict[str, Any] = {"root": self._root, "proof": proof if knows_price else None, "inbox": ()}
             known["is_witness"] = node in task.witnesses if agent is stage.liars.get(node) else knows_price
-            vars(agent).update(known, decision=None, _opinion_of_accord=self._price if knows_price else guess)
+            opinion = self._get_known_price(node) if knows_price else guess
+            vars(agent).update(known, decision=None, _opinion_of_accord=opinion)
             self._run_agent_code(agent, stage.initialise_agent)
             stage.names.check(agent, **known)
+
+    def _get_known_price(self, node: int) -> float:
+        """Return the observation of a witness, or the true price for a liar."""
+        observed = self.task.observations.get(node)
+        return self._price if observed is None or node in self.lies else observed[0]
 
     def play_round(self, give_turn: Callable[[int], None]) -> None:
         """Play one round, and after the last one, warn of prices that the ledgers do not show."""
@@ -163,6 +171,8 @@ class ServerRounds(Rounds):
             call(agent, *arguments)
         finally:
             stage.effects = None
+        if isinstance(self._root, WatchedRoot):
+            self._root.refuse_use(agent)
 
         self._unsent[agent.node] += [effect for effect in effects if type(effect) is Send]
         decisions = [effect.value for effect in effects if type(effect) is Decide]
@@ -177,7 +187,7 @@ class ServerRounds(Rounds):
             if node in self.lies:
                 continue
             if node in task.witnesses:
-                ledgers[node] = self._price
+                ledgers[node] = self._get_known_price(node)
             elif min(self.post.clock, task.last_rounds[node]) >= task.first_honest_round:
                 ledgers[node] = read_ledger_price(agent)
         return ledgers

@@ -25,6 +25,10 @@ _FALSE_WITNESS = (
     "a witness of the class {} ended with a false price, but the results assume that honest witnesses keep the true "
     "one; let only servers without is_witness change their price"
 )
+_ABANDONED_OBSERVATION = (
+    "a witness of the class {} ended with a price other than its observation, but spread returns the observation as "
+    "its entry; let only servers without is_witness change their price"
+)
 _ENDED_TOO_EARLY = (
     "settles = True in {} ended the rounds with missing entries, although a server was still drawing random numbers or "
     "changing a numeric attribute; remove settles, so that the servers have time to act"
@@ -56,10 +60,11 @@ class ServerWarnings:
 
     def warn_of_unrecorded_prices(self, tolerance: float) -> None:
         """Warn of witnesses with a false price, and of opinions that never became decisions."""
-        price = self._task.prices[0]
+        sentence = _ABANDONED_OBSERVATION if self._task.observations else _FALSE_WITNESS
         for node, agent in self._honest.items():
+            price = self._task.get_observed_prices(node)[0]
             if node in self._task.witnesses and abs(read_ledger_price(agent) - price) > tolerance:
-                self._names.tell(_FALSE_WITNESS.format(type(agent).__name__))
+                self._names.tell(sentence.format(type(agent).__name__))
         for agent in self._list_servers_with_only_opinions():
             self._names.tell(_NO_DECISION.format(type(agent).__name__))
 
