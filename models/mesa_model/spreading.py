@@ -68,6 +68,7 @@ def spread_price(
     price = _validate_price_in_range("price", price, low, high)
     witness_nodes = _read_witnesses(society, witnesses)
     observed = _read_observations(society, observations, witness_nodes, low, high)
+    differing = {node: (value,) for node, value in observed.items() if value != price}
 
     task = Task(
         network=_build_network_of_links(society.at),
@@ -75,7 +76,7 @@ def spread_price(
         witnesses=witness_nodes,
         conducts=_collect_price_conducts_by_node(society),
         prices=(price,),
-        observations={node: (value,) for node, value in observed.items() if value != price},
+        observations=differing,
         guesses=np.full((len(society.at), 1), low / 2 + high / 2),
         hull=(np.array([low]), np.array([high])),
         tolerance=_TOLERANCE,
