@@ -165,6 +165,11 @@ NAMES: dict[str, dict[str, Entry]] = {
         "trust_parts": Alias("import_trusted_parts"),
         "origins": Alias("collect_part_origins"),
     },
+    "experiments.sharing.bundle_texts": {
+        "constraints": Alias("experiments.sharing.bundle_versions:format_constraints"),
+        "packages_of": Alias("experiments.sharing.bundle_versions:list_imported_packages"),
+        "study": Alias("experiments.sharing.bundle_study:format_study"),
+    },
     "experiments.user_code.provenance": {
         "accord_code": Alias("fingerprint_accord_code"),
         "command": Alias("get_command_and_platform"),
@@ -173,8 +178,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "told_apart": Alias("experiments.user_code.origins:describe_differing_versions"),
         **{
             name: Alias(f"experiments.user_code.user_modules:{name}")
-            for name in ("OWN_PACKAGE", "imported_names", "is_users_file", "loaded_source")
+            for name in ("OWN_PACKAGE", "imported_names", "loaded_source")
         },
+        "is_users_file": Alias("core.code_owners:is_local_file"),
         "model_sources": Wrapper(
             "folders:model_sources", "accord.experiments.user_code.origins.list_edited_user_code_names"
         ),

@@ -1,26 +1,23 @@
-"""The texts that accord adds to an archive of results: a README, the exact versions, and the study as a TOML file."""
+"""The README of an archive, which says how to install accord and repeat the runs."""
 
-import ast
-import json
 import re
-import sys
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from importlib.metadata import PackageNotFoundError, packages_distributions, requires, version
 from pathlib import Path
 from typing import Any
 
-from ...core.errors import InputError
+import numpy as np
+
 from ...core.shell import format_shell_command
-from ...core.text_form import parse_text_form
 from ..result import Result
-from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes, rename_label
+from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
 from ..user_code.model_source import locate_source_copies
 from ..user_code.origins import describe_differing_versions
-from ..user_code.stored_files import HERE, renamed
-from ..user_code.user_modules import imported_names
+from ..user_code.own_parts import select_named_parts
+from .bundle_study import format_study
+from .bundle_versions import find_main_session
 
-__all__ = ["constraints", "packages_of", "question_readme", "readme", "study"]
+__all__ = ["question_readme", "readme"]
 
 _README = """# {title}
 
@@ -123,10 +120,10 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
     repeat = ""
     if options is not None:
         code = f"{format_shell_command(*options)}  " if options else ""
-        repeat = _REPEAT.format(run=_first_run(result), code=code)
+        repeat = _REPEAT.format(run=_choose_run(result), code=code)
     text += _CONTINUE.format(repeat=repeat)
 
-    toml = study(manifest)
+    toml = format_study(manifest)
     consent = (
         ".\nIt runs code of the authors, so first remove the `#` before `model`"
         if "\n# model" in toml
@@ -198,7 +195,7 @@ def question_readme(
     options = _list_code_options(first, manifest, Path(place))
     replay = ""
     if options is not None:
-        command = format_shell_command("accord", "replay", place, _first_run(first), *options)
+        command = format_shell_command("accord", "replay", place, _choose_run(first), *options)
         replay = f"{command}  # repeat a run, and compare it with its record\n"
     return text + _CONTINUE_QUESTION.format(sweep=place, replay=replay)
 
@@ -217,10 +214,10 @@ def _beginning(
     if options is not None and not all(given.obstacle for given in classes):
         named = ["--model", _from_above(model, inside)] if ".py:" in model else []
         named += _name_files(classes, inside)
-        commands.append(format_shell_command("accord", "replay", place, _first_run(first), *named))
+        commands.append(format_shell_command("accord", "replay", place, _choose_run(first), *named))
     elif ":" in model and not any(given.form == "model" for given in classes):
         code = locate_source_copies(inside, manifest.get("source", {})).as_posix()
-        commands.append(_naming(_from_above(model, inside), place, _first_run(first), code))
+        commands.append(_naming(_from_above(model, inside), place, _choose_run(first), code))
     text = _README.format(
         **words,
         runs=", ".join(f"{count:,} {status}" for status, count in counts.items()),
@@ -240,8 +237,24 @@ def _from_above(address: str, sweep: Path) -> str:
     return f"{sweep.as_posix()}/{address}" if ".py:" in address and sweep.parts else address
 
 
-def _first_run(result: Result) -> int:
-    return int(next(iter(result.runs["run"]), 0))
+def _choose_run(result: Result) -> int:
+    """Return the run that readers should repeat: the first of those that use the most parts of the authors."""
+    runs = result.runs["run"].to_numpy()
+    classes = read_given_classes(result.manifest)
+    parts = result.manifest.get("parts", {})
+    if not len(runs) or not (classes or parts):
+        return int(next(iter(runs), 0))
+
+    points = runs // result.replicates
+    uses = np.zeros(len(runs), dtype=int)
+    for factor, places in result._layout.design.find_level_indices(points).items():
+        levels = result.manifest["identity"]["factors"][factor]
+        own = [place for place, level in enumerate(levels) if select_named_parts(parts, {factor: level})]
+        own += [place for given in classes for place in given.levels.get(factor, ())]
+        uses += np.isin(places, own)
+
+    uses[result.runs["status"] != "ok"] = -1
+    return int(runs[uses.argmax()])
 
 
 def _naming(model: str, sweep: str, run: int, code: str) -> str:
@@ -254,134 +267,9 @@ def _naming(model: str, sweep: str, run: int, code: str) -> str:
     return path + format_shell_command("accord", "replay", sweep, run, "--model", model)
 
 
-def constraints(result: Result, packages: Iterable[str]) -> str:
-    """Return the versions of the packages that computed the runs, as a constraints file for pip.
-
-    The results have the versions of the packages that can change or store their numbers. If the same versions are
-    installed here, the file also has the versions of all other packages that accord and the given packages need.
-    """
-    session = _main_session(result)
-    recorded = {name: each for name, each in session["versions"].items() if name not in ("python", "accord")}
-    installed = _find_installed_versions(["accord", *packages])
-    same = all(installed.get(name) == each for name, each in recorded.items())
-    versions = (
-        installed
-        if same
-        else {**{name: installed[name] for name in packages if name in installed}, **recorded}
-    )
-    lines = [f"# accord {session['versions']['accord']} and Python {session['versions']['python']}"]
-    return (
-        "\n".join([*lines, *(f"{name}=={versions[name]}" for name in sorted(versions) if name != "accord")])
-        + "\n"
-    )
-
-
-def packages_of(code: Mapping[str, bytes]) -> list[str]:
-    """Return the installed packages that Python files import, and that accord does not need itself.
-
-    >>> packages_of({"mine.py": b"import json, numpy, other", "other.py": b"from hypothesis import given"})
-    ['hypothesis']
-    """
-    names: set[str] = set()
-    for content in code.values():
-        try:
-            names |= {each.partition(".")[0] for each in imported_names(ast.parse(content), "")}
-        except (SyntaxError, ValueError):  # a compiled module
-            continue
-    names -= {"accord", *sys.stdlib_module_names}
-    known = packages_distributions() if names else {}  # it reads the list of files of each installed package
-    wanted = {each for name in names for each in known.get(name, ())}
-    return sorted(wanted - _find_installed_versions(["accord"]).keys())
-
-
-def study(manifest: Mapping[str, Any]) -> str:
-    """Return the TOML file of a study that repeats a sweep. It is empty if such a file cannot describe the sweep.
-
-    If the sweep needs the authors' code, the line with the model is a comment. accord therefore imports this code only
-    if a user has chosen it.
-    """
-    plan, about = manifest["plan"], manifest.get("study") or {}
-    factors, parts = plan["factors"], manifest.get("parts", {})
-    if plan["side_by_side"] or any(None in levels for levels in factors.values()):
-        return ""  # TOML has no null, and studies cannot pair levels
-    if "listed_seeds" in plan:
-        return ""  # a study has one seed
-    factors = renamed(factors, {name: each["address"] for name, each in parts.items()})
-    classes = read_given_classes(manifest)
-    model = next((given.address for given in classes if given.form == "model"), plan["model"])
-    if list_unlisted_code(manifest) or any(given.obstacle or "/" in given.key for given in classes):
-        return ""  # a study can name only files that can be imported alone
-    try:
-        factors = _insert_addresses(factors, manifest)
-    except InputError:
-        return ""
-    own = ":" in model or bool(parts or classes)
-    fields = {
-        "question": about.get("question", ""),
-        "model": model,
-        "replicates": plan["replicates"],
-        "seed": plan["seed"],
-        "record": plan["record"],
-        **{name: about[name] for name in ("measures", "figures") if about.get(name)},
-        "where": plan["where"] or None,
-        "answer": manifest.get("study_answer"),
-    }
-    lines = [f"{name} = {_toml(each)}" for name, each in fields.items() if each is not None]
-    if own:
-        lines[1] = f"# this study runs code of its authors; read it, and then remove the next #\n# {lines[1]}"
-    lines += ["", "[factors]", *(f"{json.dumps(name)} = {_toml(each)}" for name, each in factors.items())]
-    if plan.get("control"):
-        lines += [
-            "",
-            "[control]",
-            *(f"{json.dumps(name)} = {_toml(factors[name][-1])}" for name in plan["control"]),
-        ]
-    return "\n".join(lines) + "\n"
-
-
-def _insert_addresses(factors: Mapping[str, list[Any]], manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
-    """Return the levels with the addresses of the classes that the sweep got as objects."""
-    levels = {factor: list(labels) for factor, labels in factors.items()}
-    for given in read_given_classes(manifest):
-        for factor, places in given.levels.items():
-            contents = manifest["identity"]["factors"][factor]
-            for place in places:
-                levels[factor][place] = rename_label(
-                    levels[factor][place], contents[place], given, given.address
-                )
-    return levels
-
-
-def _toml(value: Any) -> str:
-    """Return a value in TOML. The paths of copies are relative to the file."""
-    if isinstance(value, str) and HERE in value and "(" in value:
-        name, _, named = parse_text_form(value)
-        return _toml({"name": name, **named})
-    if isinstance(value, Mapping):
-        keys = {name: name if name.isidentifier() else json.dumps(name) for name in value}
-        return (
-            "{"
-            + ", ".join(f"{keys[name]} = {_toml(value[name])}" for name in value if value[name] is not None)
-            + "}"
-        )
-    if isinstance(value, list | tuple):
-        return "[" + ", ".join(map(_toml, value)) + "]"
-    if isinstance(value, float):
-        return repr(value)  # TOML also has inf and nan
-    return json.dumps(value.removeprefix(HERE) if isinstance(value, str) else value)
-
-
-def _main_session(result: Result) -> Mapping[str, Any]:
-    """Return the session that computed most runs."""
-    main: Mapping[str, Any] = max(
-        result.sessions, key=lambda each: sum(last - first + 1 for first, last in each["runs"])
-    )
-    return main
-
-
 def _origin(result: Result) -> Iterator[str]:
     """Yield the lines of a list that says which versions computed the runs."""
-    session = _main_session(result)
+    session = find_main_session(result)
     versions, commit = session["versions"], session["git"]
     yield f"- **Python**: {versions['python']}"
     dirty = ", with uncommitted changes" if commit and commit["dirty"] else ""
@@ -391,20 +279,3 @@ def _origin(result: Result) -> Iterator[str]:
     )
     if len(others) > 1:
         yield f"- **Different versions** computed the runs: {'; '.join(others)}"
-
-
-def _find_installed_versions(names: Iterable[str]) -> dict[str, str]:
-    """Return the installed versions of packages, and of all packages that they need."""
-    found: dict[str, str] = {}
-    waiting = list(names)
-    while waiting:
-        name = re.sub(r"[-_.]+", "-", waiting.pop()).lower()
-        if name in found:
-            continue
-        try:
-            found[name] = version(name)
-            needed = requires(name) or []
-        except PackageNotFoundError:  # needed only by other systems or versions of Python
-            continue
-        waiting += [re.split(r"[^\w.-]", each, maxsplit=1)[0] for each in needed if "extra ==" not in each]
-    return found

@@ -43,7 +43,9 @@ from ..user_code.given_classes import GivenClass, describe_unlisted_code, read_g
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
 from ..user_code.stored_files import HERE, renamed, with_absolute_paths, without_folders
-from .bundle_texts import constraints, packages_of, question_readme, readme, study
+from .bundle_study import format_study
+from .bundle_texts import question_readme, readme
+from .bundle_versions import format_constraints, list_imported_packages
 from .run_file import run_text
 
 __all__ = ["bundle"]
@@ -137,10 +139,10 @@ def _warn_of_old_report(result: Result) -> None:
 
 def _sweep_files(content: "_Content") -> Files:
     """Yield the files of the archive of a sweep."""
-    manifest, packages = content.new_manifest(), packages_of(content.code)
+    manifest, packages = content.new_manifest(), list_imported_packages(content.code)
     yield "README.md", readme(content.result, manifest, packages).encode()
-    yield "constraints.txt", constraints(content.result, packages).encode()
-    if text := study(manifest):
+    yield "constraints.txt", format_constraints(content.result, packages).encode()
+    if text := format_study(manifest):
         yield "study.toml", text.encode()
     yield ATTRIBUTES, UNCONVERTED
     yield from content.files()
@@ -149,11 +151,11 @@ def _sweep_files(content: "_Content") -> Files:
 def _question_files(folder: Path, contents: "list[_Content]") -> Files:
     """Yield the files of the archive of an attack, a fit or a threshold."""
     places = [each.result.folder.relative_to(folder).as_posix() for each in contents]
-    packages = packages_of({key: code for each in contents for key, code in each.code.items()})
+    packages = list_imported_packages({key: code for each in contents for key, code in each.code.items()})
     first = contents[0]
     sweeps = {place: each.result for place, each in zip(places, contents, strict=True)}
     yield "README.md", question_readme(folder, sweeps, first.new_manifest(), packages).encode()
-    yield "constraints.txt", constraints(first.result, packages).encode()
+    yield "constraints.txt", format_constraints(first.result, packages).encode()
     yield ATTRIBUTES, UNCONVERTED
     for name, path in _found(folder, (QUESTION, "search/*.json")).items():
         yield name, json.dumps(first.without_paths(read_search_file(path)), indent=2).encode()

@@ -248,9 +248,8 @@ def _insert_classes(label: Any, content: Any, loaded: Mapping[str, Any]) -> Any:
         return label
 
     if label in loaded:
-        if (
-            content is not None
-        ):  # the label and the checksum depend on the module, which can now be another one
+        # the label and the checksum depend on the module, which can now be another one
+        if content is not None:
             setattr(loaded[label], RECORDED_LEVEL, (label, content))
         return loaded[label]
     if label.startswith("{"):

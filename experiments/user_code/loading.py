@@ -11,6 +11,7 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any
 
+from ...core.code_owners import is_local_module
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
@@ -19,7 +20,7 @@ from ...models.catalogue import models
 from ...models.mesa_model import adapted
 from .model_source import ModelSource, locate_source_copies
 from .own_modules import compiled, is_own_module, module_name, offer
-from .user_modules import OWN_PACKAGE, is_outdated, is_users, loaded_source
+from .user_modules import OWN_PACKAGE, is_outdated, loaded_source
 
 __all__ = [
     "check_sweeps_are_allowed",
@@ -319,7 +320,9 @@ def _read(path: Path) -> Any:
         raise InputError(f"{path}, line {line}: {type(error).__name__}: {error}{way_out}") from error
     loaded_source(module, source)
     new = [sys.modules[key] for key in sys.modules.keys() - before]
-    own = [each for each in new if type(each) is ModuleType and is_users(each) and not is_outdated(each)]
+    own = [
+        each for each in new if type(each) is ModuleType and is_local_module(each) and not is_outdated(each)
+    ]
     _loaded_with.setdefault(name, []).extend(own)
     return module
 

@@ -19,9 +19,10 @@ from importlib.machinery import ModuleSpec, PathFinder
 from pathlib import Path
 from types import ModuleType
 
+from ...core.code_owners import is_local_file
 from ...models.files import as_recorded, has_checksum, line_end_forms
 from ..folders.writing import write_file_atomically
-from .user_modules import imported_names, is_users_file, loaded_source
+from .user_modules import imported_names, loaded_source
 
 __all__ = ["ModelSource", "locate_source_copies"]
 
@@ -72,7 +73,7 @@ class ModelSource:
                 path = Path(spec.origin or "")
                 if not path.is_file():  # a folder without __init__.py, or a built-in module
                     continue
-                if name != place and not is_users_file(module, str(path)):
+                if name != place and not is_local_file(module, str(path)):
                     break
                 package = spec.submodule_search_locations is not None
                 key = f"{module.replace('.', '/')}{'/__init__' if package else ''}{path.suffix}"
@@ -173,7 +174,7 @@ def _found(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, boo
         finders = (finder.find_spec(module, where) for finder in sys.meta_path)
         spec = spec or next(filter(None, finders), None)
         # a folder without __init__.py is a package without origin, which any other module replaces
-        is_installed = spec is not None and spec.origin and not is_users_file(module, spec.origin)
+        is_installed = spec is not None and spec.origin and not is_local_file(module, spec.origin)
         own = PathFinder.find_spec(module, [folder]) if end == 1 and folder and not is_installed else None
         is_local = own is not None and (spec is None or _places(spec) != _places(own))
         spec = own or spec

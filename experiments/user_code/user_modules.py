@@ -1,4 +1,4 @@
-"""The user's modules: which modules they are, what they import, and the text from which they were loaded."""
+"""The user's modules: what they import, and the text from which they were loaded."""
 
 import ast
 from contextlib import suppress
@@ -6,10 +6,7 @@ from importlib.util import resolve_name
 from pathlib import Path
 from types import ModuleType
 
-from ...core.code_owners import is_local_file as is_users_file
-from ...core.code_owners import is_local_module as is_users
-
-__all__ = ["OWN_PACKAGE", "imported_names", "is_outdated", "is_users", "is_users_file", "loaded_source"]
+__all__ = ["OWN_PACKAGE", "imported_names", "is_outdated", "loaded_source"]
 
 
 OWN_PACKAGE = "accord_model_"

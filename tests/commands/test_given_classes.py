@@ -27,6 +27,7 @@ from accord.experiments import bundle, compare, read_run, resume, write_run
 from accord.experiments.folders.store import Store
 from accord.experiments.user_code.loading import load_model
 from accord.experiments.user_code.own_modules import FINDER
+from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models.catalogue import models
 
 TUTORIAL = (Path(__file__).parents[2] / "docs" / "tutorial.md").read_text(encoding="utf-8")
@@ -62,6 +63,13 @@ class Town(mesa.Model):
     def step(self):
         self.datacollector.collect(self)
         self.running = False
+"""
+SOCIETY = """
+class Village(accord.Society):
+    def step(self):
+        ledger = self.spread(50, witnesses=list(self.at)[:5], mechanism=Cautious, prices=(0, 100))
+        for agent in self.at:
+            agent.gain += (ledger[agent] or 1) * self.random.random()
 """
 
 
@@ -276,3 +284,28 @@ def test_the_command_of_a_page_names_the_file_of_the_model() -> None:
     playback = Playback(load_model("lab/mine.py:Town"), Address("town"))
     run_command(SmallSweep(playback, {"size": "1,3"}, replicates=1).command)
     assert Result.open("results/town").runs["size"].tolist() == [1, 3]
+
+
+def test_the_command_of_a_page_repeats_the_runs_of_a_society() -> None:
+    Path("lab").mkdir()
+    Path("lab/mine.py").write_text(CLASSES + SOCIETY)
+    conduct = import_classes_and_rename_levels("lab/mine.py:Discounter")
+    address = Address("village", {"max_steps": "1", "conduct": conduct}, seed=3)
+    page = SmallSweep(Playback(load_model("lab/mine.py:Village"), address), {"traitors": "0,3"}, replicates=2)
+    list(page.compute())
+    shown = [float(text) for cell in ((0,), (1,)) for text in page.texts(cell, "honest_gain")]
+
+    run_command(page.command)
+    assert len(set(shown)) == 4
+    assert Result.open("results/village").runs["honest_gain"].tolist() == pytest.approx(shown, rel=0.005)
+
+
+@pytest.mark.parametrize("is_text", [False, True])
+def test_readers_replay_a_run_with_the_code_of_the_authors(
+    is_text: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    mine = import_code(OTHERS)
+    rules = ["linear", "mine.py:Median" if is_text else mine.Median]
+    sweep("averaging", rule=rules, max_steps=[2, 3], replicates=3, out="runs")
+    send_to_reader(monkeypatch)
+    assert set(re.findall(r"accord replay \. (\d+)", Path("README.md").read_text())) == {"6"}

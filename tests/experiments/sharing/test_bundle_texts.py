@@ -8,7 +8,9 @@ from typing import Any
 import pytest
 from accord.experiments import Result, compare, read_study, sweep
 from accord.experiments.designs.design import paired
-from accord.experiments.sharing.bundle_texts import constraints, readme, study
+from accord.experiments.sharing.bundle_study import format_study
+from accord.experiments.sharing.bundle_texts import readme
+from accord.experiments.sharing.bundle_versions import format_constraints
 
 
 @pytest.fixture
@@ -29,17 +31,17 @@ def result(tmp_path: Path) -> Result:
 
 
 def test_the_study_repeats_the_sweep(result: Result, tmp_path: Path) -> None:
-    (tmp_path / "study.toml").write_text(study(result.manifest))
+    (tmp_path / "study.toml").write_text(format_study(result.manifest))
     assert compare(result, read_study(tmp_path / "study.toml").run()).empty
 
 
 def test_some_sweeps_are_no_study(tmp_path: Path) -> None:
-    assert study(sweep("averaging", {"max_steps": [None, 2]}).manifest) == ""
-    assert study(sweep("averaging", paired({"max_steps": [1, 2], "traitors": [0, 1]})).manifest) == ""
+    assert format_study(sweep("averaging", {"max_steps": [None, 2]}).manifest) == ""
+    assert format_study(sweep("averaging", paired({"max_steps": [1, 2], "traitors": [0, 1]})).manifest) == ""
 
 
 def test_the_versions_are_those_of_the_runs(result: Result) -> None:
-    here = constraints(result, ["hypothesis"]).splitlines()
+    here = format_constraints(result, ["hypothesis"]).splitlines()
     assert {f"numpy=={version('numpy')}", f"hypothesis=={version('hypothesis')}"} <= {*here}
     assert f"pydantic-core=={version('pydantic-core')}" in here  # pydantic needs it
     path = result.folder / "manifest.json"
@@ -47,7 +49,7 @@ def test_the_versions_are_those_of_the_runs(result: Result) -> None:
     manifest["sessions"][0]["versions"] |= {"python": "3.12.1", "numpy": "2.2.0"}
     path.write_text(json.dumps(manifest))
     older = Result.open(result.folder)
-    lines = constraints(older, []).splitlines()
+    lines = format_constraints(older, []).splitlines()
     assert lines[0].endswith("Python 3.12.1")
     assert "numpy==2.2.0" in lines
     assert not [each for each in lines if each.startswith("pydantic-core")]  # this version may not fit

@@ -122,7 +122,7 @@ def test_nothing_is_written_if_something_is_wrong(home: Path, monkeypatch: pytes
     with pytest.raises(InputError, match=r"an archive must end in .zip; use .*out.zip"):
         bundle(out, home / "out.tar")
     with monkeypatch.context() as patch:
-        patch.setattr(module, "constraints", stopped)
+        patch.setattr(module, "format_constraints", stopped)
         with pytest.raises(KeyboardInterrupt):
             bundle(out)
     (copy,) = out.glob("files/*/ring.csv")
