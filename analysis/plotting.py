@@ -58,13 +58,20 @@ def plot(
         If the object cannot be drawn, or if a column does not exist. The message names a call that works.
     """
     if isinstance(drawn, Result):
+        from .runs.renamed_columns import find_meant_column
+        from .statistics.of_result import column_names
         from .sweep_plots.picture import draw
 
         if len(columns) > 1:
             raise InputError(
                 'plot takes one column, or one list; name factors as in plot("steps", x="traitors", by="rule")'
             )
-        return draw(drawn, *columns, ax=ax, width=width, **options)
+
+        chosen = columns[0] if columns else options.pop("y", None)
+        given_names = [] if chosen is None else column_names([chosen])
+        by_step = str(options.get("x")) == "step"
+        names = [find_meant_column(drawn, name, by_step=by_step) for name in given_names]
+        return draw(drawn, names, ax=ax, width=width, **options)
     if isinstance(drawn, mesa.Model):
         panel = options.pop("panel", None)
         if columns or options:

@@ -81,10 +81,14 @@ def plot(
     check_sweep(folder)
     import_libraries()
     from accord.analysis.reports import shown
+    from accord.analysis.runs.renamed_columns import find_meant_column
     from accord.experiments import Result
 
     result = Result.open(folder, model)
     study = shown.study_of(result)
+    measures = catalogue("measure")
+    measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure or ()]
+
     columns, asked = list[str](), list[str]()
     for kind, names in (("measure", measure), ("figure", figure)):
         if names:

@@ -15,6 +15,7 @@ from ..labels import heading, headings, number
 from ..runs.headlines import headlines
 from ..runs.level_names import name_levels
 from ..runs.outcomes import one_replicate
+from ..runs.renamed_columns import find_meant_column
 from ..statistics.by_factor import drawn_factors
 from ..statistics.endings import describe_violation_steps, title_of
 from ..statistics.excerpts import excerpt, left_out
@@ -90,6 +91,7 @@ def printable_summary(
     versus: Mapping[str, Any] | None = None,
 ) -> pd.DataFrame:
     """Return the table that `Result.summary` documents. It keeps the levels of the runs, but prints their labels."""
+    columns = [find_meant_column(result, name) for name in column_names(columns)]
     table = summary_of(result, columns, against, versus)
     names = column_names(columns) or headlines(result).names
     table = _name_factors(result, table, names)
@@ -111,6 +113,7 @@ def latex_of(
     versus: Mapping[str, Any] | None = None,
 ) -> str:
     """Return the table that `Result.latex` documents."""
+    columns = [find_meant_column(result, name) for name in column_names(columns)]
     result, names = result.without_absolute_paths(), column_names(columns)
     return latex_table(result, summary_of(result, names, against, versus), names or headlines(result).names)
 

@@ -1,0 +1,53 @@
+"""Renamed columns: find a user's result whose name was taken, so that its column ends in `_reported`."""
+
+from logging import getLogger
+
+import pandas as pd
+
+from ...experiments.result import Result
+from .outcomes import properties
+from .quantities import quantities
+from .reporters import reporters
+
+__all__ = ["find_meant_column"]
+
+_IDENTIFIERS = {"run", "control", "replicate", "seed", "model_seed"}
+
+
+def find_meant_column(result: Result, name: str, *, by_step: bool = False) -> str:
+    """Return the column that a user means by the name of a result.
+
+    A name such as `error` leads to the renamed column, because accord's own has no mean. A factor or a result such as
+    `steps` keeps its meaning, and the logger "accord" points to the renamed column. With `by_step`, a column of the
+    steps comes first.
+    """
+    if by_step and name not in ("run", "step") and name in result.columns.get("steps", ()):
+        return name
+
+    columns = {*result.runs.columns, *reporters(result)}
+    renamed = f"{name}_reported"
+    if renamed not in columns:
+        return name
+
+    declared = result.columns["runs"].get(name)
+    if name not in result.factors and declared is not None and declared.meaning == name:
+        return name  # both are the user's, such as `income` and `income_reported`
+    while f"{renamed}_reported" in columns:
+        renamed += "_reported"
+
+    if not _has_own_meaning(result, name):
+        return renamed
+    getLogger(__name__).warning(
+        "%s is a column of the sweep itself; for your reporter, use %s", name, renamed
+    )
+    return name
+
+
+def _has_own_meaning(result: Result, name: str) -> bool:
+    """Return whether a name is that of a factor, or of a result that can be drawn or summarised."""
+    runs = result.runs
+    if name in result.factors or name in quantities or name in properties(result):
+        return True
+    if name in runs:
+        return name not in _IDENTIFIERS and pd.api.types.is_numeric_dtype(runs[name])
+    return name in reporters(result) or (name != "step" and name in result.columns.get("steps", ()))
