@@ -515,6 +515,8 @@ class Result(Summarised):
     def replay(self, run: int, model: type[AgreementModel] | str | None = None) -> AgreementModel:
         """Repeat a run and return the finished model, so that you can examine its state.
 
+        Your own Mesa model or society is the attribute `mesa_model` of the returned model.
+
         Parameters
         ----------
         run
