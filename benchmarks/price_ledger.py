@@ -85,7 +85,7 @@ def time_study() -> str:
     options = {"where": study.where, "replicates": study.replicates, "seed": study.seed, "record": ()}
     run_study = partial(sweep, study.model, study.factors, **options, progress=False)
     (arrays,) = fastest(1, run_study)
-    with patch.object(PriceLedger, "_can_use_arrays", lambda _: False):
+    with patch.object(PriceLedger, "can_skip_steps", new=False):
         (agents,) = fastest(1, run_study)
     return (
         f"study mechanisms: {arrays:.1f} s, and {agents / arrays:.1f} times as fast as the agents (target: 5)"

@@ -20,7 +20,9 @@ def _spread_prices(society: Any, panels: list[list[Any]], mechanism: str) -> lis
 
 
 def _avoid_arrays(work: Callable[[], Any]) -> Any:
-    with patch.object(playing, "are_arrays_worthwhile", lambda *_: False):
+    with patch.multiple(
+        playing, are_arrays_worthwhile=lambda *_: False, can_use_array_rounds=lambda _: False
+    ):
         return work()
 
 

@@ -9,6 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from .audit import Audit, Tally
+from .task import Task
 
 __all__ = ["Ending", "History"]
 
@@ -59,6 +60,14 @@ class History:
     def last_change(self) -> int:
         """The latest round in which a learner recorded or revised a price; 0 if there is none."""
         return self.find_last_round(lambda tally: tally.movement > 0)
+
+    def add_round(self, task: Task, ledgers: NDArray[np.float64]) -> None:
+        """Store and audit the ledgers at the end of a round."""
+        before = self.audit
+        self.ledgers = ledgers
+        self.audit = task.audit_ledgers(ledgers)
+        self.tallies.append(self.audit.tally_entries_since(before))
+        self.is_tested = self.is_tested or not self.audit.is_missing.all()
 
     def find_last_round(self, condition: Callable[[Tally], bool]) -> int:
         """Return the latest round whose tally meets a condition; 0 if there is none."""

@@ -20,7 +20,7 @@ from ...agents.messages.machine import is_value
 from ...agents.messages.mail import Mail
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
-from ...core.parameters import get_public_name, is_of_accord, list_changed_parameters
+from ...core.parameters import get_public_name, has_own_code, is_of_accord, list_changed_parameters
 from .audit import Audit
 from .evidence import EVIDENCE, Evidence
 from .task import Coalition, Task, tells_lies
@@ -30,6 +30,8 @@ __all__ = [
     "AskAgent",
     "Insight",
     "Lies",
+    "Quotes",
+    "can_quote_together",
     "can_server_follow_conduct",
     "check_lie_parameters",
     "choose_prices_to_tell",
@@ -145,9 +147,13 @@ def choose_prices_to_tell(
                 Claims(own, own < 0, np.full_like(own, lowest_misreport), np.full_like(own, np.inf))
             )
         elif ask_agent is not None and isinstance(distortion, Agents):
+            columns = list(insight.opinions.T)
             quotes = [
-                ask_agent(int(speakers[link]), int(listeners[link]), float(price), insight.opinions[:, deal])
-                for (link, deal), price in np.ndenumerate(told)
+                ask_agent(speaker, listener, price, columns[deal])
+                for speaker, listener, book in zip(
+                    speakers.tolist(), listeners.tolist(), told.tolist(), strict=True
+                )
+                for deal, price in enumerate(book)
             ]
             lie = np.array(quotes, dtype=float)
         else:
@@ -179,45 +185,85 @@ def freeze_first_round_lies(task: Task, ask_agent: AskAgent) -> Task:
     return replace(task, statements=statements)
 
 
-class Lies:
-    """The lies of one traitor.
+def can_quote_together(conduct: Conduct) -> bool:
+    """Return whether one call for several traitors gives the same prices as one call for each of them."""
+    distortions = [
+        single for single in list_price_changing_conducts(conduct) if type(single) is not Misreport
+    ]
+    if len(distortions) > 1:  # they would draw their random numbers in another order
+        return False
+    return all(isinstance(single, Agents) or not has_own_code(single) for single in distortions)
+
+
+class Quotes:
+    """The prices that some traitors of one coalition tell. Their `nodes` ascend, and have the same `last_round`.
 
     Attributes
     ----------
+    told : (links, deals) array
+        The latest prices, sorted by speaker and then by listener; NaN means silence.
     have_changed : bool
-        Whether the latest round had other prices than the one before it.
+        Whether the latest round had other prices than the one before it. The rounds reset it.
+    """
+
+    def __init__(
+        self, task: Task, nodes: list[int], coalition: Coalition, ask_agent: AskAgent | None
+    ) -> None:
+        self.evidence = Evidence(task, coalition)
+        self.last_round = int(task.last_rounds[nodes[0]])
+        self.have_changed = False
+        self._speakers = np.array(nodes).repeat(task.network.out_degrees[nodes])
+        self._listeners = np.concatenate([task.network.out_neighbours(node) for node in nodes])
+        self._ask_agent = ask_agent
+
+        if task.statements is None:
+            distortions = list_price_changing_conducts(coalition.conduct)
+            self._is_constant = all(type(single) is Misreport or single.is_constant for single in distortions)
+            self.told = np.full((len(self._listeners), len(task.prices)), np.nan)
+        else:
+            self._is_constant = True
+            self.told = np.concatenate([task.statements[node] for node in nodes])
+        self._has_chosen = task.statements is not None
+
+    def revise_prices(self, insight: Insight) -> bool:
+        """Choose the prices of this round, and return whether they are new."""
+        if self._has_chosen and self._is_constant:
+            return False
+        told = choose_prices_to_tell(insight, self.evidence, self._speakers, self._listeners, self._ask_agent)
+        if self._has_chosen and _are_prices_equal(told, self.told):
+            return False
+
+        self.told = told
+        self.have_changed = True
+        self._has_chosen = True
+        return True
+
+
+def _are_prices_equal(one: Values, other: Values) -> bool:
+    return bool(((one == other) | (np.isnan(one) & np.isnan(other))).all())
+
+
+class Lies(Quotes):
+    """The quotes of one traitor, with the messages that carry them.
+
+    Attributes
+    ----------
     are_dropped : bool or None
         Whether the user's `announce` has ignored all false prices so far; None until it has received one.
     """
 
     def __init__(self, task: Task, node: int, coalition: Coalition, ask_agent: AskAgent | None) -> None:
+        super().__init__(task, [node], coalition, ask_agent)
         self._node = node
-        self._listeners = task.network.out_neighbours(node)
-        self._evidence = Evidence(task, coalition)
-        self._ask_agent = ask_agent
-        distortions = list_price_changing_conducts(coalition.conduct)
-        self._is_constant = all(type(single) is Misreport or single.is_constant for single in distortions)
-        self.have_changed = False
         self.are_dropped: bool | None = None
         self._prices = task.prices
-        self._may_drop = not (is_of_accord(task.mechanism.announce) or self._evidence.replays)
-        self._told: Values | None = None
-        self._messages: list[tuple[int, int, list[Mail]]] = []
-
-        if task.statements is not None:
-            self._is_constant = True
-            self._told = task.statements[node]
-            self._messages = self._compose_messages_for_listeners(self._told)
+        self._may_drop = not (is_of_accord(task.mechanism.announce) or self.evidence.replays)
+        self._messages = self._compose_messages_for_listeners(self.told) if self._has_chosen else []
 
     def compose_messages(self, insight: Insight) -> list[tuple[int, int, list[Mail]]]:
         """Return the messages of this round, as triples of a listener, a deal and the messages about it."""
-        if self._told is None or not self._is_constant:
-            speakers = np.full(len(self._listeners), self._node)
-            told = choose_prices_to_tell(insight, self._evidence, speakers, self._listeners, self._ask_agent)
-            if self._told is None or not np.array_equal(told, self._told, equal_nan=True):
-                self.have_changed = True
-                self._told = told
-                self._messages = self._compose_messages_for_listeners(told)
+        if self.revise_prices(insight):
+            self._messages = self._compose_messages_for_listeners(self.told)
         return self._messages
 
     def _compose_messages_for_listeners(self, told: Values) -> list[tuple[int, int, list[Mail]]]:
@@ -232,7 +278,7 @@ class Lies:
     def _compose_claims_of_prices(self, book: tuple[float, ...]) -> dict[int, list[Mail]]:
         """Return the messages that claim these prices, by deal."""
         deals = [deal for deal, price in enumerate(book) if isfinite(price)]
-        claims = {deal: self._evidence.compose_claims(self._node, deal, book) for deal in deals}
+        claims = {deal: self.evidence.compose_claims(self._node, deal, book) for deal in deals}
         if self._may_drop:
             self._note_dropped_lies(book, claims)
         return claims
@@ -242,6 +288,6 @@ class Lies:
             if self.are_dropped is False or book[deal] == self._prices[deal]:
                 continue
             is_stated = any(is_value(mail.value) and mail.value == book[deal] for mail in messages)
-            self.are_dropped = not is_stated and self._evidence.does_announce_ignore_lie(
+            self.are_dropped = not is_stated and self.evidence.does_announce_ignore_lie(
                 self._node, deal, book
             )

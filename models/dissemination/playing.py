@@ -1,12 +1,13 @@
 """Play a whole task without a model, on arrays if possible."""
 
-from .arrays.choice import are_arrays_worthwhile, can_play_on_arrays
+from .arrays.choice import are_arrays_worthwhile, can_average_on_arrays, can_play_on_arrays
 from .arrays.playing import play_on_arrays
+from .arrays.rounds import ArrayRounds
 from .history import History
 from .rounds import Rounds
 from .task import Task
 
-__all__ = ["simulate_dissemination"]
+__all__ = ["can_use_array_rounds", "simulate_dissemination"]
 
 
 def simulate_dissemination(task: Task, max_rounds: int) -> History:
@@ -21,7 +22,19 @@ def simulate_dissemination(task: Task, max_rounds: int) -> History:
         if history is not None:
             return history
 
-    rounds = Rounds(task)
+    rounds = ArrayRounds(task) if can_use_array_rounds(task) else Rounds(task)
     while rounds.history.ending is None and rounds.history.clock < max_rounds:
-        rounds.play_round(rounds.take_turn)
+        if isinstance(rounds, ArrayRounds):
+            rounds.play_round()
+        else:
+            rounds.play_round(rounds.take_turn)
     return rounds.history
+
+
+def can_use_array_rounds(task: Task) -> bool:
+    """Return whether `ArrayRounds` can play a task."""
+    conducts = [coalition.conduct for coalition in task.coalitions]
+    fits = can_average_on_arrays(
+        task.mechanism, conducts, task.channel, lies_use_channel=task.lies_use_channel
+    )
+    return fits and bool(task.prices)

@@ -15,8 +15,9 @@ from ...agents.party.parts import Agents
 from ...core.parameters import has_own_code, is_of_accord
 from ..messages.borders import Border
 from ..messages.channels import Row
+from .arrays.post import ArrayPost
 from .history import Ending, History
-from .lies import Lies
+from .lies import Quotes
 from .post import Post
 from .task import NEVER, Task, round_up_to_rounds
 
@@ -26,7 +27,9 @@ __all__ = ["Rest", "has_converged", "has_no_plan_for_later_rounds"]
 class Rest:
     """The rule that ends one run. `lies` has those of all traitors."""
 
-    def __init__(self, task: Task, history: History, post: Post, lies: Collection[Lies]) -> None:
+    def __init__(
+        self, task: Task, history: History, post: Post | ArrayPost, lies: Collection[Quotes]
+    ) -> None:
         self._task = task
         self._history = history
         self._post = post
@@ -81,7 +84,11 @@ class Rest:
             return Ending.AT_REST
 
         noticeable = task.tolerance / 1000 if task.mechanism.converges else 0
-        if history.audit.measure_movement_since(self._ledgers_then) > noticeable:
+        if self._changed_at == history.clock - 1:  # the tally has already made this comparison
+            movement = history.tallies[-1].movement
+        else:
+            movement = history.audit.measure_movement_since(self._ledgers_then)
+        if movement > noticeable:
             self._changed_at = history.clock
             self._delivered_at = self._post.busy_until
             self._ledgers_then = history.audit

@@ -1,11 +1,23 @@
-"""The parts of a task in the form that compiled loops can read."""
+"""The parts of a task in the form that numpy and compiled loops can read."""
 
 from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["Servers", "Spread", "Truth"]
+from ....agents.mechanisms.trimmed_averaging import TrimmedAveraging
+from ..task import NEVER, Task
+
+__all__ = [
+    "Hearing",
+    "Links",
+    "Servers",
+    "Spread",
+    "Truth",
+    "get_trim",
+    "list_links",
+    "order_by_first_hearing",
+]
 
 Values = NDArray[np.float64]
 Numbers = NDArray[np.int64]
@@ -45,3 +57,46 @@ class Spread(NamedTuple):
     recorded_at: Numbers  # (deals, n), the round of each entry
     misled_at: Numbers  # (n,), the first round in which each server passed on a false price
     messages: Numbers  # by round
+
+
+class Links(NamedTuple):
+    """One copy of each link for each deal, sorted by deal, speaker and listener.
+
+    Both ends of a link are entries. Among n servers, the entry of a node has the number ``deal * n + node``.
+    """
+
+    speakers: Numbers
+    listeners: Numbers
+
+
+class Hearing(NamedTuple):
+    """The terms of all means. Listener k adds the prices on the links ``sources[starts[k] : starts[k + 1]]``."""
+
+    starts: Numbers
+    sources: Numbers
+
+
+def list_links(task: Task) -> Links:
+    """Return the links of all deals."""
+    network = task.network
+    order = np.argsort(network.indices, kind="stable")
+    offsets = network.n * np.arange(len(task.prices))[:, None]
+    return Links((offsets + network.indices[order]).ravel(), (offsets + network.rows[order]).ravel())
+
+
+def order_by_first_hearing(listeners: NDArray[np.integer], first_heard: Numbers, size: int) -> Hearing:
+    """Return the links of each of `size` listeners in the order of its memory, which decides how its sums are rounded.
+
+    Both arrays have an item for each link. Links that are `NEVER` heard are left out, and ties keep their order.
+    """
+    links = (first_heard < NEVER).nonzero()[0]
+    rounds = first_heard[links]
+    hearers = listeners[links].astype(np.int64)
+    keys = hearers * (rounds.max(initial=0) + 1) + rounds
+    starts = np.bincount(hearers + 1, minlength=size + 1).cumsum()
+    return Hearing(starts, links[keys.argsort(kind="stable")])
+
+
+def get_trim(task: Task) -> int:
+    """Return the number of opinions that a server ignores on each side; -1 for plain averaging, which sorts nothing."""
+    return min(task.mechanism.f, task.network.n) if isinstance(task.mechanism, TrimmedAveraging) else -1

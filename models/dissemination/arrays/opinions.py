@@ -1,10 +1,12 @@
-"""Plain and trimmed averaging in compiled loops.
+"""Plain and trimmed averaging in compiled loops, for runs with constant lies and a perfect channel.
+
+Each link then holds the previous opinion of its speaker, and the rule of `Rest` reduces to `has_converged`.
 
 Trimming is discontinuous at ties, so every sum has the order in which `Averaging.learn` adds its terms. Each deal has a
 row of opinions: first those of the servers, and then the prices of the liars' claims, which never change.
 """
 
-from math import isnan, nan
+from math import nan
 
 import numpy as np
 from numpy.typing import NDArray
@@ -25,13 +27,19 @@ callable_in_loops(has_converged)
 
 @compiled
 def average_opinions(
-    servers: Servers, truth: Truth, opinions: Values, trim: int, tolerance: float
+    servers: Servers,
+    truth: Truth,
+    opinions: Values,
+    starts: Places,
+    sources: Places,
+    trim: int,
+    tolerance: float,
 ) -> tuple[Values, list[Row], bool]:
     """Return the final opinions, the tally of each round, and whether the opinions have converged.
 
     `opinions` has those of the first honest round, with NaN for silence. A negative `trim` means plain averaging.
+    `starts` and `sources` are those of a `Hearing`, with each link replaced by the place of its opinion.
     """
-    starts, sources = _list_sources(servers, opinions[0])
     ranked = np.empty(len(starts))
     sorted_sources = [sources.copy() for _ in range(len(opinions) if trim >= 0 else 0)]  # by deal
     now, before = opinions.copy(), opinions.copy()
@@ -63,25 +71,6 @@ def average_opinions(
         if has_converged(rows[-2][5], rows[-1][5], tolerance):
             return now, rows, True
     return now, rows, False
-
-
-@compiled
-def _list_sources(servers: Servers, opinions: Values) -> tuple[Places, Places]:
-    """Return the places of the opinions that each server hears, in the order in which it has first heard them."""
-    size = len(servers.is_witness)
-    starts, sources = np.empty(size + 1, dtype=np.uint32), np.empty(len(servers.speakers), dtype=np.uint32)
-    starts[0] = count = 0
-    for node in range(size):
-        for clock in range(1, servers.first_round + 1):
-            for link in range(servers.starts[node], servers.starts[node + 1]):
-                is_lie = servers.claims[link] >= 0
-                source = size + servers.claims[link] if is_lie else servers.speakers[link]
-                first_sent = 1 if is_lie else servers.first_round
-                if first_sent == clock and not isnan(opinions[source]):
-                    sources[count] = source
-                    count += 1
-        starts[node + 1] = count
-    return starts, sources
 
 
 @compiled

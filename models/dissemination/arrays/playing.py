@@ -4,12 +4,11 @@ import numpy as np
 
 from ....agents.mechanisms.merkle import Merkle
 from ....agents.mechanisms.quorum import Quorum
-from ....agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ..audit import Tally
 from ..history import Ending, History
 from ..task import NEVER, Task
 from .claims import Claims, are_witnesses_believed
-from .layout import Servers, Spread, Truth, Values
+from .layout import Servers, Spread, Truth, Values, get_trim, order_by_first_hearing
 
 __all__ = ["play_on_arrays"]
 
@@ -54,8 +53,17 @@ def _play_opinions(task: Task, servers: Servers, truth: Truth, claims: Claims) -
     opening = np.where(task.is_witness, task.tabulate_observations().T, task.guesses.T)
     opening = np.where(servers.last_rounds >= servers.first_round, opening, np.nan)
     opinions = np.ascontiguousarray(np.hstack([opening, claims.prices.T]))
-    trim = min(task.mechanism.f, task.network.n) if isinstance(task.mechanism, TrimmedAveraging) else -1
-    opinions, rows, is_at_rest = average_opinions(servers, truth, opinions, trim, task.tolerance)
+
+    is_lie = servers.claims >= 0
+    places = np.where(is_lie, task.network.n + servers.claims, task.network.indices)
+    first_heard = np.where(is_lie, 2, servers.first_round + 1)
+    first_heard[np.isnan(opinions[0]).take(places)] = NEVER
+    hearing = order_by_first_hearing(task.network.rows, first_heard, task.network.n)
+    starts = hearing.starts.astype(np.uint32)
+    sources = places[hearing.sources].astype(np.uint32)
+    opinions, rows, is_at_rest = average_opinions(
+        servers, truth, opinions, starts, sources, get_trim(task), task.tolerance
+    )
 
     # a witness speaks once, and any other server in every round of its life
     last_turns = np.minimum(servers.last_rounds, np.where(task.is_witness, servers.first_round, len(rows)))

@@ -79,6 +79,8 @@ def both_paths(request, monkeypatch):
     if request.param == "fast":
         pytest.importorskip("numba")
     monkeypatch.setattr(playing, "are_arrays_worthwhile", lambda *_: request.param == "fast")
+    if request.param == "plain":
+        monkeypatch.setattr(playing, "can_use_array_rounds", lambda _: False)
 
 
 @pytest.mark.parametrize(
@@ -122,6 +124,8 @@ def test_both_paths_give_the_same_entries(monkeypatch, mechanism, conduct):
         patched.delattr(playing, "Rounds")
         fast = spread_twice()
     monkeypatch.setattr(playing, "are_arrays_worthwhile", lambda *_: False)
+    assert fast == spread_twice()
+    monkeypatch.setattr(playing, "can_use_array_rounds", lambda _: False)
     assert fast == spread_twice()
 
 
