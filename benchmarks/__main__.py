@@ -6,6 +6,7 @@ python -m benchmarks sweep    run the benchmarks whose names contain "sweep"
 Each benchmark has its own process, so that it inherits no memory and no cache from another one.
 """
 
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -26,6 +27,7 @@ def main(words: list[str]) -> None:
         if not any(word in name for name in names):
             sys.exit(f"no benchmark has {word!r} in its name; use one of: {', '.join(names)}")
     chosen = [name for name in names if (any(word in name for word in words) if words else name != "tests")]
+    os.environ.setdefault("ACCORD_COMPILE", "eager")  # a cold cache must not change which code is measured
     failed = [name for name in chosen if subprocess.call([sys.executable, "-c", _PROGRAM, name])]
     if failed:
         sys.exit(f"these benchmarks failed: {', '.join(failed)}")

@@ -3,7 +3,11 @@
 numpy needs about a microsecond for each call, which is most of the time of a model with 20 to 1,000 parties. A compiled
 loop has no such cost. It computes the same numbers, to the last bit, as the form with numpy that it replaces, and
 contract tests compare the two. Modules with compiled loops are imported only if `is_fast` returns true, because the
-import of numba takes about a second.
+start of numba takes about half a second.
+
+The first compilation takes several seconds more. `is_worthwhile` therefore compares these times with the time that the
+loops would save. A sweep announces all its work with `expect_work`, so that the decision falls before its first run.
+With ``ACCORD_COMPILE=eager``, the time of compilation does not count, which suits tests and benchmarks.
 
 Set the environment variable ``ACCORD_COMPILE=0`` to use the forms with numpy although numba is installed. accord also
 uses them if the import of numba fails. This happens after an update of numpy, because numba needs certain versions.
@@ -22,6 +26,8 @@ from typing import Any, TypeVar, cast
 
 import numpy as np
 
+from .loop_cache import Loops, is_cached
+
 __all__ = [
     "BROKEN",
     "QUIET",
@@ -29,6 +35,9 @@ __all__ = [
     "choose",
     "compiled",
     "compiled_argument",
+    "expect_work",
+    "get_work_so_far",
+    "is_enabled",
     "is_fast",
     "is_worthwhile",
 ]
@@ -36,15 +45,23 @@ __all__ = [
 BROKEN = "numba is installed but its import fails"
 """The beginning of the warning that compiled loops are not available."""
 QUIET = "ACCORD_QUIET_WORKER"
-"""The environment variable of a worker that says nothing about compiled loops, because the first worker does."""
+"""The environment variable of a process that says nothing about compilation and speed, such as a second worker."""
 
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 # as in numpy, a division by zero is no error, and other threads can run
 _OPTIONS = {"error_model": "numpy", "nogil": True}
-_IMPORT = 1_000_000  # microseconds that the import of numba takes
-_spent = 0.0
+_IMPORT = 500_000  # microseconds for the import of numba and of stored loops
+# the microseconds that compiled loops can save in this process: so far, and by the end of the announced work
+_spent = dict.fromkeys(Loops, 0.0)
+_expected = dict.fromkeys(Loops, 0.0)
 _files = {Path(__file__)}  # the files of functions that compiled loops can call
+
+
+@cache
+def is_enabled() -> bool:
+    """Return whether numba is installed and not switched off, without importing it."""
+    return os.environ.get("ACCORD_COMPILE") != "0" and find_spec("numba") is not None
 
 
 @cache
@@ -56,7 +73,7 @@ def is_fast() -> bool:
     RuntimeWarning
         If numba is installed, but cannot be imported.
     """
-    if os.environ.get("ACCORD_COMPILE", "1") == "0" or find_spec("numba") is None:
+    if not is_enabled():
         return False
     try:
         import_module("numba")
@@ -72,14 +89,26 @@ def is_fast() -> bool:
     return True
 
 
-def is_worthwhile(microseconds: float) -> bool:
-    """Return whether to use compiled loops for a task that takes this long with numpy.
+def is_worthwhile(microseconds: float, loops: Loops) -> bool:
+    """Return whether to use compiled loops for a task in which they would save so much time.
 
-    This is the case if numba is imported, or if all tasks of the process together take longer than the import of numba.
+    This is the case if they save more in all past and announced tasks of the process than their start takes.
     """
-    global _spent
-    _spent += microseconds
-    return (_spent > _IMPORT or "numba" in sys.modules) and is_fast()
+    _spent[loops] += microseconds
+    cost = 0 if "numba" in sys.modules else _IMPORT
+    if not is_cached(loops.file) and os.environ.get("ACCORD_COMPILE") != "eager":
+        cost += loops.seconds * 1_000_000
+    return max(_spent[loops], _expected[loops]) >= cost and is_fast()
+
+
+def expect_work(microseconds: float, loops: Loops) -> None:
+    """Announce coming tasks in which compiled loops would save so much time. They may be part of announced work."""
+    _expected[loops] = max(_expected[loops], _spent[loops] + microseconds)
+
+
+def get_work_so_far() -> dict[Loops, float]:
+    """Return the microseconds of all tasks about which this process has asked `is_worthwhile`."""
+    return _spent.copy()
 
 
 def compiled(function: Function) -> Function:
@@ -89,11 +118,9 @@ def compiled(function: Function) -> Function:
     from numba import njit
 
     _announce()
-    try:
-        _forget_outdated(function)
-        return cast(Function, njit(cache=True, **_OPTIONS)(function))
-    except RuntimeError:  # no folder can be written, neither next to the module nor in the user's cache
-        return cast(Function, njit(**_OPTIONS)(function))
+    loop = njit(**_OPTIONS)(function)
+    _enable_cache(loop, function)
+    return cast(Function, loop)
 
 
 def compiled_argument(signature: str, function: Callable[..., Any]) -> Any:
@@ -109,7 +136,7 @@ def compiled_argument(signature: str, function: Callable[..., Any]) -> Any:
         try:
             _forget_outdated(function)
             return cfunc(signature, cache=True, **_OPTIONS)(function)
-        except RuntimeError:
+        except (RuntimeError, OSError):  # the cache cannot be written
             return cfunc(signature, **_OPTIONS)(function)
 
 
@@ -126,6 +153,17 @@ def callable_in_loops(*functions: Callable[..., Any]) -> None:
     _choose_one()
     for function in functions:
         _register(function)
+
+
+def _enable_cache(loop: Any, function: Callable[..., Any]) -> None:
+    """Let numba store the compiled form of a function, as far as the disk allows."""
+    if loop is function:  # NUMBA_DISABLE_JIT is set
+        return
+    with suppress(RuntimeError, OSError):  # no folder can be written, or outdated loops cannot be deleted
+        _forget_outdated(function)
+        loop.enable_caching()
+        # numba writes during the first call, and has no public way to survive a full disk there
+        loop._cache._guard_against_spurious_io_errors = lambda: suppress(OSError)
 
 
 @contextmanager

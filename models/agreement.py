@@ -180,6 +180,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
                 "pass a scenario or its parameters, not both; scenario.but(...) returns a changed copy"
             )
 
+        scenario.check_memory()
+
         # A `Seed` comes from a sweep, which warns once before its first run, or from a model that has warned already.
         self.issues_warnings = bool(parameters) or not isinstance(rng, Seed)
         if self.issues_warnings:

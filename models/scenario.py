@@ -15,6 +15,7 @@ from ..core.agent_classes import add_advice_on_misplaced_class
 from ..core.by_party import PerParty, walk_named_parts
 from ..core.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quote_value
 from ..core.fields import list_entry_names
+from ..core.loop_cache import Loops
 from ..core.parameters import (
     Parameters,
     allow_incomplete_parts,
@@ -32,7 +33,7 @@ from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_trait
 if TYPE_CHECKING:
     from .networks.network import Network
 
-__all__ = ["Grain", "Scenario", "Traitors"]
+__all__ = ["Grain", "Scenario", "Traitors", "log_note_once"]
 
 
 class Grain(NamedTuple):
@@ -201,6 +202,16 @@ class Scenario(Parameters):
         """
         return {}
 
+    def check_memory(self) -> None:
+        """Raise InputError if a run cannot fit in the memory of this process.
+
+        This is not part of the validation, because a small computer must still open the results of a large one.
+        """
+
+    def estimate_loop_savings(self) -> dict[Loops, float]:
+        """Return the microseconds that compiled loops save in one run, as far as the parameters tell."""
+        return {}
+
     def _check_size_limits(self) -> None:
         for limit, size in self.limited_sizes().items():
             limit.require(size)
@@ -339,7 +350,7 @@ class Scenario(Parameters):
     def log_notes(self) -> None:
         """Log the notes on inputs that this process has not logged before, as in a loop over seeds."""
         for note in self.list_notes_on_inputs():
-            _log_once(note)
+            log_note_once(note)
 
     def count_parties(self) -> int:
         """Return the number of parties; 0 if the parameters do not state it."""
@@ -413,7 +424,8 @@ class Scenario(Parameters):
 
 
 @lru_cache(maxsize=1_000)
-def _log_once(note: str) -> None:
+def log_note_once(note: str) -> None:
+    """Log a note, unless this process has done so before."""
     getLogger(__name__).warning(note)
 
 

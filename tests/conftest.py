@@ -23,6 +23,10 @@ SHARED = ("tests/browser/", "tests/analysis/", "tests/experiments/studies/")
 # These take longest, so they begin first, and all processes end at about the same time.
 LONGEST = (*SHARED, "tests/docs/", "tests/contracts/", "tests/models/market/", "tests/models/catalogue/")
 
+# Neither the cache of compiled loops nor measured seconds may decide which code runs or what it prints.
+os.environ.setdefault("ACCORD_COMPILE", "eager")
+os.environ["ACCORD_QUIET_WORKER"] = "1"
+
 gc.disable()  # until all tests are collected: modules and tests stay, so that there is nothing to free
 
 # Neither the speed of the machine nor the examples of earlier runs may decide whether a test passes.

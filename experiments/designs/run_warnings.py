@@ -2,10 +2,11 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping
+from logging import getLogger
 from warnings import warn
 
 from ...agents.party.lies import NO_LIE
-from ...core.errors import NoEffectWarning, SettingWarning, shorten_text
+from ...core.errors import NoEffectWarning, Note, SettingWarning, shorten_text
 from .design import Design
 
 __all__ = ["issue_run_cautions"]
@@ -20,7 +21,11 @@ def issue_run_cautions(cautions: Mapping[int, tuple[str, ...]], design: Design, 
     without_lies = runs_by_sentence.pop(NO_LIE, set())
 
     for sentence, runs in sorted(runs_by_sentence.items()):
-        warn(sentence + _describe_runs(runs, design, replicates), SettingWarning, stacklevel=2)
+        message = sentence + _describe_runs(runs, design, replicates)
+        if isinstance(sentence, Note):
+            getLogger(__name__).warning(message)
+        else:
+            warn(message, SettingWarning, stacklevel=2)
 
     counts = Counter(run // replicates for run in without_lies)
     idle = sorted(point for point, count in counts.items() if count == replicates)

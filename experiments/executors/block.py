@@ -27,6 +27,7 @@ from ..frames.unanswered import status_by_ending
 from ..user_code.own_modules import FINDER
 from .packet import Outcome, Packet, RunStatus
 from .threads import in_threads
+from .workload import Workload
 
 __all__ = ["Block", "Job", "isolate_repeat", "join_blocks", "perform", "status_of"]
 
@@ -45,6 +46,7 @@ class Job:
     answers: Records | None = None
     meter: Meter | None = None
     is_repeat: bool = False
+    workload: Workload | None = None
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Send a Mesa model as the class that the user wrote, because a worker can import this class.
@@ -61,6 +63,7 @@ class Job:
             self.meter,
             GUESTS,
             self.is_repeat,
+            self.workload,
         )
 
     @property
@@ -87,11 +90,12 @@ def _job(
     meter: Meter | None,
     guests: Mapping[str, Any],
     is_repeat: bool,
+    workload: Workload | None,
 ) -> Job:
     GUESTS.update(guests)
     kind = adapted(model)
     assert kind is not None
-    return Job(add_open_parameters(kind, others), record, answers, meter, is_repeat)
+    return Job(add_open_parameters(kind, others), record, answers, meter, is_repeat, workload)
 
 
 @dataclass(frozen=True)
@@ -141,6 +145,9 @@ def perform(job: Job, block: Block) -> Packet | None:
     If a single run fails, the packet contains the error. If one of several runs fails, the result is None, because the
     exception does not say which run it was. The caller must then split the block and perform each run alone.
     """
+    if job.workload is not None:
+        job.workload.begin_block(len(block.runs))
+
     start = perf_counter()
     try:
         with isolate_repeat() if job.is_repeat else nullcontext():

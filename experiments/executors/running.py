@@ -58,7 +58,7 @@ from .in_process import compute_in_process
 from .packet import Packet
 from .progress import Clock, open_progress_bar
 from .rehearsal import check_workers_suit_language_models
-from .scheduling import compute_threaded_run_mask, split_into_blocks
+from .scheduling import compute_threaded_run_mask, estimate_workload, split_into_blocks
 
 __all__ = ["check_options", "run_plan"]
 
@@ -144,6 +144,10 @@ def run_plan(
             if study is not None and not overwrite:
                 asked = keep_earlier_ties_of_study(Path(out), asked, study["name"])
             plan = keep_plan_of_earlier_version(Path(out), asked)
+    if cluster is None and (out is None or not (Path(out) / MANIFEST).exists()):
+        # otherwise, another computer may make the large runs or have made them, and each run checks for itself
+        for scenario in plan.points.scenarios.values():
+            scenario.check_memory()
     _log_notes_and_warnings(plan)
 
     options = _Options(
@@ -385,6 +389,8 @@ def _start_missing_runs(
             files=files,
             levels=levels,
         )
+
+    job = replace(job, workload=estimate_workload(plan, is_missing, workers))
     if workers == 1 and options.time_limit is None:
         return compute_in_process(job, blocks, waiting, threads)
 

@@ -7,11 +7,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.loop_cache import Loops
 from ...models.scenario import Scenario
 from ..designs.plan import Plan
 from .block import Block
+from .workload import Workload
 
-__all__ = ["compute_threaded_run_mask", "split_into_blocks"]
+__all__ = ["compute_threaded_run_mask", "estimate_workload", "split_into_blocks"]
 
 _MAX_BATCH_SIZE = 64  # largest number of replicates that a model simulates in one batch
 # the batches of brief runs would otherwise spend half of their time on preparation
@@ -57,6 +59,17 @@ def split_into_blocks(plan: Plan, done: NDArray[np.bool_], workers: int) -> Iter
                 tuple([first + replicate for replicate in chosen]),
                 tuple([plan.build_seed(seed, replicate) for replicate in chosen]),
             )
+
+
+def estimate_workload(plan: Plan, is_missing: NDArray[np.bool_], workers: int) -> Workload:
+    """Return each worker's share of the missing runs. It must repay the compilation, because each worker compiles."""
+    runs_by_point = is_missing.reshape(-1, plan.replicates).sum(axis=1) / workers
+    savings: dict[Loops, float] = {}
+    for point, scenario in plan.points.scenarios.items():
+        if runs := float(runs_by_point[point]):
+            for loops, microseconds in scenario.estimate_loop_savings().items():
+                savings[loops] = savings.get(loops, 0.0) + runs * microseconds
+    return Workload(float(runs_by_point.sum()), savings)
 
 
 def _get_scenario_or_parameters(plan: Plan, point: int) -> Mapping[str, Any] | Scenario:

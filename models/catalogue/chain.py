@@ -27,6 +27,7 @@ from pydantic import BeforeValidator, Field, model_validator
 
 from ...core.compiled import is_worthwhile
 from ...core.errors import InputError
+from ...core.loop_cache import Loops
 from ..agreement import AgreementModel
 from ..chains import mining
 from ..chains.cuts import groups_without
@@ -306,7 +307,7 @@ class Chain(AgreementModel[ChainScenario]):
     @staticmethod
     def _loops(blocks: int) -> Any:
         """Return the module with the loops over blocks: the compiled one, if this saves time."""
-        if not is_worthwhile(blocks * _PER_BLOCK):
+        if not is_worthwhile(blocks * _PER_BLOCK, Loops.CHAINS):
             return mining
         from ..chains import loops
 

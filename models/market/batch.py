@@ -15,7 +15,8 @@ from numpy.typing import NDArray
 
 from ...agents.market.stream import begin, read, write
 from ...agents.market.traders import Seats, Trader
-from ...core.compiled import is_worthwhile
+from ...core.compiled import expect_work, is_worthwhile
+from ...core.loop_cache import Loops
 from ..networks.built import build
 from ..records import Detail, RunColumns
 from ..seeds import Purpose, Seed
@@ -36,7 +37,6 @@ __all__ = ["Runs", "fits", "has_room", "play", "run_columns"]
 Values = NDArray[np.float64]
 Pairs = list[tuple[int, ...]]
 
-_MICROSECONDS = 5_000  # for a small run without compiled loops
 _MOST_UNITS = 2_000_000  # in all periods of all runs; this limits the memory of a batch to about 100 MB
 
 
@@ -119,7 +119,7 @@ def run_columns(
 
 def fits(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:
     """Return whether runs of a scenario can be simulated together, and whether this saves time."""
-    return (
+    is_plain = (
         type(scenario.institution) is ContinuousDoubleAuction
         and not scenario.disturbed
         and not scenario.traitors
@@ -129,8 +129,11 @@ def fits(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:
         and not scenario.agent_classes
         and all(type(each).facing is Trader.facing and not each.needs_briefing for each in scenario.sides)
         and not set(record) - {Detail.STEPS}
-        and is_worthwhile(runs * _MICROSECONDS)
     )
+    if not is_plain:
+        return False
+    expect_work(runs * scenario.estimate_loop_savings()[Loops.MARKETS], Loops.MARKETS)
+    return is_worthwhile(0, Loops.MARKETS)  # without a batch, each period counts its own time
 
 
 def has_room(schedules: Schedules, periods: int) -> bool:

@@ -18,6 +18,7 @@ from ...agents.reputation.rules.none import NoMemory
 from ...agents.trader import Buyer, Seller
 from ...core.by_party import PerParty
 from ...core.errors import InputError, shorten_text
+from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ..deals.base import DealingScenario
 from ..limits import PARTIES, UNITS, Sizes
@@ -168,6 +169,14 @@ class MarketScenario(DealingScenario, FittedScenario):
     def held_periods(self) -> int:
         """The number of periods that a run holds."""
         return min(self.periods, self.max_steps)
+
+    def estimate_loop_savings(self) -> dict[Loops, float]:
+        if type(self.institution) is not ContinuousDoubleAuction or self.disturbed or self.traitors:
+            return {}
+        traders, _ = self.valuation.traders_and_units
+        learns = any(strategy.learns for strategy in self.sides)
+        per_period = self.institution.estimate_period_microseconds(self.shouts, traders, learns=learns)
+        return {Loops.MARKETS: self.held_periods * per_period}
 
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units

@@ -41,6 +41,7 @@ from scipy.optimize import linprog
 from scipy.sparse import coo_array
 
 from ...core.compiled import is_worthwhile
+from ...core.loop_cache import Loops
 from .links import Links
 from .offers import offer
 from .settling import settled
@@ -186,7 +187,7 @@ def _matching(graph: Any, component: set[int]) -> Iterable[tuple[int, int]]:
 
     part = graph.subgraph(component)
     values = {worth for _, _, worth in graph.edges(component, data="weight")}
-    if len(values) != 1 or not is_worthwhile(len(component) ** 2 / 10):
+    if len(values) != 1 or not is_worthwhile(len(component) ** 2 / 10, Loops.MATCHINGS):
         return nx.max_weight_matching(part)
     from .cardinality import matched
 

@@ -21,6 +21,7 @@ from numpy.typing import NDArray
 from ...agents.conducts import Conduct, View
 from ...agents.opinions.rules import Contact, Rule
 from ...core.compiled import is_worthwhile
+from ...core.loop_cache import Loops
 from ..networks.routes import is_complete
 from .all_neighbours import AllNeighbours
 from .averages import Averages
@@ -148,7 +149,7 @@ class Opinions:
         self._quote(clock)
         said = self._replaced.opinions(self.quotes, self._past)
         before = self._state
-        self._is_fast = is_worthwhile(before.size + _CALLS)
+        self._is_fast = is_worthwhile(before.size + _CALLS, Loops.OPINIONS)
         self._state = self._next(before, said, self._before)
         self._before, self._states = before, None
         if self._past:
@@ -189,7 +190,7 @@ class Opinions:
         self.restless = np.concatenate([self.restless, np.zeros((steps - 1, self._layout.runs), dtype=bool)])
         states = np.empty((steps + 1, *self._state.shape))
         states[0] = self._state
-        self._is_fast = is_worthwhile(steps * (self._state.size + _CALLS))
+        self._is_fast = is_worthwhile(steps * (self._state.size + _CALLS), Loops.OPINIONS)
         with np.errstate(over="ignore", invalid="ignore"):  # some runs diverge before the last step
             self._continue(states)
             self._states, self._before, self._state = states, states[-2], states[-1]

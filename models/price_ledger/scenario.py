@@ -12,9 +12,12 @@ from ...agents.conducts._several import Several
 from ...agents.conducts.misreport import Misreport
 from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.parts import Agents
+from ...core.compiled import is_enabled
 from ...core.errors import InputError, UnknownNameError
+from ...core.loop_cache import Loops
+from ...core.memory import LARGE_MEMORY, require_memory
 from ...core.parameters import has_own_code, list_changed_parameters
-from ..dissemination.arrays.choice import can_play_on_arrays
+from ..dissemination.arrays.choice import can_average_on_arrays, can_play_on_arrays, estimate_saving
 from ..dissemination.cautions import SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
 from ..dissemination.lies import USUAL_LIE, can_server_follow_conduct, list_price_changing_conducts
 from ..dissemination.task import is_perfect
@@ -38,11 +41,14 @@ from ..placements import Placement, placements
 from ..placements.given import Given
 from ..scenario import Scenario
 from .conduct_checks import check_conduct
+from .memory import FIX, RunSize
 from .notes import generate_scenario_notes
 
 __all__ = ["PriceLedgerScenario"]
 
 _MAX_BRIEF_LINKS = 1_000  # counted once for each deal and placement
+_MAX_SMALL_RUN = 100_000  # servers and links, counted once for each deal
+_MAX_PATIENCE = 2**63 - 1  # the largest integer in a table of results
 
 
 class PriceLedgerScenario(PartyScenario):
@@ -139,6 +145,48 @@ class PriceLedgerScenario(PartyScenario):
         )
         return {**super().limited_sizes(), LEDGER_MESSAGES: (nodes + 2 * links) * self.pairs * per_link}
 
+    def estimate_loop_savings(self) -> dict[Loops, float]:
+        nodes, edges = count_nodes_and_edges(self.network)
+        if not (edges and self.has_fast_path):
+            return {}
+        witnesses = self._count_witnesses(int(nodes))
+        microseconds, loops = estimate_saving(self.mechanism, 2 * edges, witnesses, self.pairs)
+        return {loops: microseconds * self._placements}
+
+    def check_memory(self) -> None:
+        if self._estimate_memory() <= LARGE_MEMORY:
+            return
+        if {"tactic", "buyer_bluff", "seller_bluff"}.intersection(list_changed_parameters(self)):
+            return  # the negotiations may fail, and a run without deals needs little memory
+
+        size = self._measure_run()
+        announcements = 0
+        if self.resends and self.max_steps > 1 and is_perfect(self.channel) and not has_own_code(self):
+            honest_witnesses = max(self._count_witnesses(int(size.servers)) - self.traitors, 0)
+            announcements = honest_witnesses * int(self._get_party_network().out_degrees.min())
+        require_memory(size.count_least_bytes(self.traitors, announcements), self._describe_size(), FIX)
+
+    def _measure_run(self) -> RunSize:
+        nodes, edges = count_nodes_and_edges(self.network)
+        uses_arrays = can_average_on_arrays(
+            self.mechanism, self._traitor_conducts, self.channel, lies_use_channel=self.lies_use_channel
+        ) or (self.has_fast_path and is_enabled())
+        return RunSize(
+            servers=nodes, links=2 * edges, deals=self.pairs, resends=self.resends, uses_arrays=uses_arrays
+        )
+
+    def _estimate_memory(self) -> float:
+        """Return the approximate bytes of a run; 0 for the many runs that are too small to deserve an estimate."""
+        nodes, edges = count_nodes_and_edges(self.network)
+        if not self.resends and (nodes + edges) * self.pairs < _MAX_SMALL_RUN:
+            return 0
+        per_link = self.mechanism.count_max_messages_per_link(self._count_witnesses(int(nodes)))
+        return self._measure_run().estimate_bytes(per_link)
+
+    def _describe_size(self) -> str:
+        nodes, _ = count_nodes_and_edges(self.network)
+        return f"a run of {nodes:,.0f} servers with pairs={self.pairs} and resends={self.resends}"
+
     @property
     def _server_parts(self) -> list[Mechanism | Conduct]:
         """The mechanism, and the single conducts of the traitors."""
@@ -176,6 +224,13 @@ class PriceLedgerScenario(PartyScenario):
             raise ValueError(
                 "give a whole number of random servers, or a list of node ids or names"
             ) from None
+
+    @field_validator("patience")
+    @classmethod
+    def _check_patience(cls, patience: int) -> int:
+        if patience > _MAX_PATIENCE:
+            raise ValueError("this number is too large; to wait until the end, give the value of max_steps")
+        return patience
 
     @model_validator(mode="after")
     def _check_parameters_fit(self) -> Self:
@@ -259,7 +314,7 @@ class PriceLedgerScenario(PartyScenario):
         return describe_channel_use_of_weights(self.channel)
 
     def cautions(self) -> list[str]:
-        """Add sentences on the delays of links, and on lies that skip the channel."""
+        """Add sentences on the delays of links, on lies that skip the channel, and on large runs."""
         sentences = super().cautions()
         if has_link_delays(self.channel):
             network = self._get_party_network()
@@ -269,6 +324,11 @@ class PriceLedgerScenario(PartyScenario):
             ]
         if self._do_lies_skip_faults() and "lies_use_channel" not in self.model_fields_set:
             sentences.append(SKIPPED_CHANNEL)
+        if (memory := self._estimate_memory()) > LARGE_MEMORY:
+            sentences.append(
+                f"{self._describe_size()} may be slow and need about {memory / 1e9:,.1f} GB of memory; if this is "
+                f"too much, {FIX}"
+            )
         return sentences
 
     def _do_lies_skip_faults(self) -> bool:

@@ -55,6 +55,9 @@ def test_ended_runs_keep_their_state_and_cut_runs_do_not(monkeypatch: pytest.Mon
 
     with pytest.raises(accord.InputError, match=r"record=..parties"):
         result.to_pandas("agents")
+    monkeypatch.setattr(carried_steps, "LARGE_MEMORY", 1000)
+    with pytest.warns(accord.agents.SettingWarning, match=r"314 rows.*may need"):
+        result.to_pandas("steps")
     monkeypatch.setattr(carried_steps, "_BYTES_PER_CELL", 10**15)
     with pytest.raises(accord.InputError, match=r"314 rows.*carry=False"):
         result.to_pandas("steps")

@@ -6,6 +6,7 @@ import sys
 from types import SimpleNamespace
 
 import pytest
+from accord.core.loop_cache import is_cached
 from accord.models import Averaging
 
 PROGRAM = """
@@ -38,6 +39,13 @@ def folder(tmp_path):
     return tmp_path
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _notices():
+    with pytest.MonkeyPatch.context() as patch:
+        patch.delenv("ACCORD_QUIET_WORKER")
+        yield
+
+
 def run(folder, **environment):
     program = [sys.executable, str(folder / "program.py")]
     return subprocess.run(program, env=os.environ | environment, capture_output=True, text=True, check=True)
@@ -53,6 +61,37 @@ def test_a_compiled_function_is_stored_until_a_part_of_it_changes(folder) -> Non
     third = run(folder)
     assert third.stdout == "True True\n"
     assert third.stderr == first.stderr
+
+
+FULL_DISK = """
+from accord.core.compiled import compiled_argument
+from numba.core.caching import IndexDataCacheFile
+
+def fail(*_):
+    raise OSError(28, "No space left on device")
+
+IndexDataCacheFile._open_for_write = fail
+{}
+print(compiled_argument("float64(float64)", part).ctypes(4))
+"""
+
+
+def test_a_full_disk_fails_no_run(folder) -> None:
+    pytest.importorskip("numba")
+    (folder / "program.py").write_text(FULL_DISK.format(PROGRAM))
+    assert run(folder).stdout == "True True\n0.25\n"
+
+
+@pytest.mark.parametrize("is_folder_chosen", [False, True])
+def test_stored_loops_are_found_until_their_file_changes(folder, monkeypatch, is_folder_chosen) -> None:
+    pytest.importorskip("numba")
+    monkeypatch.setenv("NUMBA_CACHE_DIR", str(folder / "cache") if is_folder_chosen else "")
+    file = folder / "program.py"
+    assert not is_cached.__wrapped__(file)
+    run(folder)
+    assert is_cached.__wrapped__(file)
+    os.utime(file, (2**32, 2**32))
+    assert not is_cached.__wrapped__(file)
 
 
 def test_compiling_can_be_switched_off(folder) -> None:
@@ -100,17 +139,17 @@ ONE_RUN = """
 from accord.core import compiled
 from accord.models import Averaging
 
-compiled._spent = 1e9  # as after many runs
+compiled.expect_work(1e9, compiled.Loops.OPINIONS)
 print(Averaging(rule="w-msr", network="ring(n=9)", traitors=1, rng=1).run().opinions.tolist())
 """
 MANY_RUNS = """
 from accord import sweep
-from accord.core.compiled import is_worthwhile
+from accord.core.compiled import Loops, is_worthwhile
 from accord.models import Averaging
 
 class Mine(Averaging):
     def advance(self):
-        is_worthwhile(1e9)
+        is_worthwhile(1e9, Loops.OPINIONS)
         super().advance()
 
 # workers are copies of this process if the model belongs to accord, and otherwise new processes

@@ -70,7 +70,8 @@ def outputs_of(page: Path, folder: Path) -> Outputs:
     examples = [*EXAMPLE.finditer(text)]
     blocks = [example for example in examples if example["code"]]
     log = getLogger("accord")  # a command gives it a handler, which would print in the next page
-    with chdir(folder), patch.dict(os.environ, COLUMNS="100"), patch.multiple(log, handlers=[], level=0):
+    environment = {"COLUMNS": "100", "ACCORD_QUIET_WORKER": "1"}  # notes on speed depend on the machine
+    with chdir(folder), patch.dict(os.environ, environment), patch.multiple(log, handlers=[], level=0):
         for name, content in FILE.findall(text):
             Path(name).write_text(content, encoding="utf-8")
         printed, figures, names = _run_script([block["code"] for block in blocks])

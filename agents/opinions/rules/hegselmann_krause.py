@@ -30,6 +30,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
 from ....core.compiled import compiled, is_worthwhile
+from ....core.loop_cache import Loops
 from ..confidence import BoundedConfidence
 from . import Rule, within
 
@@ -65,7 +66,7 @@ class HegselmannKrause(BoundedConfidence):
         """
         middle = opinions[len(opinions) // 2]  # sums of small numbers have smaller rounding errors
         reach = within(self.epsilon)
-        if is_worthwhile(len(opinions) / 10):
+        if is_worthwhile(len(opinions) / 10, Loops.BOUNDED_CONFIDENCE):
             return _compiled_means()(np.ascontiguousarray(opinions), reach, middle)
         last = np.searchsorted(opinions, opinions + reach, side="right")
         # party j is above the reach of all parties i with last[i] <= j

@@ -14,16 +14,18 @@ from ....agents.mechanisms.quorum import Quorum
 from ....agents.mechanisms.signed_quorum import SignedQuorum
 from ....agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ....core.compiled import is_worthwhile
+from ....core.loop_cache import Loops
 from ....core.parameters import has_own_code
 from ...messages.channels import Channel
 from ...networks.network import Network
 from ..lies import list_price_changing_conducts
 from ..task import is_perfect, tells_lies
 
-__all__ = ["are_arrays_worthwhile", "can_average_on_arrays", "can_play_on_arrays"]
+__all__ = ["are_arrays_worthwhile", "can_average_on_arrays", "can_play_on_arrays", "estimate_saving"]
 
 _MECHANISMS = (Averaging, TrimmedAveraging, Quorum, SignedQuorum, Merkle)
 _USUAL_ROUNDS_OF_AVERAGING = 100
+_MICROSECONDS_PER_MESSAGE = 2.5
 
 
 def can_average_on_arrays(
@@ -67,9 +69,15 @@ def _is_constant(conduct: Conduct, are_lies_fixed: bool) -> bool:
 
 
 def are_arrays_worthwhile(mechanism: Mechanism, network: Network, witnesses: int, deals: int) -> bool:
-    """Return whether compiled loops are available, and save more time than their import takes."""
-    links = len(network.indices) * deals
-    if mechanism.converges:  # the microseconds of a round of `ArrayRounds`
-        return is_worthwhile(_USUAL_ROUNDS_OF_AVERAGING * (80 + links / 40))
+    """Return whether compiled loops are available, and save more time than their start takes."""
+    microseconds, loops = estimate_saving(mechanism, len(network.indices), witnesses, deals)
+    return is_worthwhile(microseconds, loops)
+
+
+def estimate_saving(mechanism: Mechanism, links: float, witnesses: int, deals: int) -> tuple[float, Loops]:
+    """Return the microseconds that compiled loops save in a run, and these loops. `links` counts both directions."""
+    if mechanism.converges:
+        per_round = 80 + links * deals / 40  # of `ArrayRounds`
+        return _USUAL_ROUNDS_OF_AVERAGING * per_round, Loops.LEDGER_OPINIONS
     per_link = 5 + mechanism.count_max_messages_per_link(witnesses)
-    return is_worthwhile(links * per_link)  # a message takes about a microsecond
+    return links * deals * per_link * _MICROSECONDS_PER_MESSAGE, Loops.LEDGER_RECORDS

@@ -33,6 +33,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ....core.compiled import is_worthwhile
+from ....core.loop_cache import Loops
 from ..order_book import LocalBook, OrderBook
 from ..session import BLOCK, Session
 from . import Institution
@@ -40,7 +41,7 @@ from . import Institution
 __all__ = ["ContinuousDoubleAuction"]
 
 # microseconds without compiled loops: for a shout, and for the deals of each trader
-_LEARNING, _OTHERS, _TRADER = 100, 0.5, 25
+_LEARNING, _OTHERS, _TRADER = 100, 0.5, 45
 
 
 class ContinuousDoubleAuction(Institution):
@@ -77,10 +78,15 @@ class ContinuousDoubleAuction(Institution):
             "one side has no units left."
         )
 
+    @staticmethod
+    def estimate_period_microseconds(shouts: int, traders: float, *, learns: bool) -> float:
+        """Return the time that compiled loops save in one period."""
+        return shouts * (_LEARNING if learns else _OTHERS) + traders * _TRADER
+
     def trade(self, session: Session) -> None:
         """Process one shout after another."""
-        spent = session.shouts * (_LEARNING if session.learns else _OTHERS) + len(session.buys) * _TRADER
-        if is_worthwhile(spent) and (forms := session.forms()):
+        spent = self.estimate_period_microseconds(session.shouts, len(session.buys), learns=session.learns)
+        if is_worthwhile(spent, Loops.MARKETS) and (forms := session.forms()):
             session.play(forms, clear=self.clear)
             return
         buys = session.buys.tolist()

@@ -11,6 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....core.compiled import is_worthwhile
+from ....core.loop_cache import Loops
 from ..threads import in_threads
 
 __all__ = ["names_in_lines"]
@@ -44,7 +45,7 @@ def names_in_lines(text: str, separator: str, most: int) -> NDArray[np.uint64] |
     """
     if '"' in text:
         return None
-    if is_worthwhile(len(text) / _CHARACTERS):
+    if is_worthwhile(len(text) / _CHARACTERS, Loops.EDGE_LISTS):
         return _by_loop(text, separator, most)
     found = in_threads(lambda block: _words(block, separator, most), _blocks(text))
     parts = [words for words in found if words is not None]

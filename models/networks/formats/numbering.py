@@ -13,6 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....core.compiled import is_worthwhile
+from ....core.loop_cache import Loops
 from ..sorting import sort, stable_order
 from ..threads import in_blocks
 from .lines import names_in_lines
@@ -177,7 +178,7 @@ def _distinct(words: NDArray[np.uint64]) -> tuple[NDArray[np.int64], NDArray[np.
     Equal columns get the same number, in the order in which they first occur. The first row has no 0.
     """
     count = words.shape[1]
-    if is_worthwhile(count / _NAMES) and (found := _distinct_by_loop(words)):
+    if is_worthwhile(count / _NAMES, Loops.EDGE_LISTS) and (found := _distinct_by_loop(words)):
         return found
     bits = count.bit_length()
     low = np.uint64(2**bits - 1)

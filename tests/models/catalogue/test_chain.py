@@ -97,7 +97,7 @@ def test_single_steps_and_plain_python_find_the_same_blocks(monkeypatch: pytest.
         "max_steps": 300,
     }
     whole = Chain(**settings, rng=1, record=("steps", "parties")).run().recorded()
-    monkeypatch.setattr("accord.models.catalogue.chain.is_worthwhile", lambda microseconds: False)
+    monkeypatch.setattr("accord.models.catalogue.chain.is_worthwhile", lambda *_: False)
     single = Chain(**settings, rng=1, record=("steps", "parties"))
     while single.running:
         single.step()

@@ -26,7 +26,7 @@ def are_played_together(monkeypatch: pytest.MonkeyPatch, **parameters: Any) -> b
     """Compare runs together with single runs. Return whether they were simulated together."""
     played = []
     play = batch.play
-    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
     monkeypatch.setattr(batch, "play", lambda *given: played.append(play(*given)) or played[-1])
     settings = {
         "valuation": "uniform(buyers=5, sellers=6, units=2)",
@@ -123,7 +123,7 @@ def test_single_runs_show_deals_that_are_not_valid(monkeypatch: pytest.MonkeyPat
 def test_a_sweep_stores_the_columns_exactly_like_the_records_of_single_runs(
     monkeypatch: pytest.MonkeyPatch, parameters: Any, record: Any
 ) -> None:
-    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
     monkeypatch.setattr(Market, "run_many", None)  # fails if the sweep asks for records
     scenario = Market.Scenario(**{"valuation": "uniform", "periods": 1, "shouts": 40, **parameters})
     packet = perform(Job(Market, record), Block(scenario, (4, 5, 7, 8), tuple(SEEDS)))
@@ -164,5 +164,5 @@ def test_invalid_deals_of_one_side_are_found(monkeypatch: pytest.MonkeyPatch, si
 @pytest.mark.parametrize("seed", [Seed(2**64, 1), Seed(2**64 - 1, 2**32 - 1), Seed(5, 2**32)])
 def test_seeds_at_the_limits_of_a_batch(monkeypatch: pytest.MonkeyPatch, seed: Seed) -> None:
     scenario = Market.Scenario(valuation="uniform", periods=1)
-    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
     assert Market.run_many(scenario, [Seed(1), seed])[1] == Market(scenario, rng=seed).run().recorded()

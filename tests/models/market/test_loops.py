@@ -23,7 +23,7 @@ SHOUTING = [
 
 
 def played(monkeypatch: pytest.MonkeyPatch, *, fast: bool, **parameters: Any) -> Market:
-    monkeypatch.setattr(continuous_double_auction, "is_worthwhile", lambda _: fast)
+    monkeypatch.setattr(continuous_double_auction, "is_worthwhile", lambda *_: fast)
     settings = {
         "valuation": "uniform(buyers=5, sellers=6, units=3)",
         "tick": 0.05,
@@ -102,6 +102,6 @@ def test_small_markets_end_at_the_same_shout(
     plain, fast = (played(monkeypatch, fast=is_on, periods=6, **settings) for is_on in (False, True))
     assert plain.deals == fast.deals != []
     assert plain.recorded() == fast.recorded()
-    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
     columns = Market.run_columns(plain.scenario, [Seed(2), plain.seed], ["steps"])
     assert columns.records()[1] == Market(plain.scenario, rng=1, record=["steps"]).run().recorded()

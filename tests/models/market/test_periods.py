@@ -71,9 +71,9 @@ def test_reports_add_up_to_the_gains_and_the_deals(institution: str) -> None:
 
 def test_compiled_loops_and_batches_call_the_hooks(monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("numba")
-    monkeypatch.setattr(batch, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
     monkeypatch.setattr(
-        "accord.models.market.institutions.continuous_double_auction.is_worthwhile", lambda _: True
+        "accord.models.market.institutions.continuous_double_auction.is_worthwhile", lambda *_: True
     )
     records = Market.run_many(Market.Scenario(trader=Told(), periods=2), [Seed(1), Seed(2)])
     assert sum(len(each.deals) for each in TOLD[1::2]) == 2 * sum(each.run["trades"] for each in records) > 0

@@ -16,7 +16,7 @@ def pairs(graph: "nx.Graph[int]") -> set[frozenset[int]]:
 # links for each node: trees, cycles, and nested blossoms
 @pytest.mark.parametrize("density", [1.0, 1.3, 3.0])
 def test_ties_are_broken_as_in_networkx(monkeypatch: pytest.MonkeyPatch, density: float) -> None:
-    monkeypatch.setattr(balanced, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(balanced, "is_worthwhile", lambda *_: True)
     for seed in range(60):
         n = 4 + seed
         graph = nx.gnm_random_graph(n, int(density * n), seed=seed)
@@ -27,7 +27,7 @@ def test_ties_are_broken_as_in_networkx(monkeypatch: pytest.MonkeyPatch, density
 
 
 def test_links_of_different_value_are_matched_by_value(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(balanced, "is_worthwhile", lambda _: True)
+    monkeypatch.setattr(balanced, "is_worthwhile", lambda *_: True)
     graph = nx.path_graph(4)
     nx.set_edge_attributes(graph, {(0, 1): 1.0, (1, 2): 5.0, (2, 3): 1.0}, "weight")
     assert pairs(graph) == {frozenset((1, 2))}

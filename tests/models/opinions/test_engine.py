@@ -169,7 +169,7 @@ LEAPING = [rule for rule in RULES if rule.contact is Contact.ALL and not rule.ne
 
 
 def use_loops(monkeypatch: pytest.MonkeyPatch, yes: bool) -> None:
-    monkeypatch.setattr("accord.models.opinions.engine.is_worthwhile", lambda _: yes)
+    monkeypatch.setattr("accord.models.opinions.engine.is_worthwhile", lambda *_: yes)
 
 
 def starts(shared: bool) -> list[Setting]:

@@ -54,7 +54,7 @@ def test_vectors(rule: str, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_runs_come_to_rest_at_the_same_step(
     rule: str, is_compiled: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(engine, "is_worthwhile", lambda _: is_compiled)
+    monkeypatch.setattr(engine, "is_worthwhile", lambda *_: is_compiled)
     same_with_and_without_list(Averaging, monkeypatch, rule=rule, initial="bits")
 
 

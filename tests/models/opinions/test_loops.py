@@ -36,7 +36,7 @@ def setting(network: Network, seed: int, traitors: int) -> Setting:
 
 
 def use_loops(monkeypatch: pytest.MonkeyPatch, yes: bool) -> None:
-    monkeypatch.setattr("accord.models.opinions.engine.is_worthwhile", lambda _: yes)
+    monkeypatch.setattr("accord.models.opinions.engine.is_worthwhile", lambda *_: yes)
 
 
 @pytest.mark.parametrize("rule", COMPILED, ids=str)

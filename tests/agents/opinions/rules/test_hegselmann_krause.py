@@ -51,7 +51,7 @@ def test_the_compiled_loop_computes_the_same_to_the_last_bit(
     rule, ranked, found = HegselmannKrause(epsilon=0.15), np.sort(opinions), []
     for yes in (False, True):  # without numba, the loop runs as plain Python
         monkeypatch.setattr(
-            "accord.agents.opinions.rules.hegselmann_krause.is_worthwhile", lambda _, yes=yes: yes
+            "accord.agents.opinions.rules.hegselmann_krause.is_worthwhile", lambda *_, yes=yes: yes
         )
         found.append(rule.on_complete_network(ranked))
     assert np.array_equal(*found)

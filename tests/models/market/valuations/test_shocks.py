@@ -49,8 +49,8 @@ def test_compiled_loops_and_batches_have_the_same_shocks(monkeypatch: pytest.Mon
         [Seed(1, 0), Seed(1, 1)],
     )
     deals = []
-    for fast in {False, batch.is_worthwhile(10**9)}:
-        monkeypatch.setattr(continuous_double_auction, "is_worthwhile", lambda _, fast=fast: fast)
+    for fast in {False, batch.is_worthwhile(10**9, batch.Loops.MARKETS)}:
+        monkeypatch.setattr(continuous_double_auction, "is_worthwhile", lambda *_, fast=fast: fast)
         deals.append(Market(**settings, tax=0.5, rng=1).run().deals)
     assert deals[0] == deals[-1]
     together = Market.run_many(Market.Scenario(**settings), seeds)

@@ -12,10 +12,10 @@ pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")
 def both(monkeypatch: pytest.MonkeyPatch, function, *arguments):
     """Return the results of a function with numpy and with compiled loops."""
     for module in (lines, numbering):
-        monkeypatch.setattr(module, "is_worthwhile", lambda _: False)
+        monkeypatch.setattr(module, "is_worthwhile", lambda *_: False)
     plain = function(*arguments)
     for module in (lines, numbering):
-        monkeypatch.setattr(module, "is_worthwhile", lambda _: True)
+        monkeypatch.setattr(module, "is_worthwhile", lambda *_: True)
     return plain, function(*arguments)
 
 
