@@ -135,5 +135,6 @@ def count_acts(agent: mesa.Agent, *methods: str) -> None:
     acts: Acts | None = getattr(agent.model, "_acts_of_accord", None)
     if acts is not None:
         acts.occasions.update(methods)
-        for method in methods:
-            acts.count(agent, method)
+        if getattr(agent, "conduct", None):
+            for method in methods:
+                acts.count(agent, method)

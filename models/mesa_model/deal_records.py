@@ -1,13 +1,16 @@
 """The record of the deals that the agents of a Mesa model have made with `bargain` and `clear`."""
 
+from math import nan
+
 import mesa
+import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..records import Column, by_column
 
-__all__ = ["DEAL_COLUMNS", "RECORD", "TOTALS", "deals"]
+__all__ = ["DEAL_COLUMNS", "RECORD", "TOTALS", "deals", "sum_up_deals"]
 
 
 TOTALS = ("contracts", "price", "lies")  # the results of a model that deals
@@ -31,3 +34,12 @@ def deals(model: mesa.Model) -> pd.DataFrame:
             f"{type(model).__name__} is not a plain Mesa model; read its attribute deals instead"
         )
     return pd.DataFrame(by_column(vars(model).get(RECORD, ()), DEAL_COLUMNS))
+
+
+def sum_up_deals(model: mesa.Model) -> tuple[int, float, int]:
+    """Return the `TOTALS` of a Mesa model: the kept deals, their mean price, and the rows with a lie or a breach."""
+    rows = vars(model).get(RECORD, ())
+    prices = [price for *_, price, ending, _ in rows if ending == "agreed"]
+    lies = sum(liars != "none" for *_, liars in rows)
+    mean_price = float(np.mean(prices)) if prices else nan
+    return len(prices), mean_price, lies

@@ -1,7 +1,8 @@
-"""The result of `bargain` for two honest agents with the default tactic, found without playing the rounds.
+"""The result of `bargain` for two agents with the default tactic, found without playing the rounds.
 
 Bids only rise and asks only fall, so an offer is accepted as soon as they cross. Bisection finds this round. The
-arithmetic is that of `TimeDependent.plan`, so the price is exactly that of a `Table`.
+arithmetic is that of `TimeDependent.plan`, so the price is exactly that of a `Table`. An agent that misreports
+bargains like an honest one with another value or cost.
 """
 
 from bisect import bisect_left, bisect_right
@@ -12,10 +13,45 @@ from operator import neg
 import numpy as np
 
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
+from ...agents.conducts import Claims, Conduct
+from ...agents.conducts.honest import Honest
+from ...agents.conducts.misreport import Misreport
 
-__all__ = ["usual_result"]
+__all__ = ["find_claimed_limits", "usual_result"]
 
 _ROUNDING = 1e-12  # as in `Profile`
+
+
+def find_claimed_limits(
+    conducts: Sequence[Conduct], limits: Sequence[float], low: float, high: float
+) -> list[float] | None:
+    """Return the value and the cost that the buyer and the seller claim, given the true ones and the price range.
+
+    Return None if only a `Table` can play the bargain. This is the case for conducts other than `honest` and
+    `misreport`, for a true limit outside the range, and for a lie that could be a rounding error.
+    """
+    if min(limits) < low or max(limits) > high:
+        return None
+
+    claimed = list(limits)
+    blur = 1000 * _ROUNDING * max(abs(low), abs(high))
+    for seat, conduct in enumerate(conducts):
+        if type(conduct) is Honest:
+            continue
+        if type(conduct) is not Misreport or 0 < limits[seat] - low <= blur:
+            return None
+
+        truth = low + (limits[seat] - low)  # with the rounding error of `Trade.limit`
+        claims = Claims(
+            truth=np.array([truth]),
+            buys=np.array([seat == 0]),
+            low=np.array([low]),
+            high=np.array([max(truth, high)]),
+        )
+        claimed[seat] = float(conduct.claim(claims)[0])
+        if abs(claimed[seat] - truth) <= blur:
+            return None
+    return claimed
 
 
 def usual_result(

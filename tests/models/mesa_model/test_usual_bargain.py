@@ -27,10 +27,11 @@ def test_rounding_does_not_keep_an_agent_from_its_limit():
     assert usual_result(tenths, 0.7 - 0.4, 0.2, 100) == (0.3, 99)
 
 
-def dealt(seed, tactic):
+def dealt(seed, tactic, conducts=(None, None)):
     random, model = Random(seed), mesa.Model(rng=1)
     agents = mesa.Agent(model), mesa.Agent(model)
     agents[0].tactic = tactic
+    agents[0].conduct, agents[1].conduct = conducts
     unit, start = random.choice([(1, 0), (0.1, 0), (1 / 3, -20), (1e-7, 1e9)])
     settings = {
         "prices": random.choice([None, (start, start + 100 * unit)]),
@@ -49,3 +50,10 @@ def dealt(seed, tactic):
 @pytest.mark.parametrize("seed", range(40))
 def test_a_table_gives_the_same_deals_and_warnings(seed):
     assert dealt(seed, None) == dealt(seed, TimeDependent())  # an agent's own object goes to a table
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_a_table_gives_the_same_deals_with_misreports(seed):
+    lies = [f"misreport(factor={factor})" for factor in (0.8, 1, 1.1, 1.5)]
+    conducts = Random(f"conducts {seed}").sample([None, "honest", *lies], 2)
+    assert dealt(seed, None, conducts) == dealt(seed, TimeDependent(), conducts)
