@@ -4,7 +4,6 @@
 `stores/protocols/` have quorums of their own.
 """
 
-from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -37,8 +36,10 @@ class Votes(dict[int, Value]):
             if mail.topic == topic and mail.value is not None:
                 self.setdefault(mail.sender, mail.value)
 
-    def _count_values(self) -> Counter[Value]:
-        tally: Counter[Any] = Counter(self.values())
+    def _count_values(self) -> dict[Value, int]:
+        tally: dict[Any, int] = {}  # for a few votes, this is much faster than a Counter
+        for value in self.values():
+            tally[value] = tally.get(value, 0) + 1
         tally.pop(None, None)
         return tally
 
@@ -59,9 +60,12 @@ class Votes(dict[int, Value]):
         if len(self) < size:
             return None
 
-        ranked = self._count_values().most_common(2)
-        if not ranked:
-            return None
-        best, most_votes = ranked[0]
-        is_tie = len(ranked) == 2 and ranked[1][1] == most_votes
-        return best if most_votes >= size and not is_tie else None
+        best = None
+        most_votes = 0
+        for value, votes in self._count_values().items():
+            if votes > most_votes:
+                best = value
+                most_votes = votes
+            elif votes == most_votes:
+                best = None
+        return best if most_votes >= size else None

@@ -15,7 +15,7 @@ import mesa
 import numpy as np
 
 from ...core.errors import InputError, quote_value
-from ..messages.machine import Decide, Effect, Message, Send, Value, is_value
+from ..messages.machine import Decide, Effect, Message, Value, is_value
 from ..messages.mail import Mail
 from .model_types import PartyModel
 
@@ -73,6 +73,10 @@ class _Stage(Protocol):
     lies: _Lies
 
     def call(self, agent: mesa.Agent, method: Callable[..., _T], /) -> _T: ...
+
+    def send_message(
+        self, sender: "Acting", nodes: Sequence[int], value: Value, topic: str, data: Any
+    ) -> None: ...
 
 
 class Acting(mesa.Agent):
@@ -182,7 +186,12 @@ class Acting(mesa.Agent):
     def say(self, value: Value, topic: str = "", data: Any = None) -> None:
         """Send a message to this agent and to all parties that hear it. `send` explains the parameters."""
         self._check_can_send("say")
-        self.send(self.model.audience(self.node), value, topic, data)
+        audience = self.model.audience(self.node)
+        has_own_send = type(self).send is not Acting.send or "send" in self.__dict__
+        if has_own_send:
+            self.send(audience, value, topic, data)
+        else:  # these recipients need no check
+            self._stage.send_message(self, audience, _convert_to_number(value), topic, _freeze_data(data))
 
     def send(self, to: object, value: Value, topic: str = "", data: Any = None) -> None:
         """Send a message, which arrives in a later step unless the channel loses it.
@@ -212,9 +221,7 @@ class Acting(mesa.Agent):
                 f"nodes{relay}"
             )
 
-        messages = self.model.build_messages(self.node, _convert_to_number(value), topic, _freeze_data(data))
-        for message in messages:
-            self._stage.effects.append(Send(nodes, message))
+        self._stage.send_message(self, nodes, _convert_to_number(value), topic, _freeze_data(data))
 
     def decide(self, value: Value) -> None:
         """Decide a number. A later decision for another number violates the properties of the run."""
@@ -235,6 +242,9 @@ class Acting(mesa.Agent):
 
 
 def _convert_to_number(value: Any) -> Value:
+    if type(value) is float and is_value(value):
+        return value
+
     value = _freeze_data(value)
     if not is_value(value):
         raise InputError(
@@ -245,6 +255,8 @@ def _convert_to_number(value: Any) -> Value:
 
 def _freeze_data(data: Any) -> Any:
     """Return data that cannot change. Otherwise, a sender could change a message after it has arrived."""
+    if data is None or type(data) in (int, float):
+        return data
     if isinstance(data, np.generic | np.ndarray):
         data = data.tolist()
     if isinstance(data, list | tuple):

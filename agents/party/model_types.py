@@ -107,7 +107,7 @@ class StageModel(NetworkModel, Protocol):
 
 
 class PartyModel(NetworkModel, Protocol):
-    """The model of a `Party`. Only models with messages have `audience` and `build_messages`."""
+    """The model of a `Party`. Only models with messages have `audience`, and only `generals` has `build_messages`."""
 
     @property
     def opinions(self) -> NDArray[np.float64]:

@@ -4,9 +4,10 @@ An honest agent must learn the opinions of others only from what they say. The m
 shows true opinions.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from copy import deepcopy
+from functools import lru_cache
 from math import nan
 from numbers import Number, Real
 from typing import Any, Generic, NoReturn
@@ -18,8 +19,9 @@ from typing_extensions import TypeVar
 from ...core.copies import own_copies
 from ...core.errors import InputError
 from ...core.signatures import read_signature
-from ..messages.machine import Effect
+from ..messages.machine import Effect, Send, Value
 from ..traitor import Traitor
+from .acting import Acting
 from .base import Party
 from .lies import NO_LIE, Lies
 from .model_types import ConductScenario, NetworkModel, StageModel
@@ -154,7 +156,7 @@ class Stage(Generic[Model_co]):
         keywords, shared = own_copies(agent._part_of_accord.keywords, type(agent))
         if shared:
             self.model._uncopied |= {f"{type(agent).__name__}.{name}" for name in shared}
-        if "node" in read_signature(init).parameters:
+        if _has_node_parameter(init):
             keywords["node"] = node
         self.call(agent, lambda _: init(agent, agent.model, **keywords))
         self._check_agent(agent, node)
@@ -162,18 +164,25 @@ class Stage(Generic[Model_co]):
     def call(self, agent: mesa.Agent, method: Callable[..., Any], value: Any = None, /) -> Any:
         """Call a method of an agent in its turn, with one argument or without any."""
         self.turn = agent
-        if agent.model is self.model:
+        hides_model = self._shown is not self.model
+        if hides_model and agent.model is self.model:
             agent.model = self._shown
         try:
             try:
                 return method(agent) if value is None else method(agent, value)
             finally:
                 self.turn = None
-                if agent.model is self._shown:
+                if hides_model and agent.model is self._shown:
                     agent.model = self.model
         except (AttributeError, TypeError) as error:
             self.explain(error)
             raise
+
+    def send_message(self, sender: Acting, nodes: Sequence[int], value: Value, topic: str, data: Any) -> None:
+        """Accept a message from the agent whose turn it is. The agent has checked all but the topic."""
+        assert self.effects is not None
+        for message in sender.model.build_messages(sender.node, value, topic, data):
+            self.effects.append(Send(tuple(nodes), message))
 
     def check_names(self) -> None:
         """Warn of attributes of accord that agents have replaced."""
@@ -181,11 +190,22 @@ class Stage(Generic[Model_co]):
             self._check_agent(agent, node)
 
     def _check_agent(self, agent: Party, node: int) -> None:
-        of_class = {name: getattr(type(agent), name, None) for name in self.names.read if name in vars(agent)}
-        of_class |= {"quote": None} if isinstance(agent, Traitor) else {}
-        blank = self.build_initial_attributes(agent._part_of_accord, node)
-        given = {name: blank.get(name) for name in ("node", "is_traitor", "model", "step", "_stage", "_acts")}
-        self.names.check(agent, **given, **of_class)
+        names, own = self.names, vars(agent)
+        is_traitor = self.build_initial_attributes(agent._part_of_accord, node).get("is_traitor")
+        names.check(
+            agent,
+            node=node,
+            is_traitor=is_traitor,
+            model=self.model,
+            step=_refuse_step,
+            _stage=self,
+            _acts=True,
+        )
+        for name in names.read:
+            if name in own:
+                names.check(agent, **{name: getattr(type(agent), name, None)})
+        if isinstance(agent, Traitor):
+            names.check(agent, quote=None)
 
     def explain(self, error: Exception) -> None:
         """Raise InputError if an error of an agent may come from the use of a name of accord."""
@@ -251,6 +271,11 @@ class Stage(Generic[Model_co]):
                     counted = numbers if np.isnan(honest).all() else honest
                     means[name] = nan if np.isnan(counted).all() else float(np.nanmean(counted))
         return means
+
+
+@lru_cache(maxsize=64)
+def _has_node_parameter(init: Callable[..., None]) -> bool:
+    return "node" in read_signature(init).parameters
 
 
 def _value(agent: Party | None, reporter: str) -> Any:

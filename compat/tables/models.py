@@ -49,7 +49,10 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Dispatch.delivery": Wrapper("dispatch:delivery", "Dispatch.prices, powers, delivered and verdict"),
     },
     "models.catalogue.generals": {"Generals.messages_of": Alias("build_messages")},
-    "models.catalogue.price_ledger": {"PriceLedger.messages_of": Alias("build_messages")},
+    "models.catalogue.price_ledger": {
+        "PriceLedger.build_messages": Wrapper("messages:build_server_messages", "Server.send"),
+        "PriceLedger.messages_of": Wrapper("messages:build_server_messages", "Server.send"),
+    },
     "models.catalogue.registers": {
         "Registers.promise": Wrapper("stores:promise", "scenario.protocol.promise"),
     },

@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from ...agents.messages.routes import Routes
+from ...agents.party.acting import Said
 from ...models.messages.base import MessageScenario
 from ...models.messages.batch import BatchResult
 from ...models.messages.judge import Account, judge
@@ -47,3 +48,8 @@ def judged(account: Account) -> list[Judgement]:
 def minutes(initialise: Callable[..., None], self: BatchResult, *args: Any, **kwargs: Any) -> None:
     """Create the results of a run from fields that lack `claims`."""
     initialise(self, *args[:6], frozenset(), *args[6:], **kwargs)
+
+
+def build_server_messages(self: Any, node: int, value: float, topic: str, data: Any) -> tuple[Said]:
+    """Return the message for what a server of the user says in `price-ledger`."""
+    return (Said(value, topic, data),)

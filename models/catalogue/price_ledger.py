@@ -25,8 +25,6 @@ from warnings import warn
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.messages.machine import Value
-from ...agents.party.acting import Said
 from ...agents.party.base import Party
 from ...core.errors import InputError, SettingWarning
 from ..declarations import Feature
@@ -35,7 +33,7 @@ from ..dissemination.arrays.playing import play_on_arrays
 from ..dissemination.audit import Audit
 from ..dissemination.cautions import DROPPED_LIES
 from ..dissemination.history import Ending, History
-from ..dissemination.own_servers.interface import build_server_messages, list_audience, list_server_topics
+from ..dissemination.own_servers.interface import list_audiences
 from ..dissemination.own_servers.rounds import ServerRounds
 from ..dissemination.rounds import Rounds
 from ..dissemination.task import Task, tells_lies
@@ -269,15 +267,11 @@ class PriceLedger(LedgerModel):
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a server can send, including its own."""
-        return list_audience(self.network, node)
-
-    def build_messages(self, node: int, value: Value, topic: str, data: Any) -> Sequence[Said]:
-        """Return the message for what a server of the user says."""
-        return build_server_messages(value, topic, data, self._topics)
+        return self._audiences[node].copy()
 
     @cached_property
-    def _topics(self) -> list[str]:
-        return list_server_topics(self.scenario.mechanism)
+    def _audiences(self) -> list[list[int]]:
+        return list_audiences(self.network)
 
     @property
     def audit(self) -> Audit:

@@ -74,6 +74,8 @@ class Audit:
 
     def measure_movement_since(self, earlier: "Audit") -> float:
         """Return the greatest change of an entry, as a share of its scale; infinite if an entry is new."""
+        if earlier is self:
+            return 0.0
         if (self.is_missing != earlier.is_missing).any():
             return inf
         return float(np.fmax.reduce(np.abs(self.recorded - earlier.recorded) / self.scales, None, initial=0))

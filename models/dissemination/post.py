@@ -4,8 +4,9 @@ The channel affects the messages of all servers that follow the mechanism. Lies 
 `lies_use_channel`.
 """
 
-from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Hashable, Sequence
+from itertools import pairwise
 from math import inf
 from operator import attrgetter
 
@@ -15,9 +16,17 @@ from ...agents.messages.mail import Mail
 from ...agents.party.acting import Said
 from ...core.parameters import has_own_code
 from ..messages.channels import Row
+from ..networks.network import Network
 from .task import NEVER, Task, is_perfect, round_up_to_rounds
 
-__all__ = ["Post"]
+__all__ = ["Post", "list_listeners"]
+
+
+def list_listeners(network: Network) -> list[list[int]]:
+    """Return the servers that hear each server, ascending."""
+    outgoing = network.reversed
+    nodes = outgoing.indices.tolist()
+    return [nodes[start:end] for start, end in pairwise(outgoing.indptr.tolist())]
 
 
 class Post:
@@ -47,7 +56,7 @@ class Post:
         network = task.network
         self._task = task
         self.clock = 1
-        self.listeners: list[list[int]] = [network.out_neighbours(node).tolist() for node in range(network.n)]
+        self.listeners = list_listeners(network)
         self.channel = None if is_perfect(task.channel) else Row.of(task.channel).among(network.n, network.n)
         self.messages = self.busy_until = self.news_until = 0
 
@@ -56,7 +65,7 @@ class Post:
         self._next: list[list[list[Mail]]] = [[[] for _ in task.prices] for _ in self.listeners]
         # by round
         self._routed: defaultdict[int, list[tuple[int, int, int, Mail]]] = defaultdict(list)
-        self._counts: Counter[int] = Counter()
+        self._counts: defaultdict[int, int] = defaultdict(int)
         # by sender, listener and deal: the round of the latest message that was sent, and of the latest that arrived
         self._sent: dict[tuple[int, int, int], int] = {}
         self._heard: dict[tuple[int, int, int], int] = {}
@@ -67,8 +76,10 @@ class Post:
         self.changed_lies_until = 0
         self.last_lost_lie = 0
 
+        self._do_lies_skip_channel = self.channel is None or not task.lies_use_channel
+        self._converges = task.mechanism.converges
         self._may_repeat = has_own_code(task.mechanism)
-        self._first_rounds: dict[str, int] = {}  # of each statement
+        self._first_rounds: dict[Hashable, int] = {}  # of each statement
         self._seed = 0 if self.channel is None else int(task.channel_rng.integers(2**62))
         self._rngs: dict[tuple[int, int], np.random.Generator] = {}
 
@@ -79,12 +90,19 @@ class Post:
             inbox.clear()  # new inboxes in each round would keep the garbage collector busy in large networks
         return messages
 
+    def collect_only_deal(self, listener: int) -> tuple[Mail, ...]:
+        """Do the same as `collect` for a task with one deal."""
+        (inbox,) = self._arrived[listener]
+        messages = tuple(inbox)
+        inbox.clear()
+        return messages
+
     def send(self, sender: int, listeners: Sequence[int], deal: int, messages: Sequence[Mail]) -> None:
         """Send honest messages through the channel."""
         if not listeners:
             return
         task = self._task
-        is_opinion = task.mechanism.converges and sender not in task.witnesses  # the next one replaces it
+        is_opinion = self._converges and sender not in task.witnesses  # the next one replaces it
         age = 0 if is_opinion else self._count_rounds_since_first_sent(listeners, deal, messages)
         if 0 < age <= task.resends:
             return  # these messages are being resent anyway
@@ -98,9 +116,10 @@ class Post:
             resends = 0 if is_opinion or age else task.resends
             last_arrival = self._route_messages(sender, listeners, deal, messages, resends)
 
-        self.busy_until = max(self.busy_until, last_arrival)
-        if not age:
-            self.news_until = max(self.news_until, last_arrival)
+        if last_arrival > self.news_until:  # which is never later than `busy_until`
+            self.busy_until = max(self.busy_until, last_arrival)
+            if not age:
+                self.news_until = last_arrival
 
     def _count_rounds_since_first_sent(
         self, listeners: Sequence[int], deal: int, messages: Sequence[Mail]
@@ -108,12 +127,12 @@ class Post:
         """Return the number of rounds since the same messages were first sent; 0 if they are new."""
         if not self._may_repeat:
             return 0
-        statement = repr((listeners, deal, messages))  # the data of a message need not be hashable
+        statement = (deal, _identify_messages(messages), *listeners)
         return self.clock - self._first_rounds.setdefault(statement, self.clock)
 
     def send_lies(self, listener: int, deal: int, messages: Sequence[Mail]) -> None:
         """Send all that a liar tells a listener about a deal in this round. Lies are neither counted nor resent."""
-        if self.channel is None or not self._task.lies_use_channel:
+        if self._do_lies_skip_channel:
             self.send_directly(listener, deal, messages)
             return
 
@@ -131,6 +150,19 @@ class Post:
                 self._latest_lies[key] = mail.value
             elif is_new:
                 self.last_lost_lie = self.clock
+
+    def send_addressed_lies(self, deal: int, lies: Sequence[tuple[int, Mail]]) -> None:
+        """Send all that a liar tells about a deal in this round, given as pairs of a listener and a message."""
+        if self._do_lies_skip_channel:
+            for listener, mail in lies:
+                self._next[listener][deal].append(mail)
+            return
+
+        lies_by_listener = defaultdict(list)
+        for listener, mail in lies:
+            lies_by_listener[listener].append(mail)
+        for listener, messages in lies_by_listener.items():
+            self.send_lies(listener, deal, messages)
 
     def are_first_lies_under_way(self) -> bool:
         """Return whether the channel has yet to deliver the first lie on some link."""
@@ -186,3 +218,16 @@ class Post:
         message = Said(mail.value, mail.topic, mail.data)
         times = self.channel.route(self._rngs[mail.sender, deal], now, mail.sender, listener, message, (now,))
         return [sent + max(round_up_to_rounds(time - now), 1) for time in times if time < inf]
+
+
+def _identify_messages(messages: Sequence[Mail]) -> Hashable:
+    """Return a key that is equal only for repeated messages.
+
+    In general, this is their text, because data need not be hashable, and 1 equals 1.0. A plain price needs no text.
+    """
+    if len(messages) == 1:
+        mail = messages[0]
+        is_price = type(mail.value) is float and mail.value > 0
+        if is_price and mail.data is None and type(mail.topic) is str:
+            return mail
+    return repr(messages)

@@ -1,6 +1,6 @@
 """Rounds: servers follow the mechanism, traitors lie, and the post delivers their messages."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import cached_property
 
 import numpy as np
@@ -58,9 +58,10 @@ class Rounds:
         for lies in self.lies.values():
             lies.have_changed = False
 
+        have_all_begun = clock >= task.first_honest_round
         for node, last_round in enumerate(task.last_rounds.tolist()):
-            first_round = 1 if node in self.lies else task.first_honest_round
-            if task.prices and first_round <= clock <= last_round:
+            has_begun = have_all_begun or node in self.lies
+            if task.prices and has_begun and clock <= last_round:
                 give_turn(node)
             else:
                 self.post.collect(node)
@@ -68,15 +69,20 @@ class Rounds:
         findings = {lies.are_dropped for lies in self.lies.values()}
         history.are_lies_dropped = True in findings and False not in findings
 
-        before = history.audit
-        history.ledgers = self._read_ledgers()
-        history.audit = task.audit_ledgers(history.ledgers)
-        history.tallies.append(history.audit.tally_entries_since(before))
-        history.is_tested = history.is_tested or not history.audit.is_missing.all()
+        self._record_ledgers()
         history.ending = self._rest.note_round_and_find_ending()
 
         self.post.deliver()
         history.messages = self.post.messages
+
+    def _record_ledgers(self) -> None:
+        """Add the present entries to the history. Unchanged entries keep their audit."""
+        history = self.history
+        ledgers = self._read_ledgers()
+        if history.tallies and ledgers.tobytes() == history.ledgers.tobytes():
+            history.tallies.append(history.tallies[-1]._replace(movement=0.0))
+        else:
+            history.add_round(self.task, ledgers)
 
     def take_turn(self, node: int) -> None:
         """Let the server at a node act, whether it lies or not."""
@@ -88,7 +94,11 @@ class Rounds:
     def follow_mechanism(self, node: int) -> None:
         """Let a server read its messages about each deal, update its ledger, and speak to its neighbours."""
         task, post, mechanism = self.task, self.post, self.task.mechanism
-        for entry, inbox in zip(self.entries[node], self._collect_mail(node), strict=True):
+        inboxes = post.collect(node)
+        if not self.history.is_tested:
+            self._note_false_prices(node, inboxes)
+
+        for entry, inbox in zip(self.entries[node], inboxes, strict=True):
             if node not in task.witnesses:
                 mechanism.learn(entry, inbox)
             else:
@@ -106,14 +116,13 @@ class Rounds:
         for listener, deal, messages in self.lies[node].compose_messages(self._insight):
             self.post.send_lies(listener, deal, messages)
 
-    def _collect_mail(self, node: int) -> list[list[Mail]]:
-        """Return a server's messages by deal, and note if they put a learner to the test."""
-        inboxes, history = self.post.collect(node), self.history
-        if not history.is_tested and self.task.is_learner[node]:
+    def _note_false_prices(self, node: int, inboxes: Sequence[Sequence[Mail]]) -> None:
+        """Note if a server's messages, which are given by deal, put a learner to the test."""
+        history = self.history
+        if any(inboxes) and self.task.is_learner[node]:
             for inbox, price, limit in zip(inboxes, self.task.prices, history.audit.limits, strict=True):
                 if any(is_value(mail.value) and abs(mail.value - price) > limit for mail in inbox):
                     history.is_tested = True
-        return inboxes
 
     def _read_ledgers(self) -> NDArray[np.float64]:
         """Return the entries of all servers, (n, deals); NaN where there is none."""

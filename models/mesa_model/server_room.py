@@ -10,20 +10,13 @@ from typing import NamedTuple, NoReturn
 import numpy as np
 
 from ...agents.conducts import Conduct
-from ...agents.messages.machine import Value
-from ...agents.party.acting import Said
 from ...agents.party.base import Party
-from ...agents.party.stage import Stage
 from ...core.errors import InputError
 from ..dissemination.history import Ending, History
 from ..dissemination.lies import USUAL_LIE
-from ..dissemination.own_servers.interface import (
-    build_server_messages,
-    list_audience,
-    list_server_topics,
-    reserve_server_names,
-)
+from ..dissemination.own_servers.interface import list_audiences
 from ..dissemination.own_servers.rounds import ServerRounds
+from ..dissemination.own_servers.stage import ServerStage
 from ..dissemination.own_servers.trial import run_guarded_trial
 from ..dissemination.task import Task
 from ..seeds import Purpose, Seed
@@ -69,9 +62,9 @@ class ServerRoom:
         self.running = True
         self.steps = self.clock = 0
         self._max_rounds = max_rounds
-        self._topics = list_server_topics(task.mechanism)
+        self._audiences = list_audiences(self.network)
 
-        self.stage = Stage(self, task.mechanism, len(self.traitors), reserve_server_names(warns=False))
+        self.stage = ServerStage(self, task.mechanism, len(self.traitors), warns=False)
         self.agents = list(self.stage.followers.values())
         for server, member in zip(self.agents, society.at, strict=True):
             if not server.defines("data"):
@@ -160,11 +153,7 @@ class ServerRoom:
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a server can send, including its own."""
-        return list_audience(self.network, node)
-
-    def build_messages(self, node: int, value: Value, topic: str, data: object) -> Sequence[Said]:
-        """Return the message for what a server says."""
-        return build_server_messages(value, topic, data, self._topics)
+        return self._audiences[node].copy()
 
     def ledger(self, node: int) -> tuple[float | None, ...]:
         """Return a server's entry at the end of the latest round. Servers can read only their own."""

@@ -6,15 +6,14 @@ from numpy.typing import NDArray
 from ...agents.messages.machine import is_value
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
-from ...agents.party.stage import Stage
 from ...core.errors import InputError, quote_value
-from ..dissemination.own_servers.interface import reserve_server_names
+from ..dissemination.own_servers.stage import ServerStage
 from .base import LedgerModel
 
 __all__ = ["LedgerStage"]
 
 
-class LedgerStage(Stage):
+class LedgerStage(ServerStage):
     """The acting servers, traitors and negotiators of one run.
 
     Attributes
@@ -29,8 +28,7 @@ class LedgerStage(Stage):
 
     def __init__(self, model: LedgerModel) -> None:
         scenario = model.scenario
-        names = reserve_server_names(warns=model.issues_warnings)
-        super().__init__(model, scenario.mechanism, scenario.traitors, names)
+        super().__init__(model, scenario.mechanism, scenario.traitors, warns=model.issues_warnings)
         self.opinions: NDArray[np.float64] | None = None
         for agent in (*self.followers.values(), *self.liars.values()):
             vars(agent)["is_witness"] = agent.node in model.witness_nodes

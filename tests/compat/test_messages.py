@@ -109,3 +109,9 @@ def test_routes_list_the_hops_of_each_party(old):
     links = frozenset({1}), frozenset({0, 2}), frozenset({1})
     routes = old("agents.messages.relay").Routes(links, {(0, 2): ((0, 1, 2),)})
     assert routes.hops == ({}, {(0, 2, 0): (0, 2)}, {(0, 2, 0): (1, None)})
+
+
+@pytest.mark.parametrize("method", ["build_messages", "messages_of"])
+def test_the_message_of_a_server(old, method):
+    (message,) = getattr(old("models").PriceLedger(rng=1), method)(0, 7.5, "", b"proof")
+    assert (message.value, message.topic, message.data) == (7.5, "", b"proof")

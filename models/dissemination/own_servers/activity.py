@@ -2,6 +2,7 @@
 
 import random
 from collections.abc import Callable, Mapping
+from functools import lru_cache
 from numbers import Number
 
 import numpy as np
@@ -39,12 +40,14 @@ class ActivityWatch:
         self._servers = servers
         self._give_turn = give_turn
         self._can_round_be_last = can_round_be_last
+        self._is_needed = True
         self._shared_states = _read_shared_generators(model)
         self._states: dict[int, dict[str, object]] = {}
 
     def give_turn(self, node: int) -> None:
         """Note the state of a server, and let it act."""
-        if self._can_round_be_last() and node in self._servers:
+        self._is_needed = self._is_needed and self._can_round_be_last()
+        if self._is_needed and node in self._servers:
             self._states[node] = _read_server_state(self._servers[node])
         self._give_turn(node)
 
@@ -66,11 +69,14 @@ def _read_server_state(server: Party) -> dict[str, object]:
     """Return the numbers and the states of the generators among a server's attributes, in a comparable form."""
     state: dict[str, object] = {}
     for name, value in vars(server).items():
-        if isinstance(value, (Number, np.bool_)):
+        kind: type = type(value)
+        if not _is_type_watched(kind):
+            continue
+        if isinstance(value, (int, float, Number, np.bool_)):
             state[name] = value if value == value else "NaN"
         elif isinstance(value, np.ndarray):
             state[name] = value.tobytes()
-        elif type(value) is random.Random:
+        elif kind is random.Random:
             state[name] = value.getstate()
         elif isinstance(value, np.random.Generator):
             state[name] = repr(value.bit_generator.state)
@@ -78,3 +84,8 @@ def _read_server_state(server: Party) -> dict[str, object]:
     if getattr(server, "converges", False):  # an opinion that has converged still moves a little
         state.pop("_opinion_of_accord", None)
     return state
+
+
+@lru_cache(maxsize=256)
+def _is_type_watched(kind: type) -> bool:
+    return issubclass(kind, (Number, np.bool_, np.ndarray, random.Random, np.random.Generator))

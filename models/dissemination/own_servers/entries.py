@@ -18,6 +18,8 @@ def does_ledger_hold_opinion(agent: Party) -> bool:
 def read_ledger_price(agent: Party) -> float:
     """Return the price in the ledger of an agent; NaN if it has none."""
     entry = agent._opinion_of_accord if does_ledger_hold_opinion(agent) else agent.decision
+    if type(entry) is float:  # the test for `Real` is slow
+        return entry
     if entry is not None and not isinstance(entry, Real):
         raise InputError(
             f"{type(agent).__name__} has the entry {quote_value(entry)}; "

@@ -18,6 +18,8 @@ from .warnings import ServerWarnings
 
 __all__ = ["Forger"]
 
+_Claims = list[tuple[int, int, list[Mail]]]
+
 
 class Forger:
     """What the liars know about the form of the servers' messages.
@@ -40,19 +42,32 @@ class Forger:
         self._own_data: defaultdict[int, dict[str, Any]] = defaultdict(dict)  # by liar and topic
         self._overheard_data: dict[str, Any] = {}
         self._postponed_topics: set[str] = set()
+        self._forgeries: dict[int, tuple[_Claims, list[tuple[int, Mail]]]] = {}  # the latest of each liar
         self.may_speak_first: bool | None = None
         self.has_seen_data = False
 
     def learn_form(self, mail: Mail, *, is_hidden: bool) -> None:
         """Remember the data of a server's message. A hidden server is heard only by its own liar."""
         data_by_topic = self._own_data[mail.sender] if is_hidden else self._overheard_data
-        data_by_topic[mail.topic] = mail.data
-        self.has_seen_data |= mail.data is not None
+        if mail.topic not in data_by_topic or data_by_topic[mail.topic] is not mail.data:
+            data_by_topic[mail.topic] = mail.data
+            self.has_seen_data |= mail.data is not None
+            if is_hidden:
+                self._forgeries.pop(mail.sender, None)
+            else:
+                self._forgeries.clear()
         if mail.topic in self._postponed_topics:
             self._warnings.warn_of_waiting_liars()
 
-    def forge_messages(self, liar: int, claims: list[tuple[int, int, list[Mail]]]) -> list[tuple[int, Mail]]:
+    def forge_messages(self, liar: int, claims: _Claims) -> list[tuple[int, Mail]]:
         """Return a liar's false price for each listener, once for each topic whose form it knows."""
+        earlier_claims, lies = self._forgeries.get(liar, (None, []))
+        if claims is not earlier_claims:
+            lies = self._forge_new_messages(liar, claims)
+            self._forgeries[liar] = claims, lies
+        return lies
+
+    def _forge_new_messages(self, liar: int, claims: _Claims) -> list[tuple[int, Mail]]:
         data_by_topic = self._overheard_data | self._own_data[liar]
         has_lies = can_send_lies([self._conducts[liar]])
         if data_by_topic:
@@ -65,7 +80,7 @@ class Forger:
         elif has_lies:
             self._postponed_topics |= set(self._topics) - data_by_topic.keys()
         return [
-            (listener, messages[0]._replace(topic=topic, data=data))
+            (listener, Mail(liar, messages[0].value, topic, data))
             for listener, _, messages in claims
             for topic, data in data_by_topic.items()
         ]

@@ -1,7 +1,6 @@
 """The rounds of a dissemination if the mechanism is a user's class of servers, which handles one deal."""
 
-from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from math import nan
 from typing import Any
 
@@ -9,11 +8,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....agents.merkle.ledger import Ledger
-from ....agents.messages.machine import Decide, Send
+from ....agents.messages.machine import Value
 from ....agents.messages.mail import Mail
 from ....agents.party.base import Party
 from ....agents.party.groups import NodeSet
-from ....agents.party.stage import Stage
 from ..history import Ending
 from ..lies import AskAgent
 from ..rounds import Rounds
@@ -21,6 +19,7 @@ from ..task import Task
 from .activity import ActivityWatch
 from .entries import read_ledger_price
 from .forging import Forger
+from .stage import ServerStage
 from .warnings import ServerWarnings
 from .watched_root import WatchedRoot
 
@@ -37,7 +36,7 @@ class ServerRounds(Rounds):
     def __init__(
         self,
         task: Task,
-        stage: Stage,
+        stage: ServerStage,
         max_rounds: int,
         ask_agent: AskAgent | None = None,
         try_plain_lies: Callable[[], bool] | None = None,
@@ -48,11 +47,11 @@ class ServerRounds(Rounds):
         self._honest = {node: agent for node, agent in stage.followers.items() if node not in task.conducts}
         self._stage = stage
         self._price = task.prices[0] if task.prices else nan
-        self._unsent: defaultdict[int, list[Any]] = defaultdict(list)  # an agent can speak in its __init__
         self._latest_lies: dict[int, list[tuple[int, Mail]]] = {}
         self._warnings = ServerWarnings(task, stage, self._honest)
         self.forger = Forger(task, self._warnings, try_plain_lies)
         self._create_servers()
+        self._prepare_ledgers()
 
     def _create_servers(self) -> None:
         """Give each agent what it knows at the start, and call its ``__init__``."""
@@ -71,8 +70,30 @@ class ServerRounds(Rounds):
             known["is_witness"] = node in task.witnesses if agent is stage.liars.get(node) else knows_price
             opinion = self._get_known_price(node) if knows_price else guess
             vars(agent).update(known, decision=None, _opinion_of_accord=opinion)
-            self._run_agent_code(agent, stage.initialise_agent)
+            self._initialise_server(agent)
             stage.names.check(agent, **known)
+
+    def _initialise_server(self, agent: Party) -> None:
+        """Call the ``__init__`` of an agent, in which it may already speak and decide."""
+        stage, earlier_decision = self._stage, agent.decision
+        stage.effects = decisions = []
+        try:
+            stage.initialise_agent(agent)
+        finally:
+            stage.effects = None
+        self._check_turn(agent, earlier_decision, decisions)
+
+    def _prepare_ledgers(self) -> None:
+        """Note the witnesses' entries, which never change, and list the servers that write their own."""
+        task = self.task
+        self._first_ledgers = np.full(task.guesses.shape, nan)
+        for node in task.witnesses.difference(self.lies):
+            self._first_ledgers[node] = self._get_known_price(node)
+
+        is_writer = ~task.is_witness & (task.last_rounds >= task.first_honest_round)
+        is_writer[list(self.lies)] = False
+        self._writer_nodes = np.flatnonzero(is_writer)
+        self._writers = [self._stage.followers[node] for node in self._writer_nodes.tolist()]
 
     def _get_known_price(self, node: int) -> float:
         """Return the observation of a witness, or the true price for a liar."""
@@ -119,15 +140,10 @@ class ServerRounds(Rounds):
 
         self.lies[node].have_changed = lies != self._latest_lies.get(node)
         self._latest_lies[node] = lies
-
-        lies_by_listener = defaultdict(list)
-        for listener, mail in lies:
-            lies_by_listener[listener].append(mail)
-        for listener, messages in lies_by_listener.items():
-            self.post.send_lies(listener, 0, messages)
+        self.post.send_addressed_lies(0, lies)
 
     def _rewrite_messages_with_quotes(
-        self, node: int, sent: list[tuple[list[int], Mail]]
+        self, node: int, sent: Sequence[tuple[list[int], Mail]]
     ) -> list[tuple[int, Mail]]:
         """Return a traitor's messages for each listener, with the values that its method `quote` chooses."""
         assert self._ask_agent is not None  # a stage with traitors can ask them
@@ -139,55 +155,52 @@ class ServerRounds(Rounds):
                     lies.append((listener, mail._replace(value=quote)))
         return lies
 
-    def _step_agent_and_take_outbox(self, node: int) -> list[tuple[list[int], Mail]]:
+    def _step_agent_and_take_outbox(self, node: int) -> Sequence[tuple[list[int], Mail]]:
         """Call the `step` of an agent, and return its messages to others, each with its listeners."""
-        stage, agent = self._stage, self._stage.followers[node]
-        (inbox,) = self._collect_mail(node)
-        vars(agent)["inbox"] = tuple(inbox)
-        is_watched = stage.lies.are_missing and node not in self.lies
-        if is_watched and self._contains_lie(inbox):
+        stage = self._stage
+        agent = stage.followers[node]
+        agent.__dict__["inbox"] = inbox = self.post.collect_only_deal(node)
+        if not self.history.is_tested:
+            self._note_false_prices(node, [inbox])
+        if stage.lies.are_missing and node not in self.lies and self._contains_lie(inbox):
             stage.lies.watch(agent, "inbox")
 
-        self._run_agent_code(agent, stage.call, type(agent).step)
-        stage.lies.are_missing &= not stage.lies.were_read
-
-        sent = []
-        for effect in self._unsent.pop(node, []):
-            mail = Mail(node, effect.message.value, effect.message.topic, effect.message.data)
-            if node in effect.to:
-                self.post.send_directly(node, 0, [mail])
-            sent.append(([listener for listener in effect.to if listener != node], mail))
-        return sent
-
-    def _contains_lie(self, inbox: list[Mail]) -> bool:
-        return any(mail.sender in self.lies and mail.value != self._price for mail in inbox)
-
-    def _run_agent_code(self, agent: Party, call: Callable[..., object], *arguments: object) -> None:
-        """Run code of an agent in which it may speak and decide."""
-        stage, decision = self._stage, agent.decision
-        effects: list[Any] = []
-        stage.effects = effects
+        earlier_decision = agent.decision
+        stage.effects = decisions = []
         try:
-            call(agent, *arguments)
+            stage.call(agent, type(agent).step)
         finally:
             stage.effects = None
+        if decisions or agent.decision is not earlier_decision or self.task.observations:
+            self._check_turn(agent, earlier_decision, decisions)
+        if stage.lies.were_read:
+            stage.lies.are_missing = False
+
+        return self._take_outbox(node) if node in stage.outboxes else ()
+
+    def _take_outbox(self, node: int) -> list[tuple[list[int], Mail]]:
+        """Send a server's messages to itself, and return those to others."""
+        sent = []
+        for recipients, mail in self._stage.outboxes.pop(node):
+            if node in recipients:
+                self.post.send_directly(node, 0, [mail])
+            sent.append(([listener for listener in recipients if listener != node], mail))
+        return sent
+
+    def _contains_lie(self, inbox: Sequence[Mail]) -> bool:
+        return any(mail.sender in self.lies and mail.value != self._price for mail in inbox)
+
+    def _check_turn(self, agent: Party, earlier_decision: Value | None, decisions: Sequence[Any]) -> None:
+        """Refuse a use of the root in a task with observations, and warn of decisions that could mislead."""
         if isinstance(self._root, WatchedRoot):
             self._root.refuse_use(agent)
 
-        self._unsent[agent.node] += [effect for effect in effects if type(effect) is Send]
-        decisions = [effect.value for effect in effects if type(effect) is Decide]
-        stage.names.check(agent, decision=decisions[-1] if decisions else decision)
+        self._stage.names.check(agent, decision=decisions[-1].value if decisions else earlier_decision)
         if len(decisions) > 1:
             self._warnings.warn_of_several_decisions(agent)
 
     def _read_ledgers(self) -> NDArray[np.float64]:
-        task = self.task
-        ledgers = np.full(task.guesses.shape, nan)
-        for node, agent in self._stage.followers.items():
-            if node in self.lies:
-                continue
-            if node in task.witnesses:
-                ledgers[node] = self._get_known_price(node)
-            elif min(self.post.clock, task.last_rounds[node]) >= task.first_honest_round:
-                ledgers[node] = read_ledger_price(agent)
+        ledgers = self._first_ledgers.copy()
+        if self.task.prices and self.post.clock >= self.task.first_honest_round:
+            ledgers[self._writer_nodes, 0] = [read_ledger_price(agent) for agent in self._writers]
         return ledgers
