@@ -25,16 +25,20 @@ from warnings import warn
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.mechanisms.averaging import Averaging
 from ...agents.party.base import Party
 from ...core.errors import InputError, SettingWarning
+from ...core.parameters import is_of_accord
 from ..declarations import Feature
 from ..dissemination.arrays.choice import are_arrays_worthwhile
 from ..dissemination.arrays.playing import play_on_arrays
+from ..dissemination.arrays.rounds import ArrayRounds
 from ..dissemination.audit import Audit
 from ..dissemination.cautions import DROPPED_LIES
 from ..dissemination.history import Ending, History
 from ..dissemination.own_servers.interface import list_audiences
 from ..dissemination.own_servers.rounds import ServerRounds
+from ..dissemination.playing import can_use_array_rounds
 from ..dissemination.rounds import Rounds
 from ..dissemination.task import Task, tells_lies
 from ..mesa_model.calls import Sale
@@ -116,6 +120,7 @@ class PriceLedger(LedgerModel):
         self.prices: list[float] = []
         self._sales: list[Sale | None] = []
         self._has_turn = False
+        self._may_skip_servers = False
         self._task = build_dissemination_task(self, [])
         empty = np.empty((self.network.n, 0))
         self._history = History(ledgers=empty, audit=self._task.audit_ledgers(empty))
@@ -170,13 +175,20 @@ class PriceLedger(LedgerModel):
         return self.parties_at(range(self.network.n, self.network.n + 2 * self.scenario.pairs))
 
     @cached_property
-    def rounds(self) -> Rounds:
+    def rounds(self) -> Rounds | ArrayRounds:
         """The rounds of the servers. The negotiations take place when these are first needed."""
-        self._has_turn = True
-        self._sales = negotiate_deals(self, self.negotiators)
-        self._has_turn = False
+        if self._may_skip_servers and not (self._looked_at or self.has_own_code):
+            self._sales = negotiate_without_model_agents(self)
+        else:
+            self._has_turn = True
+            self._sales = negotiate_deals(self, self.negotiators)
+            self._has_turn = False
+        return self._create_rounds()
 
+    def _create_rounds(self) -> Rounds | ArrayRounds:
         task = build_dissemination_task(self, [sale.price for sale in self._sales if sale])
+        if self._may_skip_servers and can_use_array_rounds(task):
+            return ArrayRounds(task, None if self.stage is None else self.stage.ask_traitor)
         if self.stage is None:
             return self._repeat_skipped_rounds(Rounds(task))
         if self.stage.followers:
@@ -185,7 +197,7 @@ class PriceLedger(LedgerModel):
         return Rounds(task, self.stage.ask_traitor)
 
     def _repeat_skipped_rounds(self, rounds: Rounds) -> Rounds:
-        """Bring new rounds up to date after the fast path, which keeps neither messages nor the servers' memories."""
+        """Bring new rounds up to date after the compiled loops, which keep neither messages nor memories."""
         if self._history.clock:
             for _ in range(self._history.clock):
                 rounds.play_round(rounds.take_turn)
@@ -201,7 +213,23 @@ class PriceLedger(LedgerModel):
             if history is not None:
                 self._open_ledgers(task, history)
                 self._end_run_at_step(history.clock)
+
+        if self._can_skip_servers():
+            self._may_skip_servers = True
+            if "rounds" in vars(self):  # the user's traitors have already needed the prices
+                self.rounds = self._create_rounds()
         return super().run()
+
+    def _can_skip_servers(self) -> bool:
+        """Return whether the servers average by accord's own steps, so that `ArrayRounds` may act for them."""
+        is_new = type(self) is PriceLedger and self.clock == 0 and self.running
+        if not (is_new and self.can_skip_steps and isinstance(self.scenario.mechanism, Averaging)):
+            return False
+        if self.stage is None:
+            return not self._looked_at
+        built_in = [agent for agent in self.agents if isinstance(agent, (LedgerServer, LyingServer))]
+        is_changed = any("step" in vars(server) or not is_of_accord(type(server)) for server in built_in)
+        return not (self.stage.followers or is_changed)
 
     def _can_use_arrays(self) -> bool:
         """Return whether nothing needs the single steps. Agents that exist already may have been changed."""
@@ -221,9 +249,12 @@ class PriceLedger(LedgerModel):
         if self.clock == 1:
             self._open_ledgers(rounds.task, rounds.history)
 
-        self._has_turn = True
-        rounds.play_round(self._give_turn)
-        self._has_turn = False
+        if isinstance(rounds, ArrayRounds):
+            rounds.play_round()
+        else:
+            self._has_turn = True
+            rounds.play_round(partial(self._give_turn, rounds))
+            self._has_turn = False
 
         has_deadline = self.stage is not None and self.stage.has_fixed_steps and bool(self.prices)
         self.running = has_deadline or self._history.ending is None
@@ -245,12 +276,12 @@ class PriceLedger(LedgerModel):
         if not self.prices and self.issues_warnings:
             warn(NO_DEAL.format(self.scenario.tactic), SettingWarning, stacklevel=2)
 
-    def _give_turn(self, node: int) -> None:
+    def _give_turn(self, rounds: Rounds, node: int) -> None:
         server = self._agent_of_node.get(node)
         if isinstance(server, (LedgerServer, LyingServer)):
             server.step()
         else:  # the rounds prepare the inbox or the opinion of a user's agent, and then call it
-            self.rounds.take_turn(node)
+            rounds.take_turn(node)
 
     def _is_liar(self, node: int) -> bool:
         return node in self.conducts and tells_lies(self.conducts[node])
