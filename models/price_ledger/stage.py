@@ -56,6 +56,8 @@ class LedgerStage(ServerStage):
         finally:
             self.opinions = None
 
+        if type(quote) is float and is_value(quote):  # the usual case skips the slow test for NaN
+            return quote
         if isinstance(quote, np.generic):
             quote = quote.item()
         if quote is None or (isinstance(quote, float) and np.isnan(quote)):
