@@ -19,6 +19,7 @@ If this is not certain, as with code of the user, it ends after `patience` uneve
 from collections.abc import Collection, Sequence
 from functools import cached_property, partial
 from math import isnan, nan
+from time import perf_counter
 from typing import Any, ClassVar, Self
 from warnings import warn
 
@@ -55,11 +56,13 @@ from ..price_ledger.negotiation import (
     negotiate_without_model_agents,
     register_own_negotiators,
 )
+from ..price_ledger.notes import count_slow_seconds, describe_noisy_ending
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..price_ledger.setup import assign_conducts, build_dissemination_task, place_traitors
 from ..price_ledger.stage import LedgerStage
 from ..price_ledger.trial import try_plain_lies
 from ..records import Column, Detail, rows_to_step_columns
+from ..scenario import log_note_once
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 
@@ -252,9 +255,11 @@ class PriceLedger(LedgerModel):
         if isinstance(rounds, ArrayRounds):
             rounds.play_round()
         else:
+            start = perf_counter()
             self._has_turn = True
             rounds.play_round(partial(self._give_turn, rounds))
             self._has_turn = False
+            count_slow_seconds(perf_counter() - start, self.scenario)
 
         has_deadline = self.stage is not None and self.stage.has_fixed_steps and bool(self.prices)
         self.running = has_deadline or self._history.ending is None
@@ -266,6 +271,9 @@ class PriceLedger(LedgerModel):
             self.stage.check_names()
             if has_deadline:
                 self._history.ending = Ending.AT_REST
+        if is_last_round and self.issues_warnings:
+            for note in describe_noisy_ending(self.scenario, self._history):
+                log_note_once(note)
 
     def _open_ledgers(self, task: Task, history: History) -> None:
         """Hand the prices to the witnesses."""
@@ -357,7 +365,8 @@ class PriceLedger(LedgerModel):
         if self.clock and not self.prices:
             return (NO_DEAL.format(self.scenario.tactic),)
         of_agents = () if self.stage is None else self.stage.cautions
-        return (*of_agents, *self._describe_dropped_lies())
+        notes = describe_noisy_ending(self.scenario, self._history)
+        return (*of_agents, *self._describe_dropped_lies(), *notes)
 
     def _describe_dropped_lies(self) -> list[str]:
         if not self._history.are_lies_dropped:

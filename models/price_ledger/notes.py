@@ -89,7 +89,7 @@ def count_slow_seconds(seconds: float, scenario: _Settings) -> None:
 
     if not scenario.has_fast_path:
         advice = (
-            "this is needed for signed-median, for your own classes, and for votes or proofs with changing lies, a "
+            "they do so with step(), signed-median or your own servers, and for votes or proofs with changing lies, a "
             "faulty channel or resends; try fewer servers, pairs or replicates first"
         )
     elif not is_enabled():

@@ -1,8 +1,10 @@
 """The notes and messages about settings that are easily misunderstood."""
 
+import accord
 import pytest
 from accord.core.errors import InputError
 from accord.models import PriceLedger
+from accord.models.price_ledger import notes
 
 
 def read_notes(traitors=2, **parameters):
@@ -16,11 +18,30 @@ def test_misreport_without_a_factor_is_not_the_default_lie():
     assert not read_notes()
 
 
-@pytest.mark.parametrize("parameters", [{"conduct": "misreport(factor=2) + crash"}, {"resends": 1}])
-def test_only_large_networks_get_a_note_on_the_slow_path(parameters):
-    assert "one by one" in read_notes(network="ring(n=20000)", **parameters)
-    assert not read_notes(network="ring(n=20000)")
-    assert not read_notes(**parameters)
+def test_the_note_on_speed_depends_on_seconds_and_comes_once(monkeypatch, caplog):
+    assert not read_notes(network="ring(n=20000)", resends=1)
+    monkeypatch.delenv("ACCORD_QUIET_WORKER")
+    monkeypatch.setattr(notes, "_slow_seconds", 0.0)
+    clock = iter(range(0, 1000, 2))
+    monkeypatch.setattr("accord.models.catalogue.price_ledger.perf_counter", lambda: next(clock))
+
+    PriceLedger(resends=1, max_steps=2, rng=1).run()
+    assert not caplog.messages
+    PriceLedger(resends=1, rng=1).run()
+    (message,) = caplog.messages
+    assert "one by one for 6 s" in message
+
+
+def test_noisy_opinions_get_a_note_on_max_steps(caplog):
+    noisy = {"mechanism": "averaging", "network": "ring(n=5)", "pairs": 1, "traitors": 1, "conduct": "random"}
+    accord.sweep("price-ledger", noisy | {"witnesses": 1}, seed=1)
+    assert caplog.text.count("all 2,000 rounds") == 1
+    assert not PriceLedger(**noisy, witnesses=1, max_steps=100, rng=1).run().cautions_of_run()
+
+
+def test_slowly_converging_opinions_get_no_advice_to_stop_earlier():
+    model = PriceLedger(mechanism="averaging", network="ring(n=90)", witnesses=1, pairs=1, rng=1).run()
+    assert (model.clock, model.cautions_of_run()) == (2000, ())
 
 
 @pytest.mark.parametrize("witnesses", ["Ann", "attribute(name=witness)", 0.1])
