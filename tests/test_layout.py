@@ -94,11 +94,11 @@ def test_subjects_import_each_other_without_a_cycle(layer: str) -> None:
 
 @pytest.mark.parametrize("layer", LAYERS)
 def test_files_import_each_other_without_a_cycle(layer: str) -> None:
-    """This includes imports inside functions and for type checkers."""
+    """This includes imports inside functions. Imports for type checkers may point back within a layer."""
     graph = {
         str(file.relative_to(ROOT)): {
             "/".join(path[1:]) + ".py"
-            for path in imports(file)
+            for path in imports(file, typing=False)
             if (ROOT.joinpath(*path[1:]).with_suffix(".py")).is_file()
         }
         for file in (ROOT / layer).rglob("*.py")
