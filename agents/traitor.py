@@ -25,7 +25,10 @@ class Traitor(Host):
     _is_dishonest = True
 
     def quote(self, listener: Party) -> float | None:
-        """Return the number to tell a listener, or None for silence. `opinion` is the honest number."""
+        """Return the number to tell a listener, or None for silence. `opinion` is the honest number.
+
+        The listener is an agent, and its node is ``listener.node``.
+        """
         return self.opinion
 
     @Shown

@@ -94,7 +94,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     record
         Names of the data to record in addition to the run's row: "steps", "parties" or "trajectories". Some models also
         record the frames that `frame_outcomes` declares.
-    **parameters
+    **kwargs
         The scenario's fields.
 
     Attributes
@@ -156,8 +156,9 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ("steps",),
-        **parameters: Any,
+        **kwargs: Any,
     ) -> None:
+        parameters = kwargs  # SolaraViz of Mesa 3.3 accepts only this name in the signature
         if "seed" in parameters and "seed" not in self.Scenario.model_fields:
             seed = parameters.pop("seed")
             if rng is not None and seed is not None:

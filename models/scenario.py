@@ -1,5 +1,6 @@
 """Scenario: the frozen, validated, documented parameters of a model."""
 
+import sys
 from collections.abc import Collection, Mapping, Sequence
 from functools import lru_cache
 from logging import getLogger
@@ -148,6 +149,15 @@ class Scenario(Parameters):
                 if better != str(error):
                     raise InputError(better) from None
                 raise
+
+    def __bool__(self) -> bool:
+        """Return True, except to Mesa's page `SolaraViz`.
+
+        In Mesa 3.5, this page refuses a model whose `scenario` is true and not of Mesa's own class, from which a
+        class of pydantic cannot derive. If the scenario is false, the page passes its controls by name, as we need.
+        For all other callers, `scenario or default` must keep its meaning.
+        """
+        return sys._getframe(1).f_globals.get("__name__") != "mesa.visualization.solara_viz"
 
     @model_validator(mode="after")
     def _resolve_parties(self) -> Self:

@@ -15,6 +15,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from enum import IntEnum
 from functools import cached_property, lru_cache
+from threading import RLock
 from typing import Any, Self
 from zlib import crc32
 
@@ -28,6 +29,8 @@ from ..core.named_objects import remembering
 from ..core.parameters import has_own_code
 
 __all__ = [
+    "GENERATOR_LOCK",
+    "make_threads_take_turns",
     "NO_NUMBERS",
     "UNUSED",
     "GlobalNumbers",
@@ -229,7 +232,7 @@ class GlobalNumbers:
         return cls(int(Seed(model_seed).stream(purpose).integers(2**31, 2**32)))  # models get smaller seeds
 
     def __enter__(self) -> Self:
-        _users.append(self)
+        _enter_block(self)
         self._continue()
         return self
 
@@ -308,11 +311,31 @@ _active = GlobalNumbers(None)
 _users: list[GlobalNumbers | None] = [_active]
 """The numbers of the open `with` blocks; None for a block of many runs."""
 
+GENERATOR_LOCK = RLock()
+"""The lock with which the threads of the browser reserve the global generators."""
+
+_threads_take_turns = False
+_holds_lock: list[bool] = []  # for each open block
+
+
+@contextmanager
+def make_threads_take_turns() -> Iterator[None]:
+    """Inside the block, let a thread wait for its global numbers until no other thread uses the generators.
+
+    This is not the default, because a user's step would hang if it waited for other runs in threads of its own.
+    """
+    global _threads_take_turns
+    _threads_take_turns = True
+    try:
+        yield
+    finally:
+        _threads_take_turns = False
+
 
 @contextmanager
 def defer_restoring_generators() -> Iterator[None]:
     """Return to the program's own numbers only at the end of the block, because each change takes a third of a ms."""
-    _users.append(None)
+    _enter_block(None)
     try:
         with remembering():
             yield
@@ -320,8 +343,18 @@ def defer_restoring_generators() -> Iterator[None]:
         _leave_block()
 
 
+def _enter_block(numbers: GlobalNumbers | None) -> None:
+    needs_lock = _threads_take_turns
+    if needs_lock:
+        GENERATOR_LOCK.acquire()
+    _holds_lock.append(needs_lock)
+    _users.append(numbers)
+
+
 def _leave_block() -> None:
     """Continue the numbers of the block around the one that ends. A block of many runs has none."""
     _users.pop()
     if _users[-1] is not None:
         _users[-1]._continue()
+    if _holds_lock.pop():
+        GENERATOR_LOCK.release()

@@ -108,7 +108,7 @@ class Stage(Generic[Model_co]):
         for node in model.traitors.tolist():
             for single in getattr(model, "conduct", model.scenario.conduct).of(node, labels[node]).singles:
                 if isinstance(single, Agents):
-                    liar = self._create_agent(single.assign_parts_to_parties(labels)[node], node)
+                    liar = self._create_agent(single.find_part_of_party(node, labels), node)
                     assert isinstance(liar, Traitor)  # only such a class becomes a conduct
                     self.liars[node] = liar
                     if liar.defines("step"):
@@ -225,11 +225,16 @@ class Stage(Generic[Model_co]):
         liar._opinion_of_accord = opinion
         quote = self.call(liar, type(liar).quote, self.model.party(listener))
         vars(liar)["_opinion_of_accord"] = own
-        if self.lies.are_missing and listener not in self.liars and isinstance(quote, Number | None):
+        if self.lies.are_missing:
+            self._note_quote(quote, listener, opinion)
+        return quote
+
+    def _note_quote(self, quote: Any, listener: int, opinion: Any) -> None:
+        """Note whether a quote is the first lie that reaches an honest party."""
+        if listener not in self.liars and isinstance(quote, Number | None):
             is_silence = quote is None or quote != quote
             # only an agent can overlook a lie
             self.lies.are_missing = not (is_silence or (quote != opinion and listener not in self.followers))
-        return quote
 
     def refuse_honest_read_of_true_state(self) -> None:
         """Raise InputError if an honest agent asks for the true state of the run."""

@@ -56,7 +56,7 @@ from ..price_ledger.negotiation import (
     negotiate_without_model_agents,
     register_own_negotiators,
 )
-from ..price_ledger.notes import count_slow_seconds, describe_noisy_ending
+from ..price_ledger.run_notes import count_slow_seconds, describe_noisy_ending
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..price_ledger.setup import assign_conducts, build_dissemination_task, place_traitors
 from ..price_ledger.stage import LedgerStage
@@ -191,13 +191,13 @@ class PriceLedger(LedgerModel):
     def _create_rounds(self) -> Rounds | ArrayRounds:
         task = build_dissemination_task(self, [sale.price for sale in self._sales if sale])
         if self._may_skip_servers and can_use_array_rounds(task):
-            return ArrayRounds(task, None if self.stage is None else self.stage.ask_traitor)
+            return ArrayRounds(task, None if self.stage is None else self.stage.ask_traitors)
         if self.stage is None:
             return self._repeat_skipped_rounds(Rounds(task))
         if self.stage.followers:
             trial = partial(try_plain_lies, self)
-            return ServerRounds(task, self.stage, self.scenario.max_steps, self.stage.ask_traitor, trial)
-        return Rounds(task, self.stage.ask_traitor)
+            return ServerRounds(task, self.stage, self.scenario.max_steps, self.stage.ask_traitors, trial)
+        return Rounds(task, self.stage.ask_traitors)
 
     def _repeat_skipped_rounds(self, rounds: Rounds) -> Rounds:
         """Bring new rounds up to date after the compiled loops, which keep neither messages nor memories."""
@@ -231,8 +231,9 @@ class PriceLedger(LedgerModel):
         if self.stage is None:
             return not self._looked_at
         built_in = [agent for agent in self.agents if isinstance(agent, (LedgerServer, LyingServer))]
-        is_changed = any("step" in vars(server) or not is_of_accord(type(server)) for server in built_in)
-        return not (self.stage.followers or is_changed)
+        has_new_step = any("step" in vars(server) for server in built_in)
+        has_new_class = not all(map(is_of_accord, {type(server) for server in built_in}))
+        return not (self.stage.followers or has_new_step or has_new_class)
 
     def _can_use_arrays(self) -> bool:
         """Return whether nothing needs the single steps. Agents that exist already may have been changed."""
@@ -259,7 +260,7 @@ class PriceLedger(LedgerModel):
             self._has_turn = True
             rounds.play_round(partial(self._give_turn, rounds))
             self._has_turn = False
-            count_slow_seconds(perf_counter() - start, self.scenario)
+            count_slow_seconds(perf_counter() - start, self.scenario, self.record)
 
         has_deadline = self.stage is not None and self.stage.has_fixed_steps and bool(self.prices)
         self.running = has_deadline or self._history.ending is None
@@ -285,6 +286,10 @@ class PriceLedger(LedgerModel):
             warn(NO_DEAL.format(self.scenario.tactic), SettingWarning, stacklevel=2)
 
     def _give_turn(self, rounds: Rounds, node: int) -> None:
+        if isinstance(rounds, ServerRounds) and node not in rounds.lies:
+            rounds.follow_mechanism(node)  # this is always a server of the user
+            return
+
         server = self._agent_of_node.get(node)
         if isinstance(server, (LedgerServer, LyingServer)):
             server.step()

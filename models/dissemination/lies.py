@@ -4,7 +4,7 @@ A conduct that quotes opinions chooses the price that each neighbour hears, and 
 `evidence.py` adds the signatures and proofs.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 from math import isfinite
@@ -30,6 +30,7 @@ __all__ = [
     "AskAgent",
     "Insight",
     "Lies",
+    "Question",
     "Quotes",
     "can_quote_together",
     "can_server_follow_conduct",
@@ -43,8 +44,10 @@ USUAL_LIE = Misreport(factor=1.5)
 
 Values = NDArray[np.float64]
 Nodes = NDArray[np.integer]
-AskAgent = Callable[[int, int, float, Values], float | None]
-"""Asks a user's `Traitor` for its quote, given its node, the listener, the honest price, and all opinions on it."""
+Question = tuple[int, int, Sequence[float]]
+"""The node of a traitor, the node of its listener, and the honest price of each deal."""
+AskAgent = Callable[[Iterable[Question], Values], list[float | None]]
+"""Asks the user's traitors for one quote for each question and deal, given the opinions of all servers."""
 
 
 def can_server_follow_conduct(kind: type[Conduct]) -> bool:
@@ -147,15 +150,8 @@ def choose_prices_to_tell(
                 Claims(own, own < 0, np.full_like(own, lowest_misreport), np.full_like(own, np.inf))
             )
         elif ask_agent is not None and isinstance(distortion, Agents):
-            columns = list(insight.opinions.T)
-            quotes = [
-                ask_agent(speaker, listener, price, columns[deal])
-                for speaker, listener, book in zip(
-                    speakers.tolist(), listeners.tolist(), told.tolist(), strict=True
-                )
-                for deal, price in enumerate(book)
-            ]
-            lie = np.array(quotes, dtype=float)
+            questions = zip(speakers.tolist(), listeners.tolist(), told.tolist(), strict=True)
+            lie = np.array(ask_agent(questions, insight.opinions), dtype=float)
         else:
             lie = distortion.quote(insight.build_view(speakers, listeners, told))
         told = np.full(told.size, np.asarray(lie, dtype=float)).reshape(told.shape)
@@ -240,6 +236,8 @@ class Quotes:
 
 
 def _are_prices_equal(one: Values, other: Values) -> bool:
+    if one.tobytes() == other.tobytes():  # much faster for small arrays
+        return True
     return bool(((one == other) | (np.isnan(one) & np.isnan(other))).all())
 
 

@@ -93,6 +93,8 @@ class Post:
     def collect_only_deal(self, listener: int) -> tuple[Mail, ...]:
         """Do the same as `collect` for a task with one deal."""
         (inbox,) = self._arrived[listener]
+        if not inbox:
+            return ()
         messages = tuple(inbox)
         inbox.clear()
         return messages

@@ -17,7 +17,7 @@ from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
 from ..dissemination.cautions import DROPPED_LIES, SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
 from ..dissemination.history import History
-from ..dissemination.lies import check_lie_parameters, freeze_first_round_lies
+from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task
 from ..networks.network import Network
@@ -96,7 +96,7 @@ def spread_price(
     if isinstance(witnesses, Mapping) and not observations:
         get_caution_counts(society).tell(_IGNORED_VALUES, _IGNORED_VALUES)
 
-    task = freeze_first_round_lies(task, partial(_ask_traitor, society.at))
+    task = freeze_first_round_lies(task, partial(_ask_traitors, society.at))
     _record_use_of_conducts(society, task)
     society._acts_of_accord.warn_of_truth_in_hear(society)
     if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
@@ -288,7 +288,11 @@ def _record_use_of_conducts(society: SocietyState, task: Task) -> None:
             society._acts_of_accord.count(society.at[nodes[0]], "spread")
 
 
-def _ask_traitor(agents: Sequence[Member], speaker: int, listener: int, price: float, _: Any) -> float | None:
+def _ask_traitors(agents: Sequence[Member], questions: Iterable[Question], _: Any) -> list[float | None]:
+    return [_ask_traitor(agents, speaker, listener, price) for speaker, listener, (price,) in questions]
+
+
+def _ask_traitor(agents: Sequence[Member], speaker: int, listener: int, price: float) -> float | None:
     quote = ask_traitor_for_quote(agents[speaker], agents[listener], price)
     if quote is None:
         return None

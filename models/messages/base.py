@@ -319,10 +319,10 @@ class MessageModel(AgreementModel[_Scenario_co]):
         *,
         schedule: Schedule | None = None,
         traced: bool = False,
-        **given: Any,
+        **kwargs: Any,
     ) -> None:
         self.schedule, self._traced = schedule, traced or schedule is not None
-        super().__init__(scenario, **given)
+        super().__init__(scenario, **kwargs)
 
     # Methods that a model defines -----------------------------------------------------------------
 

@@ -1,5 +1,9 @@
 """The user's agents in `price-ledger`: their creation, their reporters, and the quotes of their traitors."""
 
+from collections.abc import Iterable
+from math import isnan
+from typing import Any
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -7,10 +11,13 @@ from ...agents.messages.machine import is_value
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
 from ...core.errors import InputError, quote_value
+from ..dissemination.lies import Question
 from ..dissemination.own_servers.stage import ServerStage
 from .base import LedgerModel
 
 __all__ = ["LedgerStage"]
+
+_MAX_USUAL_QUOTE = 1e18  # smaller floats are certain to pass `is_value`
 
 
 class LedgerStage(ServerStage):
@@ -46,22 +53,50 @@ class LedgerStage(ServerStage):
     def agent(self, node: int) -> Party | None:
         return self.negotiators.get(node) or super().agent(node)
 
-    def ask_traitor(
-        self, speaker: int, listener: int, price: float, opinions: NDArray[np.float64]
-    ) -> float | None:
-        """Return the price that a traitor of the user tells a listener in place of the honest one; None for silence."""
-        self.opinions = opinions
+    def ask_traitors(
+        self, questions: Iterable[Question], opinions: NDArray[np.float64]
+    ) -> list[float | None]:
+        """Return the quotes of the user's traitors for each question and deal; None means silence."""
         try:
-            quote = self.quote(speaker, listener, price)
+            return self._collect_quotes(questions, list(opinions.T))
+        except (AttributeError, TypeError) as error:
+            self.explain(error)
+            raise
         finally:
+            self.turn = None
             self.opinions = None
 
-        if type(quote) is float and is_value(quote):  # the usual case skips the slow test for NaN
-            return quote
-        if isinstance(quote, np.generic):
-            quote = quote.item()
-        if quote is None or (isinstance(quote, float) and np.isnan(quote)):
-            return None
-        if not is_value(quote):
-            raise InputError(f"quote has returned {quote_value(quote)}; return a number, or None for silence")
-        return float(quote)
+    def _collect_quotes(
+        self, questions: Iterable[Question], opinions_by_deal: list[NDArray[np.float64]]
+    ) -> list[float | None]:
+        """Do the work of `Stage.quote` with one turn for all deals, because a turn takes longer than a usual quote."""
+        parties = self.model._agent_of_node
+        quotes = []
+        for speaker, node, prices in questions:
+            liar = self.liars[speaker]
+            listener = parties.get(node) or self.model.party(node)  # which explains a missing agent
+            choose_quote = type(liar).quote
+            own_opinion = liar._opinion_of_accord
+
+            self.turn = liar
+            for deal, price in enumerate(prices):
+                self.opinions = opinions_by_deal[deal]
+                liar._opinion_of_accord = price
+                quote = choose_quote(liar, listener)
+                if self.lies.are_missing:
+                    self._note_quote(quote, node, price)
+                is_usual = type(quote) is float and abs(quote) < _MAX_USUAL_QUOTE
+                quotes.append(quote if is_usual else _convert_quote(quote))
+            liar._opinion_of_accord = own_opinion
+        return quotes
+
+
+def _convert_quote(quote: Any) -> float | None:
+    """Return a quote as a float, or None for silence. Raises InputError if it is neither."""
+    if isinstance(quote, np.generic):
+        quote = quote.item()
+    if quote is None or (isinstance(quote, float) and isnan(quote)):
+        return None
+    if not is_value(quote):
+        raise InputError(f"quote has returned {quote_value(quote)}; return a number, or None for silence")
+    return float(quote)

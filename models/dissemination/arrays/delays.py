@@ -94,7 +94,8 @@ class Delays:
 
         self._cursors += counts
         offsets = self._cursors - counts.cumsum()
-        return self._stock.take(offsets[speakers] + np.arange(len(links)), axis=0)
+        numbers: Values = self._stock.take(offsets[speakers] + np.arange(len(links)), axis=0)
+        return numbers
 
     def _refill_section(self, speaker: int) -> None:
         """Move a speaker's unused numbers to the start of its section, and draw the rest."""

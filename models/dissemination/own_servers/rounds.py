@@ -8,7 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....agents.merkle.ledger import Ledger
-from ....agents.messages.machine import Value
+from ....agents.messages.machine import Effect, Value
 from ....agents.messages.mail import Mail
 from ....agents.party.base import Party
 from ....agents.party.groups import NodeSet
@@ -76,7 +76,8 @@ class ServerRounds(Rounds):
     def _initialise_server(self, agent: Party) -> None:
         """Call the ``__init__`` of an agent, in which it may already speak and decide."""
         stage, earlier_decision = self._stage, agent.decision
-        stage.effects = decisions = []
+        decisions: list[Effect] = []
+        stage.effects = decisions
         try:
             stage.initialise_agent(agent)
         finally:
@@ -149,8 +150,9 @@ class ServerRounds(Rounds):
         assert self._ask_agent is not None  # a stage with traitors can ask them
         lies = []
         for listeners, mail in sent:
-            for listener in listeners:
-                quote = self._ask_agent(node, listener, mail.value, self._insight.opinions[:, 0])
+            questions = [(node, listener, [mail.value]) for listener in listeners]
+            quotes = self._ask_agent(questions, self._insight.opinions)
+            for listener, quote in zip(listeners, quotes, strict=True):
                 if quote is not None:
                     lies.append((listener, mail._replace(value=quote)))
         return lies
@@ -160,13 +162,14 @@ class ServerRounds(Rounds):
         stage = self._stage
         agent = stage.followers[node]
         agent.__dict__["inbox"] = inbox = self.post.collect_only_deal(node)
-        if not self.history.is_tested:
+        if inbox and not self.history.is_tested:
             self._note_false_prices(node, [inbox])
-        if stage.lies.are_missing and node not in self.lies and self._contains_lie(inbox):
+        if inbox and stage.lies.are_missing and node not in self.lies and self._contains_lie(inbox):
             stage.lies.watch(agent, "inbox")
 
         earlier_decision = agent.decision
-        stage.effects = decisions = []
+        decisions: list[Effect] = []
+        stage.effects = decisions
         try:
             stage.call(agent, type(agent).step)
         finally:

@@ -73,7 +73,7 @@ class ServerWarnings:
         if any(agent.decision is not None for agent in self._honest.values()):
             return []
 
-        servers = []
+        servers: list[Party] = []
         for node, agent in self._honest.items():
             if node in self._task.witnesses or does_ledger_hold_opinion(agent):
                 continue

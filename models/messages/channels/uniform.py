@@ -50,8 +50,8 @@ class Uniform(Channel):
         """Add an independent random delay to each arrival."""
         return tuple([self.delayed(arrival, rng.random()) for arrival in arrivals])
 
-    def delayed(self, arrival: float, luck: Any) -> Any:
-        """Add a delay for each uniform random number in `luck`, which is a number or an array."""
+    def delayed(self, arrival: Any, luck: Any) -> Any:
+        """Add a delay for each uniform random number in `luck`. Both arguments can be numbers or arrays."""
         return arrival + self.low + (self.high - self.low) * luck
 
     def worst(self, before: float) -> float:

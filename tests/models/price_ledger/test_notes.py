@@ -4,7 +4,7 @@ import accord
 import pytest
 from accord.core.errors import InputError
 from accord.models import PriceLedger
-from accord.models.price_ledger import notes
+from accord.models.price_ledger import run_notes
 
 
 def read_notes(traitors=2, **parameters):
@@ -18,18 +18,20 @@ def test_misreport_without_a_factor_is_not_the_default_lie():
     assert not read_notes()
 
 
-def test_the_note_on_speed_depends_on_seconds_and_comes_once(monkeypatch, caplog):
+@pytest.mark.parametrize("slow", [{"resends": 1}, {"record": ["trajectories"]}])
+def test_the_note_on_speed_depends_on_seconds_and_comes_once(slow, monkeypatch, caplog):
     assert not read_notes(network="ring(n=20000)", resends=1)
     monkeypatch.delenv("ACCORD_QUIET_WORKER")
-    monkeypatch.setattr(notes, "_slow_seconds", 0.0)
+    monkeypatch.setattr(run_notes, "_slow_seconds", 0.0)
     clock = iter(range(0, 1000, 2))
     monkeypatch.setattr("accord.models.catalogue.price_ledger.perf_counter", lambda: next(clock))
 
-    PriceLedger(resends=1, max_steps=2, rng=1).run()
+    PriceLedger(**slow, max_steps=2, rng=1).run()
     assert not caplog.messages
-    PriceLedger(resends=1, rng=1).run()
+    PriceLedger(**slow, rng=1).run()
     (message,) = caplog.messages
     assert "one by one for 6 s" in message
+    assert "resends or trajectories" in message
 
 
 def test_noisy_opinions_get_a_note_on_max_steps(caplog):
