@@ -98,6 +98,7 @@ def watch(
         known = model if model in site.models else list(site.models)[-1]
         address = Address(known, chosen, seed or 0)
         scenario = address.scenario(site.model(known))
+        site.code.add_parts(" ".join(chosen.values()))
         named = Address.of(known, scenario, address.seed)
         site.allowance.named = named if find_language_model_parts(scenario) else None
         given = {key: written(getattr(scenario, key)) for key in chosen if key in scenario.model_fields_set}

@@ -30,7 +30,6 @@ from ..core.parameters import has_own_code
 
 __all__ = [
     "GENERATOR_LOCK",
-    "make_threads_take_turns",
     "NO_NUMBERS",
     "UNUSED",
     "GlobalNumbers",
@@ -39,6 +38,7 @@ __all__ = [
     "Seed",
     "defer_restoring_generators",
     "derive_seeds",
+    "make_threads_take_turns",
     "read_seed_of_row",
     "seed_global_numbers",
 ]

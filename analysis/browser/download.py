@@ -49,7 +49,12 @@ def frames_of(playback: Playback) -> bytes:
         if not model.frame_outcomes.keys() <= model.record:  # a page records only what its charts need
             try:
                 with guard_repeat(type(model), model.scenario):
-                    again = Playback(playback.kind, playback.address.at(0), [*model.frame_outcomes])
+                    again = Playback(
+                        playback.kind,
+                        playback.address.at(0),
+                        [*model.frame_outcomes],
+                        scenario=playback.scenario,
+                    )
                     again.go(playback.step)
                 record = again.model.recorded()
             except SideEffectError as error:
@@ -117,7 +122,8 @@ def _write_values(archive: ZipFile, name: str, values_of: _Reader, playback: Pla
 
     The run is repeated, because a playback keeps only some steps.
     """
-    run, last = Playback(playback.kind, playback.address.at(0)), playback.step
+    run = Playback(playback.kind, playback.address.at(0), scenario=playback.scenario)
+    last = playback.step
     with (
         archive.open(_new_file(archive, name), "w", force_zip64=True) as file,
         TextIOWrapper(file, "utf-8", newline="") as text,

@@ -30,7 +30,7 @@ def film(playback: Playback) -> bytes:
     """Return an HTML page that plays the run. A run that is too long to compute it here ends earlier."""
     from solara.server import cdn_helper, settings
 
-    run = Playback(playback.kind, playback.address.at(0))
+    run = Playback(playback.kind, playback.address.at(0), scenario=playback.scenario)
     run.go(maxsize, within=_COMPUTING)
     palette = run.trail.palette  # all frames have the colours of the whole run
     steps = thinned(run.step + 1, _FRAMES)

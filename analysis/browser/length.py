@@ -1,14 +1,13 @@
 """The length of a run, which the slider of a page needs before the run has got there."""
 
-from contextlib import suppress
 from sys import maxsize
 from threading import Event
 from time import thread_time
 
 from ...agents.language.speaker import find_language_model_parts
-from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.catalogue.averaging import Averaging
 from ...models.scenario import Scenario
+from .own_runs import runs_user_code
 from .playback import Playback
 
 __all__ = ["last_step"]
@@ -19,21 +18,20 @@ _PARTIES = 500  # a second copy of a larger run would slow the page down
 
 
 def last_step(playback: Playback, cancelled: Event) -> int:
-    """Return the last step of a run, by computing a copy. If that is slow or has side effects, return `max_steps`.
+    """Return the last step of a run, by computing a copy. If that is slow or runs the user's code, return `max_steps`.
 
     If `max_steps` is not set, its usual value applies. A run with a person or a language model is not
     computed in advance. The result is then 0.
     """
     if find_language_model_parts(playback.scenario):
         return 0
-    if not playback.running:
-        return playback.step
+    if playback.last is not None:
+        return playback.last
     network = getattr(playback.model, "network", None)
-    if getattr(network, "n", 0) <= _PARTIES:
-        with suppress(SideEffectError), guard_repeat(playback.kind, playback.scenario):
-            last = _run_copy(playback, cancelled)
-            if last is not None:
-                return last
+    if getattr(network, "n", 0) <= _PARTIES and not runs_user_code(playback.kind, playback.scenario):
+        last = _run_copy(playback, cancelled)
+        if last is not None:
+            return last
     return int(playback.scenario.max_steps or Scenario.model_fields["max_steps"].default)
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Mapping
 from html import escape
-from itertools import islice
 from threading import Event
 from time import monotonic
 
@@ -13,12 +12,13 @@ from ...core.errors import InputError
 from ...models.scenario import Scenario
 from ..labels import plural
 from .choice import Choice
-from .controls import Control, changed, controls
+from .controls import Control, controls
 from .drawing import Drawing
 from .error_messages import message_of
 from .inputs import use_input
 from .playback import Playback
 from .small_sweep import SmallSweep, results_of
+from .suggested_levels import suggested
 
 __all__ = ["ManyRuns", "suggested"]
 
@@ -40,30 +40,33 @@ def ManyRuns(
     columns, set_columns = solara.use_state(first)
     rows, set_rows = solara.use_state(_NONE)
     levels, set_levels = solara.use_state({})
-    proposed: dict[str, str] = solara.use_memo(dict, [])  # the page is drawn again at every step
+    proposed: dict[tuple[str, bool], str] = solara.use_memo(dict, [])  # the page is drawn again at every step
     number, set_number = solara.use_state("10")
     judged, set_judged = solara.use_state("")  # empty for the first result
     wrong, set_wrong = solara.use_state("")
     finished, set_finished = solara.use_state(0)
+    has_started, set_has_started = solara.use_state(False)
     cell, set_cell = solara.use_state(None)
 
     def text_of(path: str) -> str:
-        if path not in proposed:
-            proposed[path] = suggested(every[path], playback.scenario)
-        return str(levels.get(path, proposed[path]))
+        only_names = any(setting.startswith(f"{path}.") for setting in (columns, rows))
+        if (path, only_names) not in proposed:
+            proposed[path, only_names] = suggested(every[path], playback.scenario, only_names=only_names)
+        return str(levels.get(path, proposed[path, only_names]))
 
     def typed(path: str, text: str) -> None:
         set_levels({**levels, path: text})
 
     def start() -> None:
         varied = {path: text_of(path) for path in (columns, rows) if path != _NONE}
+        set_has_started(True)
+        set_wrong("")
         set_cell(None)
         set_finished(0)
         try:
             if not number.isdigit():
                 raise InputError(f"runs={number!r} must be a whole number, such as 10")
             set_sweep(SmallSweep(playback, varied, int(number)))
-            set_wrong("")
         except Exception as error:  # invalid input, or a bug in the model
             set_sweep(None)
             set_wrong(message_of(error))
@@ -83,11 +86,12 @@ def ManyRuns(
             set_wrong(message_of(error))
 
     results = solara.use_memo(lambda: sweep.results if sweep else [], [sweep, finished])
+    warnings = solara.use_memo(lambda: sweep.warnings if sweep else [], [sweep, finished, wrong])
     solara.use_thread(fill, dependencies=[sweep], intrusive_cancel=False)
     if not (every and results_of(playback.kind)):
         return
 
-    is_open = {"open": True} if sweep else {}
+    is_open = {"open": True} if has_started or sweep else {}
     with rv.Html(tag="details", class_="accord-many accord-view", attributes=is_open):
         solara.HTML(tag="summary", unsafe_innerHTML="Compare many runs")
         with solara.Div(classes=["accord-choices"]):
@@ -107,6 +111,8 @@ def ManyRuns(
             solara.Button("Run", icon_name="mdi-play", on_click=start, color="primary")
         if wrong:
             solara.Error(wrong, dense=True)
+        for sentence in warnings:
+            solara.Warning(f"{sentence}.", dense=True)
         if sweep is not None:
             judged = judged if judged in results else results[0]
             _Map(sweep, results, judged, set_judged, finished, set_cell)
@@ -166,46 +172,3 @@ def _Runs(sweep: SmallSweep, cell: tuple[int, ...], judged: str) -> None:
             with rv.Html(tag="li"), solara.Link(str(run.address)):
                 text = f"run {number}: {judged} {result}"
                 solara.HTML(tag="span", unsafe_innerHTML=escape(text))
-
-
-def suggested(control: Control, scenario: Scenario) -> str:
-    """Return levels that a user could want to compare, as text. Each fits the other settings of the scenario.
-
-    >>> from accord.models import Averaging
-    >>> scenario = Averaging.Scenario(network="ring(n=4)")
-    >>> [suggested(each, scenario) for each in controls(scenario) if each.path in ("network.n", "traitors")]
-    ['3,4,5,6', '0,1,2']
-    """
-    valid = (each for each in _nearby(control) if _fits(scenario, control.path, each))
-    if control.kind == "choice":  # without quotes, a sweep reads the word as None
-        valid = (repr(each) if each == "none" else each for each in valid)
-    return ",".join(islice(valid, 3 if control.choices else None)) or control.value
-
-
-def _nearby(control: Control) -> list[str]:
-    """Return the value of a control and some other values."""
-    if control.choices:
-        return [control.value, *(each for each in control.choices if each.lower() != control.value.lower())]
-    if control.kind == "switch":
-        return ["true", "false"]
-    try:
-        value = float(control.value)
-    except ValueError:
-        return [control.value]
-    if control.path == "traitors":  # runs without traitors are the baseline
-        return [str(round(max(value, 4) * quarter / 4)) for quarter in range(5)]
-    if control.kind == "whole":
-        first = max(int(value) - 2, int(control.ends[0]) if control.ends else 0)
-        return [str(each) for each in range(first, first + 5)]
-    return [f"{value * factor:g}" for factor in (0.5, 1, 2)] if value else ["0", "0.5", "1"]
-
-
-def _fits(scenario: Scenario, path: str, text: str) -> bool:
-    """Return whether a value is valid together with the other settings."""
-    if text == "attribute":  # it needs data of the nodes, which only the built network can confirm
-        return False
-    try:
-        changed(scenario, {path: text})
-    except InputError:
-        return False
-    return True

@@ -1,7 +1,7 @@
 """Mesa's own page, SolaraViz, with models of accord.
 
-SolaraViz creates a new model from its controls, and expects a model with a scenario of Mesa's own class, or none.
-`for_solara_viz` therefore returns a Mesa model around a model of accord.
+SolaraViz creates a new model from its controls alone. `for_solara_viz` returns a Mesa model around a model of accord,
+which also keeps the other parameters and the seed.
 """
 
 from collections.abc import Collection

@@ -35,7 +35,7 @@ from .playback import Playback, Together
 from .puzzle import PuzzlePanel
 from .scenes import Scene, side_of, views_in
 from .settings import Habits, Settings
-from .site import purpose
+from .site import SITE, purpose
 from .small_sweep import SmallSweep
 from .story import Answer, Changed, Happened, Question, Rule, state_rule
 from .switches import SWITCHES, Switches
@@ -77,7 +77,8 @@ class _Bench:
     are beside those of the present run. `pin` keeps a run, or removes it if it gets None.
 
     `sweep` has the runs of the heat map. `scene` is the scene from which the user has come by changing settings, or the
-    scene of the run itself. `habits` are the user's choices that a change of the run keeps.
+    scene of the run itself. `habits` are the user's choices that a change of the run keeps. `load_edits` starts the run
+    again with the present code of the user's files.
     """
 
     earlier: Playback | None
@@ -87,6 +88,7 @@ class _Bench:
     set_sweep: Callable[[SmallSweep | None], None]
     scene: Scene | None
     habits: Habits
+    load_edits: Callable[[], None]
 
 
 @solara.component
@@ -100,6 +102,11 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
     visible = solara.use_memo(Event, [])
     pinned, pin = solara.use_state(None)
     sweep, set_sweep = solara.use_state(None)
+    edits, set_edits = solara.use_state(0)
+
+    def load_edits() -> None:
+        made.current = _start_playback(kind, address.at(None))
+        set_edits(edits + 1)
 
     def show(playback: Playback) -> None:
         made.current = playback
@@ -108,6 +115,8 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
 
     def opened_at_first() -> tuple[Playback | str, Playback | None]:
         playback, made.current = made.current, None
+        if playback and playback.is_outdated:
+            playback = None
         earlier = None if latest.current and latest.current.is_secret else latest.current
         found = (
             playback if playback and playback.address == address.at(None) else _open_playback(kind, address)
@@ -124,13 +133,19 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
                 earlier = None  # a link to another scene is no change of the earlier run
         return found, earlier
 
-    opened, earlier = solara.use_memo(opened_at_first, [str(address)])
+    opened, earlier = solara.use_memo(opened_at_first, [str(address), edits])
     if isinstance(opened, str):
         solara.Error(f"This address cannot be opened: {opened}")
         solara.Link(str(Address(address.model)), children=[f"Open the first scene of {address.model}"])
         return
-    bench = _Bench(earlier, pinned, pin, sweep, set_sweep, scene.current, habits)
-    Run(opened, bench, show, router.push, visible).key(str(address))
+    if sweep and sweep.is_watched and sweep.code_version < opened.code_version:
+        sweep = None
+    if SITE.results and opened.is_watched and opened.code_version:
+        solara.Warning(
+            "Your code has changed, so this run can differ from those in the results folder.", dense=True
+        )
+    bench = _Bench(earlier, pinned, pin, sweep, set_sweep, scene.current, habits, load_edits)
+    Run(opened, bench, show, router.push, visible).key(f"{address} {edits}")
 
 
 @solara.component
@@ -167,7 +182,7 @@ def Run(
     compared = [playback, *filter(None, [pinned])] if has_settings else []
     last = solara.use_thread(
         lambda cancelled: max((last_step(each, cancelled) for each in compared), default=0),
-        dependencies=[has_settings, pinned],
+        dependencies=[has_settings, pinned, playback.last],
         intrusive_cancel=False,
     )
 
@@ -178,9 +193,23 @@ def Run(
         """Stop playing and go to a step as fast as possible."""
         halt.current.set()
         habits.plays = habits.plays and step == maxsize
-        arrived = move(step)
+        if not playback.is_outdated:  # an error in the changed file stays on the page
+            set_trouble("")
+        if step == 0 and playback.is_outdated:
+            set_goal(_HERE)
+            load_edits()
+            return
+        arrived = move(lambda: runs.go(step, _BURST))
         show()
         set_goal(_HERE if arrived else _Goal(step, fast=True))
+
+    def load_edits() -> None:
+        try:
+            bench.load_edits()
+        except Exception as error:  # a bug in the user's file
+            set_trouble(
+                f"Your changed code cannot start, so this is still the earlier run: {message_of(error)}"
+            )
 
     def play() -> None:
         habits.plays = True
@@ -207,13 +236,20 @@ def Run(
         halt.current.set()
         set_goal(_HERE)
 
-    def move(step: int) -> bool:
-        """Run towards a step for a short time. Return True if all runs have arrived or cannot continue."""
+    def move(advance: Callable[[], bool]) -> bool:
+        """Advance the runs, and show any error. Return True if all runs have arrived or cannot continue."""
         try:
-            return runs.go(step, _BURST)
+            return advance()
         except Exception as error:  # a bug in the model must not break the page
             set_trouble(f"Step {runs.step} failed: {message_of(error)}")
             return True
+
+    def compute_frame() -> bool:
+        """Advance by one frame, and return whether the runs are at their goal. A slow run shows each message."""
+        if not goal.fast and pace.current <= _BY_MESSAGE and runs.deliver():
+            return False
+        stop = goal.step if goal.fast else runs.step + max(1, pace.current // _FRAMES)
+        return runs.go(min(stop, goal.step), _BURST) and (stop >= goal.step or not runs.running)
 
     def travel(cancelled: Event) -> None:
         halted = halt.current = Event()
@@ -224,10 +260,7 @@ def Run(
             with playback.lock:
                 if halted.is_set():  # the user has gone to another step
                     return
-                # a slow run shows each message
-                if goal.fast or pace.current > _BY_MESSAGE or not runs.deliver():
-                    stop = goal.step if goal.fast else runs.step + max(1, pace.current // _FRAMES)
-                    arrived = move(min(stop, goal.step)) and (stop >= goal.step or not runs.running)
+                arrived = move(compute_frame)
             show()
             drawn.wait(_PATIENCE)
             if not goal.fast:
@@ -407,8 +440,16 @@ def _pace(scene: Scene, model: AgreementModel) -> int:
     return next(each for each in SPEEDS if each * _SCENE >= scene.step or each == SPEEDS[-1])
 
 
+def _start_playback(kind: type[AgreementModel], address: Address) -> Playback:
+    """Return a run with the present code of the user's files."""
+    if SITE.code.is_used_by(address):
+        SITE.load_edits()
+        kind = SITE.model(address.model)
+    return Playback(kind, address)
+
+
 def _open_playback(kind: type[AgreementModel], address: Address) -> Playback | str:
     try:
-        return Playback(kind, address)
+        return _start_playback(kind, address)
     except Exception as error:  # invalid input, or a bug in the model
         return message_of(error)

@@ -16,16 +16,17 @@ from time import monotonic
 from typing import Any
 
 from ...agents.bargaining.turns import Reply, Turn, played_by
-from ...agents.language.speaker import find_language_model_parts
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.limits import DEALING_STEPS, STEPS
 from ...models.messages.base import MessageModel
 from ...models.records import Detail
+from ...models.scenario import Scenario
 from ..subjects.held_values import Trail
 from .address import Address
 from .game import Script, Waiting, has_person
+from .own_runs import reserve_generators
 from .site import SITE
 
 __all__ = ["Playback", "Together"]
@@ -44,6 +45,8 @@ class Playback:
         The run, and the first step to show.
     frames
         Further frames that the model records.
+    scenario
+        The scenario of the address, if it exists already. It keeps its classes when the user edits their file.
 
     Attributes
     ----------
@@ -53,6 +56,10 @@ class Playback:
         The values that the parties have held so far.
     seen : int
         The largest step that the playback has reached so far.
+    last : int or None
+        The last step of the run, once the playback has reached it.
+    code_version : int
+        The number of edits of the user's files that the site had loaded at the start of the run.
     is_between : bool
         Whether `deliver` has delivered some messages of the next step, but not all.
     turn : Turn or None
@@ -80,10 +87,19 @@ class Playback:
     turn: Turn | None
     _script: Script
 
-    def __init__(self, kind: type[AgreementModel], address: Address, frames: Collection[str] = ()) -> None:
+    def __init__(
+        self,
+        kind: type[AgreementModel],
+        address: Address,
+        frames: Collection[str] = (),
+        *,
+        scenario: Scenario | None = None,
+    ) -> None:
         self._frames = frames
         self.kind, self.address = kind, address
-        self.scenario = address.scenario(kind)
+        self.code_version = SITE.code.version
+        self.scenario = address.scenario(kind) if scenario is None else scenario
+        self._generators = reserve_generators(kind, self.scenario)
         self.is_secret = has_person(self.scenario)
         if address.moves and not self.is_secret:
             raise InputError(
@@ -92,6 +108,7 @@ class Playback:
         self._records = SITE.allowance.records(self.scenario, address)
         self.lock = RLock()
         self.seen = 0
+        self.last: int | None = None
         self.is_between = False
         self.trail = Trail()
         self._open()
@@ -111,6 +128,19 @@ class Playback:
     def running(self) -> bool:
         """Whether there is a next step. There is none while the run waits for a move."""
         return self.model.running and self.turn is None
+
+    @property
+    def is_watched(self) -> bool:
+        """Whether the run has code that the user can edit while the server runs."""
+        return SITE.code.is_used_by(self.address)
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the user has edited the code of the run."""
+        if not self.is_watched:
+            return False
+        has_old_model = self.kind is not SITE.model(self.address.model)
+        return has_old_model or self.code_version != SITE.code.version or SITE.code.is_edited
 
     @property
     def here(self) -> Address:
@@ -157,6 +187,8 @@ class Playback:
                 if monotonic() >= end:
                     break
             self.seen = max(self.seen, self.step)
+            if not self.model.running:
+                self.last = self.step
             self.is_secret = self.is_secret and self.model.running
             return self.step >= step or not self.running
 
@@ -189,6 +221,8 @@ class Playback:
         model = self.model
         if not (isinstance(model, MessageModel) and self.running) or Feature.STORE in features(model):
             return False
+        if self._is_cut_off:
+            return False
         if not model.can_skip_steps:  # its own step may change the messages before they arrive
             return False
         with self.lock, self._answers():
@@ -208,12 +242,12 @@ class Playback:
     def _answers(self) -> Iterator[None]:
         """Supply the moves of the address and the answers of language models. Note a turn that has no move yet."""
         try:
-            with self._records(), played_by(self._script):
+            with self._generators, self._records(), played_by(self._script):
                 yield
         except Waiting as waiting:
             self.turn = waiting.turn
-        except Exception as error:
-            self._is_cut_off = isinstance(error, InputError) or bool(find_language_model_parts(self.scenario))
+        except Exception:
+            self._is_cut_off = True
             raise
 
     def _check_moves(self) -> None:
@@ -225,7 +259,7 @@ class Playback:
 
     def _open(self) -> None:
         self.turn = None
-        self._is_cut_off = False  # whether a step has stopped halfway at a limit or at a missing answer
+        self._is_cut_off = False  # whether a step has stopped halfway with an error
         self._script = Script(self.address.moves)
         self.is_between = False  # whether messages of the next step were delivered
         traced: dict[str, Any] = {}
@@ -234,7 +268,7 @@ class Playback:
         # no view shows the many bids and asks of a market
         offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
         more = (*offers, *self._frames)
-        with self._records():
+        with self._generators, self._records():
             self.model: AgreementModel = self.kind(
                 self.scenario,
                 rng=self.address.seed,

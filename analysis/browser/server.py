@@ -10,6 +10,7 @@ from typing import Any
 from ...core.errors import InputError, optional
 from ...core.parameters import also_checked
 from ...models.files import only_from
+from ...models.seeds import make_threads_take_turns
 from .bounds import require_watchable
 from .origins import guarded, host_names, own_names
 from .rehearsal import rehearsing
@@ -51,6 +52,7 @@ def serve(
     SITE.models, SITE.results, SITE.schedules = site.models, site.results, site.schedules
     SITE.allowance = site.allowance
     SITE.run_file = site.run_file
+    SITE.code = site.code
     settings.telemetry.mixpanel_enable = False  # send no usage data
     settings.main.mode = "production"
     settings.theme.variant = settings.ThemeVariant.light
@@ -78,6 +80,7 @@ def serve(
         only_from(*filter(None, [site.results])),
         also_checked(require_watchable),
         site.allowance.serving(),
+        make_threads_take_turns(),
         rehearsing(),
     ):
         uvicorn.Server(config).run(sockets=[listener])

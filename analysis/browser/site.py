@@ -12,7 +12,9 @@ from ...experiments.user_code.loading import load_model
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.messages.trace import Schedule
+from ...models.seeds import GENERATOR_LOCK
 from .allowance import Allowance
+from .watched_code import WatchedCode
 
 __all__ = ["SITE", "Site", "purpose"]
 
@@ -23,7 +25,7 @@ class Site:
 
     `models` has all models of the catalogue, and possibly a user's own, by their names in addresses. `results` is the
     results folder. `schedules` has those of recorded runs, by the address of the run without a step, and `run_file` is
-    the file from which they were read.
+    the file from which they were read. `code` has the files that the user can edit while the server runs.
     """
 
     models: Mapping[str, type[AgreementModel]] = field(default_factory=lambda: models)
@@ -31,6 +33,7 @@ class Site:
     schedules: Mapping[str, Schedule | None] = field(default_factory=dict)
     allowance: Allowance = field(default_factory=Allowance)
     run_file: str = ""
+    code: WatchedCode = field(default_factory=WatchedCode)
 
     @classmethod
     def of(cls, model: str | None, results: Path | None = None) -> "Site":
@@ -46,7 +49,15 @@ class Site:
         others = {
             name: kind for name, kind in models.items() if name != get_public_name(own)
         }  # the user's model is last
-        return cls({**others, get_public_name(own): own}, results, allowance=Allowance(results))
+        site = cls({**others, get_public_name(own): own}, results, allowance=Allowance(results))
+        site.code.add_model(get_public_name(own), model)
+        return site
+
+    def load_edits(self) -> None:
+        """Load the user's files again if one of them has changed. An error in a file is raised at every call."""
+        with GENERATOR_LOCK:  # no other tab runs the user's code meanwhile
+            if self.code.is_edited:
+                self.models = {**self.models, **self.code.load_again()}
 
     def model(self, name: str) -> type[AgreementModel]:
         """Return the model with this name. An unknown name raises UnknownNameError, which suggests known names."""

@@ -16,6 +16,9 @@ from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
+from ...experiments.designs.plan_notes import list_scenario_notes, list_setting_warnings
+from ...experiments.designs.run_warnings import list_run_cautions
+from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
@@ -23,6 +26,7 @@ from ...experiments.user_code.own_parts import locate_named_parts
 from ...experiments.user_code.stored_files import renamed
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
+from ...models.shares import RIVALS, SHARE, has_traitor_share
 from ...models.verdict import Status
 from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
@@ -35,6 +39,7 @@ from .allowance import without_answers
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, run_texts
 from .curves import named_axis
 from .curves import span as axis_around
+from .own_runs import reserve_generators
 from .playback import Playback
 from .scale import gradient
 
@@ -67,8 +72,12 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     numbers = [name for name, column in kind.outcomes.items() if column.dtype in _NUMBERS]
     if issubclass(kind, MesaModel):
         reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
-        declared = [name for name in numbers if name not in ("model_seed", "nodes")]  # those of a society
-        numbers = [*(name for name in reported if name not in (*numbers, *_NO_RESULTS)), *declared, "steps"]
+        reporters = [name for name in reported if name not in (*numbers, *_NO_RESULTS)]
+        gains = [name for name in numbers if name in ("honest_gain", "traitor_gain")]  # those of a society
+        others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
+        has_gains = runs.filter(gains).fillna(0).to_numpy().any()
+        leading = [*gains, *reporters] if has_gains else [*reporters, *gains]
+        numbers = [*leading, *others, "steps"]
     columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_")}
     first = [
         name
@@ -84,7 +93,7 @@ class SmallSweep:
     The playback also provides the seed. `varied` has the levels as text, such as ``{"traitors": "0..4"}``: first the
     setting of the columns, and then that of the rows, if there is one.
 
-    Raises InputError if a level or a combination is invalid, or if there are too many runs.
+    Raises InputError if a level or a combination is invalid, if there are too many runs, or if the code has changed.
 
     Examples
     --------
@@ -98,6 +107,11 @@ class SmallSweep:
     """
 
     def __init__(self, playback: Playback, varied: Mapping[str, str], replicates: int) -> None:
+        if playback.is_outdated:
+            raise InputError("your code has changed since this run started; press Reset to load it")
+        self.is_watched = playback.is_watched
+        self.code_version = playback.code_version
+
         address = playback.canonical
         held = _held(playback, varied)
         levels = {name: list(read_levels(text, name)) for name, text in varied.items()}
@@ -118,8 +132,10 @@ class SmallSweep:
             **{name: [*read_levels(text, name)] for name, text in held.items()},
             **levels,
         }
-        with without_answers():
+        with without_answers(), reserve_generators(playback.kind, playback.scenario):
             self._plan = Plan.of(playback.kind, factors, replicates, address.seed, ())
+            self._plan_warnings = [*list_setting_warnings(self._plan), *list_scenario_notes(self._plan)]
+        self._cautions: dict[int, tuple[str, ...]] = {}  # of all finished runs, in the order of `_rows`
         self._name = address.model
         self._held = held
         self._runs: dict[tuple[int, ...], list[Watched]] = {}
@@ -144,6 +160,19 @@ class SmallSweep:
             self._plan.model, runs.assign(**{k: v for k, v in settings.items() if k not in runs})
         )
 
+    @property
+    def warnings(self) -> list[str]:
+        """The warnings and notes of the command: those on the settings, and those on the finished runs."""
+        plan = self._plan
+        cautions = self._cautions.copy()  # another thread adds runs
+        seeds = {name: [row.get(name) for _, row in self._rows] for name in SEED_COLUMNS}
+        shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
+
+        found = [*self._plan_warnings, *list_run_cautions(cautions, plan.design, plan.replicates)]
+        if shared_seeds:
+            found.append(f"{shared_seeds}; remove the fixed seed from your code")
+        return [*dict.fromkeys(map(str, found))]
+
     def compute(self) -> Iterator[int]:
         """Compute one run of each combination, then a second one, and so on. Yield the number of finished runs.
 
@@ -154,14 +183,19 @@ class SmallSweep:
         places = plan.design.find_level_indices(np.arange(points))
         while self._finished < points * plan.replicates:
             replicate, point = divmod(self._finished, points)
-            with without_answers():
-                model = plan.start(point * plan.replicates + replicate).run()
+            run = point * plan.replicates + replicate
+            scenario = plan.points.scenarios.get(point) or plan.scenario(point)
+            with without_answers(), reserve_generators(plan.model, scenario):
+                model = plan.start(run).run()
+                verdict = model.verdict
+                record = model.recorded()
+
             address = Address.of(self._name, model.scenario, model.seed.number, replicate, step=0)
-            verdict = model.verdict
             statuses = {name: judgement.status for name, judgement in verdict.items()}
             cell = tuple(int(places[name][point]) for name in self.levels)
             self._runs.setdefault(cell, []).append(Watched(address, statuses))
-            self._rows.append((cell, {**model.recorded().run, "max_steps": model.scenario.max_steps}))
+            self._rows.append((cell, {**record.run, "max_steps": model.scenario.max_steps}))
+            self._cautions[run] = record.cautions
             self._finished += 1
             yield self._finished
 
@@ -326,9 +360,15 @@ def _held(playback: Playback, varied: Mapping[str, str]) -> dict[str, str]:
     """Return the settings that all runs share, as text.
 
     A sweep sets each parameter in one place. If a parameter of a part varies, such as `network.n`, the part is
-    written without this parameter.
+    written without this parameter. The number and the share of traitors replace each other.
     """
     held = dict(playback.canonical.settings)
+    if has_traitor_share(type(playback.scenario)):
+        if not RIVALS.keys().isdisjoint(varied):
+            held = {name: text for name, text in held.items() if name not in RIVALS}
+        elif getattr(playback.scenario, SHARE) is not None:
+            held.pop("traitors", None)  # it follows from the share and the size of each network
+
     for field in sorted({path.partition(".")[0] for path in varied} - set(varied)):
         part = getattr(playback.scenario, field)
         kept = [name for name in sorted(part.model_fields_set) if f"{field}.{name}" not in varied]

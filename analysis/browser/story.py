@@ -16,6 +16,7 @@ from ...models.catalogue.price_ledger import PriceLedger
 from ...models.verdict import Kind, Status
 from ..run_plots.diagrams.accusations import Accusations, has_accusations
 from ..runs.deal_results import honest_settings, in_words, tiles, without_lies
+from .own_runs import runs_user_code
 from .playback import Playback
 from .scenes import Scene, Side, scenes_of
 
@@ -81,8 +82,11 @@ def Rule(rule: str) -> None:
 
 
 @solara.component
-def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
-    """Show what happened up to the present step, and tiles about the deals. Screen readers read each single step."""
+def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = False) -> None:
+    """Show what happened up to the present step, and tiles about the deals. Screen readers read each single step.
+
+    If the result `is_told` by the text of a scene, the sentence is only for screen readers.
+    """
     (moment, compared), set_compared = solara.use_state((None, {}))
     with playback.lock:
         model, step = playback.model, playback.step
@@ -93,7 +97,11 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
                     set_compared(((model, step), usual))
 
             left = Event()
-            if not is_playing and honest_settings(model):
+            if (
+                not is_playing
+                and honest_settings(model)
+                and not runs_user_code(playback.kind, playback.scenario)
+            ):
                 Thread(target=later, daemon=True).start()
             return left.set
 
@@ -101,6 +109,9 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
         shown = tiles(model, compared if moment == (model, step) and not is_playing else None)
         story = _event(model)
         spoken = "" if is_playing else f"Step {playback.step}. "
+        if is_told and story:
+            spoken += f"{story} "
+            story = ""
         if shown:  # the tiles show these numbers, so their sentence is only for screen readers
             spoken += in_words(model, shown)
             story = f"{story} {_above_tiles(model, shown)}".lstrip()
@@ -127,11 +138,11 @@ def _above_tiles(model: AgreementModel, shown: list[tuple[str, ...]]) -> str:
 @solara.component
 def Question(told: Told, rule: str = "") -> None:
     """Show the title of a scene and its question. The counterpart of a scene shows what was changed."""
-    _, side = told
+    scene, side = told
     with solara.Div(classes=["accord-question"]):
         solara.HTML(tag="h2", unsafe_innerHTML=escape(side.title))
         solara.HTML(tag="p", unsafe_innerHTML=escape(side.question))
-        if rule:
+        if rule and side is scene.counterpart:  # the question of the scene itself states the rule
             Rule(rule)
 
 
@@ -141,9 +152,10 @@ def Changed(scene: Scene, rule: str = "") -> None:
     with solara.Div(classes=["accord-question"]):
         solara.HTML(tag="h2", unsafe_innerHTML=escape(f"Your change to the scene “{scene.title}”"))
         # this line takes the place of the question, so that a clicked node stays under the pointer
-        solara.HTML(tag="p", unsafe_innerHTML="What do you expect now?")
         if rule:
             Rule(rule)
+        else:
+            solara.HTML(tag="p", unsafe_innerHTML="What do you expect now?")
 
 
 @solara.component
@@ -154,20 +166,19 @@ def Answer(told: Told, is_known: bool, is_changed: bool = False) -> None:
     notice = side.happens if is_counterpart else f"{side.happens} {scene.explains}"
     others = [each for each in scenes_of(side.run.model) if each is not scene]
     with solara.Div(classes=["accord-answer"]):
-        if not is_changed:
-            with rv.Html(tag="section"):
-                solara.HTML(tag="h3", unsafe_innerHTML="Things to notice")
-                text = notice if is_known else "Watch the run first. The answer then appears here."
-                solara.HTML(tag="p", unsafe_innerHTML=escape(text))
-        with rv.Html(tag="section"):
-            solara.HTML(tag="h3", unsafe_innerHTML="Things to try")
-            with rv.Html(tag="ul"):
-                if is_counterpart or is_changed:
-                    _try(scene.path, f"Back to the first run: {scene.title}")
-                if not is_counterpart:
-                    _try(scene.changed_path, f"Change one thing: {scene.change}")
-                for each in others:
-                    _try(each.path, each.title)
+        if is_known and not is_changed:
+            solara.HTML(tag="p", unsafe_innerHTML=escape(notice))
+        with rv.Html(tag="ul").key("changes"):
+            if is_counterpart or is_changed:
+                _try(scene.path, "Back to the first run")
+            if not is_counterpart:
+                _try(scene.changed_path, f"Change one thing: {scene.change}")
+        if others:
+            with rv.Html(tag="details").key("scenes"):
+                rv.Html(tag="summary", children=["More scenes"])
+                with rv.Html(tag="ul"):
+                    for other in others:
+                        _try(other.path, other.title)
 
 
 def _try(path: str, text: str) -> None:

@@ -36,6 +36,7 @@ def Transport(
     `pause` stops a run; it is None if no run is playing. `last` is the end of the slider, or 0 if it is not known.
     """
     step, running = runs.step, runs.running
+    can_reset = step > 0 or playback.is_between or playback.is_watched
     can_replay = not running and step > 0 and playback.turn is None
 
     def replay() -> None:
@@ -51,7 +52,7 @@ def Transport(
             _button("mdi-play", "Play", play, not running)
         _button("mdi-chevron-left", "Back", lambda: to(step - 1), step == 0)
         _button("mdi-chevron-right", "Step", lambda: to(step + 1), not running)
-        _button("mdi-skip-previous", "Reset", lambda: to(0), step == 0 and not playback.is_between)
+        _button("mdi-skip-previous", "Reset", lambda: to(0), not can_reset)
         _button("mdi-skip-next", "To the end", lambda: to(maxsize), not running)
         rv.Slider(
             v_model=step,

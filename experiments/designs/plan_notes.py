@@ -12,7 +12,7 @@ from .plan import Plan
 from .seats import list_seating_notes
 from .setting_warnings import describe_unmatched_texts
 
-__all__ = ["list_scenario_notes", "warn_of_settings"]
+__all__ = ["list_scenario_notes", "list_setting_warnings", "warn_of_settings"]
 
 _MAX_SCENARIOS_FOR_NOTES = 50
 
@@ -46,12 +46,17 @@ def list_scenario_notes(plan: Plan) -> list[str]:
 
 def warn_of_settings(plan: Plan) -> None:
     """Issue a warning for each setting that cannot change the runs, or that decides them unnoticed."""
+    for warning in list_setting_warnings(plan):
+        warn(warning, stacklevel=2)
+
+
+def list_setting_warnings(plan: Plan) -> list[SettingWarning]:
+    """Return the warnings of `warn_of_settings`."""
     unmatched = map(NoEffectWarning, describe_unmatched_texts(plan.model.Scenario, plan.design))
     unreached = map(SettingWarning, plan.remarks.reach.warnings)
     # a level that network.n has missed keeps its default size, and already has its warning
     sizes = [] if plan.remarks.reach.warnings else plan.points.warnings.of_default_sizes()
-    for warning in (*unreached, *sizes, *plan.points.warnings.of_sweep(plan.design.levels), *unmatched):
-        warn(warning, stacklevel=2)
+    return [*unreached, *sizes, *plan.points.warnings.of_sweep(plan.design.levels), *unmatched]
 
 
 def _select_scenarios(plan: Plan) -> list[Scenario]:

@@ -9,23 +9,32 @@ from ...agents.party.lies import NO_LIE
 from ...core.errors import NoEffectWarning, Note, SettingWarning, shorten_text
 from .design import Design
 
-__all__ = ["issue_run_cautions"]
+__all__ = ["issue_run_cautions", "list_run_cautions"]
 
 
 def issue_run_cautions(cautions: Mapping[int, tuple[str, ...]], design: Design, replicates: int) -> None:
-    """Issue each caution of some runs once. A lack of lies counts only if all runs of a setting have it."""
+    """Log the notes of some runs, and issue their warnings."""
+    for caution in list_run_cautions(cautions, design, replicates):
+        if isinstance(caution, str):
+            getLogger(__name__).warning(caution)
+        else:
+            warn(caution, stacklevel=2)
+
+
+def list_run_cautions(
+    cautions: Mapping[int, tuple[str, ...]], design: Design, replicates: int
+) -> list[str | SettingWarning]:
+    """Return each caution of some runs once. A lack of lies counts only if all runs of a setting have it."""
     runs_by_sentence: defaultdict[str, set[int]] = defaultdict(set)
     for run, sentences in cautions.items():
         for sentence in sentences:
             runs_by_sentence[sentence].add(run)
     without_lies = runs_by_sentence.pop(NO_LIE, set())
 
+    found: list[str | SettingWarning] = []
     for sentence, runs in sorted(runs_by_sentence.items()):
         message = sentence + _describe_runs(runs, design, replicates)
-        if isinstance(sentence, Note):
-            getLogger(__name__).warning(message)
-        else:
-            warn(message, SettingWarning, stacklevel=2)
+        found.append(message if isinstance(sentence, Note) else SettingWarning(message))
 
     counts = Counter(run // replicates for run in without_lies)
     idle = sorted(point for point, count in counts.items() if count == replicates)
@@ -40,7 +49,8 @@ def issue_run_cautions(cautions: Mapping[int, tuple[str, ...]], design: Design, 
             f"{factor}={shorten_text(level)}" for factor, level in design.point(idle[0]).items()
         )
         others = f" (the first of {len(idle)} such settings)" if len(idle) > 1 else ""
-        warn(f"with {setting}{others}, {NO_LIE}", NoEffectWarning, stacklevel=2)
+        found.append(NoEffectWarning(f"with {setting}{others}, {NO_LIE}"))
+    return found
 
 
 def _describe_runs(runs: set[int], design: Design, replicates: int) -> str:

@@ -310,7 +310,7 @@ def _read(path: Path) -> Any:
         exec(compiled(source, path, str(path.parent)), module.__dict__)
     except Exception as error:
         del sys.modules[name]
-        line = getattr(error, "lineno", None) or _line_of(error, path)
+        line = _line_of(error, path) or getattr(error, "lineno", None)
         hidden = str(error.name).partition(".")[0] if isinstance(error, ModuleNotFoundError) else ""
         way_out = (
             f"; name {hidden} in an import statement, or add its folder to PYTHONPATH"

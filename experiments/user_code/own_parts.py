@@ -35,6 +35,7 @@ __all__ = [
     "collect_part_origins",
     "import_classes_and_rename_levels",
     "import_named_negmas_negotiators",
+    "import_part_again",
     "import_trusted_parts",
     "is_guest",
     "locate_named_parts",
@@ -182,6 +183,12 @@ def import_trusted_parts(recorded: Mapping[str, Any], folder: Path) -> None:
                 f"code, import it with: {format_shell_command('accord', 'show', from_here(address))}"
             )
         _import(place, kind, Path())
+
+
+def import_part_again(address: str) -> None:
+    """Let the name of an imported class stand for its present code. Never call this for an address from results."""
+    file, _, name = address.rpartition(":")
+    _import(file, name, Path())
 
 
 def _import(file: str, name: str, folder: Path) -> str:

@@ -165,4 +165,4 @@ def test_the_map_has_the_headlines_that_fit_its_runs() -> None:
 
 def test_a_society_offers_the_gains_of_both_sides() -> None:
     kind = load_model(f"{Path(__file__).parents[1] / 'own_models/firms.py'}:Firms")
-    assert results_of(kind) == ["edges", "honest_gain", "traitor_gain", "steps"]
+    assert results_of(kind) == ["honest_gain", "traitor_gain", "edges", "steps"]

@@ -1,0 +1,102 @@
+"""The levels that "Compare many runs" suggests for a setting."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import islice
+
+import numpy as np
+
+from ...core.errors import InputError
+from ...core.text_form import written
+from ...models.networks.built import build
+from ...models.networks.topologies import Topology, topologies
+from ...models.scenario import Scenario
+from ...models.shares import SHARE
+from .controls import Control, changed
+
+__all__ = ["suggested"]
+
+_NETWORKS = (
+    "watts-strogatz",
+    "barabasi-albert",
+    "complete",
+    "ring",
+    "wheel",
+    "star",
+    "path",
+)  # they exist in most sizes
+
+
+def suggested(control: Control, scenario: Scenario, *, only_names: bool = False) -> str:
+    """Return levels that a user could want to compare, as text. Each fits the other settings of the scenario.
+
+    The present part keeps its parameters, and other networks get its size. With `only_names`, parts have no
+    parameters, so that a second setting can vary one of them.
+
+    >>> from accord.models import Averaging
+    >>> scenario = Averaging.Scenario(network="ring(n=4)")
+    >>> [suggested(each, scenario) for each in controls(scenario) if each.path in ("network.n", "traitors")]
+    ['3,4,5,6', '0,1,2']
+    """
+    has_parameters = control.kind == "part" and not control.owner and not only_names
+    levels = _propose_parts(control, scenario) if has_parameters else _nearby(control)
+    valid = (level for level in levels if _fits(scenario, control.path, level))
+    if control.kind == "choice":  # without quotes, a sweep reads the word as None
+        valid = (repr(each) if each == "none" else each for each in valid)
+    return ",".join(islice(valid, 3 if control.choices else None)) or control.value
+
+
+def _propose_parts(control: Control, scenario: Scenario) -> Iterator[str]:
+    """Yield the present part with its parameters, and then other entries of its catalogue."""
+    present = getattr(scenario, control.path)
+    yield written(present)
+
+    others = _nearby(control)[1:]
+    networks = [name for name in _NETWORKS if name in others]
+    if not (isinstance(present, Topology) or control.path == "network"):
+        yield from others
+        return
+
+    nodes = _count_nodes(present) if isinstance(present, Topology) else scenario.count_parties()
+    for name in networks:
+        with suppress(InputError):  # for example, a complete network can be too large for the browser
+            if network := topologies.choose(name).sized(nodes):
+                yield written(network.but(n=nodes))
+
+
+def _count_nodes(network: Topology) -> int:
+    """Return the number of nodes. For a file or a giant component, only the built network shows it."""
+    if network.size and network.sized(int(network.size[0])):
+        return int(network.size[0])
+    return int(build(network, np.random.default_rng(0), changing=True).n)
+
+
+def _nearby(control: Control) -> list[str]:
+    """Return the value of a control and some other values."""
+    if control.choices:
+        return [control.value, *(each for each in control.choices if each.lower() != control.value.lower())]
+    if control.kind == "switch":
+        return ["true", "false"]
+    if control.path == SHARE:
+        return ["0", "0.1", "0.2", "0.3", "0.4"]
+    try:
+        value = float(control.value)
+    except ValueError:
+        return [control.value]
+    if control.path == "traitors":  # runs without traitors are the baseline
+        return [str(round(max(value, 4) * quarter / 4)) for quarter in range(5)]
+    if control.kind == "whole":
+        first = max(int(value) - 2, int(control.ends[0]) if control.ends else 0)
+        return [str(each) for each in range(first, first + 5)]
+    return [f"{value * factor:g}" for factor in (0.5, 1, 2)] if value else ["0", "0.5", "1"]
+
+
+def _fits(scenario: Scenario, path: str, text: str) -> bool:
+    """Return whether a value is valid together with the other settings."""
+    if text == "attribute":  # it needs data of the nodes, which only the built network can confirm
+        return False
+    try:
+        changed(scenario, {path: text})
+    except InputError:
+        return False
+    return True
