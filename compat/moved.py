@@ -159,6 +159,7 @@ MOVED = {
     "experiments.shared_columns": "experiments.frames.columns",
     "models.assembly": "models.treaties.setup",
     "models.bargain_files": "models.bargaining.files",
+    "models.bargaining.interface": "models.bargaining.scenario",
     "models.cluster": "models.stores.setup",
     "models.consistency": "models.stores.registers.consistency",
     "models.continuation": "models.bargaining.legislature.continuation",

@@ -32,7 +32,11 @@ NAMES: dict[str, dict[str, Entry]] = {
             old_value=(0, lambda first: hasattr(first, "profiles")),
         ),
     },
-    "models.bargaining.scenario": {"NegotiationScenario.capacities": Alias("list_deal_capacities")},
+    "models.bargaining.scenario": {
+        "NegotiationScenario.capacities": Alias("list_deal_capacities"),
+        "NegotiationScenarioLike": Alias("NegotiationScenario"),
+    },
+    "models.bargaining.seating": {"SeatedModel": Alias("models.catalogue.negotiation:Negotiation")},
     "models.bargaining.setup": {
         "opened": Alias("open_sessions"),
         "tactics_of": Wrapper("bargaining:tactics_of", "Negotiation.seating.tactics"),
@@ -57,6 +61,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Registers.promise": Wrapper("stores:promise", "scenario.protocol.promise"),
     },
     "models.deals.base": {
+        "ModelWithGains": Alias("DealingModel"),
         "DealingScenario.check_seats": Alias("check_parties_fit_network"),
         "DealingModel.shared_parties": Alias("build_shared_party_columns"),
     },
@@ -270,7 +275,10 @@ NAMES: dict[str, dict[str, Entry]] = {
         "same_order": Alias("models.stores.judge:same_order"),
     },
     "models.stores.setup": {"Cluster": Alias("StoreSetup")},
-    "models.treaties.setup": {"Assembly": Alias("TreatySetup")},
+    "models.treaties.setup": {
+        "Assembly": Alias("TreatySetup"),
+        "TreatyScenarioLike": Alias("models.catalogue.treaty:TreatyScenario"),
+    },
     "models.optimisation.data_sets": {
         "require_finite": Alias("models.optimisation.data_sets._base:require_finite")
     },

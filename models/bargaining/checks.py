@@ -1,20 +1,24 @@
 """The checks that the parameters of the model `Negotiation` fit together. Each check raises an InputError."""
 
+from typing import TYPE_CHECKING
+
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.bargaining.tactics.negmas import Negmas
 from ...core.by_party import PerParty
 from ...core.errors import InputError
 from ...core.text_form import written
-from .interface import NegotiationScenarioLike
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .seating import Seating
 
+if TYPE_CHECKING:
+    from .scenario import NegotiationScenario
+
 __all__ = ["check", "used_tactics"]
 
 
-def check(scenario: NegotiationScenarioLike, seating: Seating) -> None:
+def check(scenario: "NegotiationScenario", seating: Seating) -> None:
     """Check everything that can be checked before a run."""
     used = used_tactics(scenario)
     for name, tactic in used.items():
@@ -44,7 +48,7 @@ def check(scenario: NegotiationScenarioLike, seating: Seating) -> None:
         _check_alternatives(scenario, seating, list(used.values()))
 
 
-def used_tactics(scenario: NegotiationScenarioLike) -> dict[str, Tactic]:
+def used_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
     """Return all tactics, by their names in messages."""
     used = {"tactic": scenario.tactic, "rivals": scenario.rivals}
     if isinstance(scenario.tactic, PerParty):
@@ -54,7 +58,7 @@ def used_tactics(scenario: NegotiationScenarioLike) -> dict[str, Tactic]:
     return used | {f"tactics.{name}": tactic for name, tactic in scenario.tactics.by_name.items()}
 
 
-def _check_knowledge(scenario: NegotiationScenarioLike, seating: Seating, name: str, tactic: Tactic) -> None:
+def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: str, tactic: Tactic) -> None:
     """Check that a tactic knows the preferences that it needs, and that the game is the one that it solves."""
     if tactic.needs_rivals and scenario.information != "complete":
         raise InputError(
@@ -80,7 +84,7 @@ def _check_knowledge(scenario: NegotiationScenarioLike, seating: Seating, name: 
         )
 
 
-def _check_pairs(scenario: NegotiationScenarioLike, who: str, parties: int) -> None:
+def _check_pairs(scenario: "NegotiationScenario", who: str, parties: int) -> None:
     """Check that two parties make alternating offers in each session."""
     if not isinstance(scenario.procedure, AlternatingOffers):
         raise InputError(
@@ -90,7 +94,7 @@ def _check_pairs(scenario: NegotiationScenarioLike, who: str, parties: int) -> N
         raise InputError(f"{who} needs sessions of two parties, not {parties}; use a domain for two parties")
 
 
-def _check_alternatives(scenario: NegotiationScenarioLike, seating: Seating, used: list[Tactic]) -> None:
+def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used: list[Tactic]) -> None:
     """Check the parameters of sessions that depend on each other."""
     if scenario.inventions and scenario.rival_offers == "hidden":
         raise InputError(
@@ -125,7 +129,7 @@ def _check_alternatives(scenario: NegotiationScenarioLike, seating: Seating, use
         _check_equal_seats(scenario, given)
 
 
-def _check_equal_seats(scenario: NegotiationScenarioLike, given: str) -> None:
+def _check_equal_seats(scenario: "NegotiationScenario", given: str) -> None:
     """Check that the two seats of a session do not differ. Without roles, a coin sets the seats."""
     if scenario.domain.role_names:
         first, second = map(written, scenario.domain.role_names[:2])

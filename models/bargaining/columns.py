@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from math import nan
 from statistics import fmean
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -11,15 +11,17 @@ from numpy.typing import NDArray
 from ...agents.bargaining.outcomes import Issue
 from ...agents.bargaining.tactics import Tactic
 from ..deals.base import DealingModel
-from ..deals.deal import Catch, Deal, Ending
+from ..deals.deal import Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..records import Column
 from .deal_quality import GAINED, gained, solve_bargain
 from .history import HISTORY
 from .offers import OFFERS, describe_outcome
-from .seating import SeatedModel
 from .session import Table
 from .stability import PARTY_RANGE, REALISED, STABILITY, realised_efficiency, stability, stable_range
+
+if TYPE_CHECKING:
+    from ..catalogue.negotiation import Negotiation
 
 __all__ = [
     "FRAME_OUTCOMES",
@@ -142,19 +144,8 @@ FRAME_OUTCOMES: dict[str, dict[str, Column]] = {
 }
 
 
-class _Model(SeatedModel, Protocol):
-    """A `Negotiation` with its results so far."""
-
-    clock: int
-    traitors: NDArray[np.intp]
-    deals: list[Deal]
-    caught: dict[int, Catch]
-
-    def gains(self) -> NDArray[np.float64]: ...
-
-
 def run_columns(
-    model: _Model, tables: Sequence[Table], roles: Sequence[int], capacities: Sequence[float]
+    model: "Negotiation", tables: Sequence[Table], roles: Sequence[int], capacities: Sequence[float]
 ) -> dict[str, Any]:
     """Return the values of the `OUTCOMES` that only negotiations have. `roles` has the role of each node, if any."""
     counted = [table for table in tables if table.ending is not Ending.OUTBID]
@@ -203,7 +194,10 @@ def step_columns(tables: Sequence[Table], steps: int) -> dict[str, NDArray[Any]]
 
 
 def party_columns(
-    model: _Model, tables: Sequence[Table], tactics: Sequence[Sequence[Tactic]], steps: NDArray[np.intp]
+    model: "Negotiation",
+    tables: Sequence[Table],
+    tactics: Sequence[Sequence[Tactic]],
+    steps: NDArray[np.intp],
 ) -> dict[str, NDArray[Any]]:
     """Return `step` and the values of `PARTY_OUTCOMES` at some steps. `tactics` has the honest tactic of each seat."""
     rows = []

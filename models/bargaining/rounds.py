@@ -4,16 +4,13 @@ A round is interrupted if a move must come from outside. The session then raises
 `Rounds.play` continues the round with this session.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import Any, Protocol, cast
+from typing import TYPE_CHECKING, Any, cast
 
 import numpy as np
-from numpy.typing import NDArray
 
-from ...agents.conducts import Conduct
 from ...agents.conducts._crashes import is_always_silent
-from ...agents.party.deal_stage import DealStage
 from ...agents.party.dealing import KnownDeal, call
 from ...core.errors import InputError
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
@@ -23,8 +20,10 @@ from .procedures import Procedure, Stepwise
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.single_text import SingleText
-from .seating import SeatedModel
 from .session import Table
+
+if TYPE_CHECKING:
+    from ..catalogue.negotiation import Negotiation
 
 __all__ = ["Rounds"]
 
@@ -32,23 +31,6 @@ _BYPASSED = (
     "a session was played outside the run, so the model has no record of it; make the moves with "
     "model.wait_for([NODE]) and model.move(act)"
 )
-
-
-class _Model(SeatedModel, Protocol):
-    """A `Negotiation` that records the results of its sessions."""
-
-    clock: int
-    deals: list[Deal]
-
-    @property
-    def has_own_code(self) -> bool: ...
-    @property
-    def stage(self) -> DealStage | None: ...
-    @property
-    def liars(self) -> NDArray[np.intp]: ...
-    @property
-    def conducts(self) -> Mapping[int, Conduct]: ...
-    def catch(self, node: int, by: Catch) -> None: ...
 
 
 class Rounds:
@@ -73,7 +55,7 @@ class Rounds:
 
     def __init__(
         self,
-        model: _Model,
+        model: "Negotiation",
         tables: Sequence[Table],
         alternatives: Alternatives | None,
         order: np.random.Generator | None,

@@ -1,5 +1,7 @@
 """Sealed bids: what the procedure `sealed-offers` needs of the tactics and of the domain."""
 
+from typing import TYPE_CHECKING
+
 import numpy as np
 
 from ...agents.bargaining.tactics import Tactic
@@ -7,13 +9,15 @@ from ...agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelso
 from ..networks.built import build
 from .bargain import Bargain
 from .domains.trade import Trade
-from .interface import NegotiationScenarioLike
 from .procedures.sealed_offers import SealedOffers
+
+if TYPE_CHECKING:
+    from .scenario import NegotiationScenario
 
 __all__ = ["sealed_cautions", "with_weight"]
 
 
-def with_weight(tactic: Tactic, scenario: NegotiationScenarioLike) -> Tactic:
+def with_weight(tactic: Tactic, scenario: "NegotiationScenario") -> Tactic:
     """Return the tactic that plays: `chatterjee-samuelson` without a k gets the k of the procedure."""
     if isinstance(tactic, ChatterjeeSamuelson) and isinstance(scenario.procedure, SealedOffers):
         weight = _weight(scenario, scenario.procedure.k)
@@ -22,7 +26,7 @@ def with_weight(tactic: Tactic, scenario: NegotiationScenarioLike) -> Tactic:
     return tactic
 
 
-def sealed_cautions(scenario: NegotiationScenarioLike) -> list[str]:
+def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
     """Return a sentence for a tactic that expects another k, and for an issue whose values have no order."""
     if not isinstance(scenario.procedure, SealedOffers):
         return []
@@ -41,7 +45,7 @@ def sealed_cautions(scenario: NegotiationScenarioLike) -> list[str]:
     return list(dict.fromkeys(sentences))
 
 
-def _bidders(scenario: NegotiationScenarioLike) -> list[ChatterjeeSamuelson]:
+def _bidders(scenario: "NegotiationScenario") -> list[ChatterjeeSamuelson]:
     used = [
         *getattr(scenario.tactic, "by_node", [scenario.tactic]),
         scenario.rivals,
@@ -50,7 +54,7 @@ def _bidders(scenario: NegotiationScenarioLike) -> list[ChatterjeeSamuelson]:
     return [tactic for tactic in used if isinstance(tactic, ChatterjeeSamuelson)]
 
 
-def _weight(scenario: NegotiationScenarioLike, k: float) -> float:
+def _weight(scenario: "NegotiationScenario", k: float) -> float:
     """Return the weight of the buyer's bid. The procedure weights the first party, which can be the seller."""
     if isinstance(scenario.domain, Trade):
         return k
@@ -58,6 +62,6 @@ def _weight(scenario: NegotiationScenarioLike, k: float) -> float:
     return k if utilities[0] >= utilities[-1] else round(1 - k, 12)
 
 
-def _bargain(scenario: NegotiationScenarioLike) -> Bargain:
+def _bargain(scenario: "NegotiationScenario") -> Bargain:
     bargain: Bargain = build(scenario.domain, np.random.default_rng(0))
     return bargain

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import combinations
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -20,10 +20,11 @@ from ..seeds import UNUSED, Purpose, Seed
 from .bargain import Bargain
 from .domains import Domain
 from .domains.trade import Trade
-from .interface import NegotiationScenarioLike
 from .roles import Roles, assign_roles, names_of, seats_of
 from .sealed_bids import with_weight
-from .session import Table
+
+if TYPE_CHECKING:
+    from .scenario import NegotiationScenario
 
 __all__ = ["Seating", "named", "seated"]
 
@@ -71,7 +72,7 @@ class Seating:
         The seed of a run. Without it, a random network and a random domain are examples, for checks and warnings.
     """
 
-    def __init__(self, scenario: NegotiationScenarioLike, seed: Seed | None = None) -> None:
+    def __init__(self, scenario: "NegotiationScenario", seed: Seed | None = None) -> None:
         self._scenario = scenario
         self._seed = seed
         self._domain: Domain = scenario.domain
@@ -202,31 +203,3 @@ class Seating:
             return with_weight(own, scenario)
 
         return [[tactic(seat, node) for seat, node in enumerate(nodes)] for nodes in seats]
-
-
-class SeatedModel(Protocol):
-    """A `Negotiation` whose parties have taken their seats."""
-
-    @property
-    def scenario(self) -> NegotiationScenarioLike:
-        """The model's parameters."""
-
-    @property
-    def seed(self) -> Seed:
-        """The seed of the run."""
-
-    @property
-    def network(self) -> Network:
-        """The network of the parties."""
-
-    @property
-    def seating(self) -> Seating:
-        """The assignment of the parties to roles and sessions."""
-
-    @property
-    def bargains(self) -> Sequence[Bargain]:
-        """The bargain of each session."""
-
-    @property
-    def tables(self) -> Sequence[Table]:
-        """The negotiating table of each session."""

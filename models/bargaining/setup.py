@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -11,16 +12,18 @@ from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.conducts import Conduct
 from ..seeds import Purpose, Seed
 from .bargain import Bargain
-from .interface import NegotiationScenarioLike
 from .liars import lies
 from .session import Table
 from .ties import with_lots
+
+if TYPE_CHECKING:
+    from .scenario import NegotiationScenario
 
 __all__ = ["Luck", "open_sessions"]
 
 
 def open_sessions(
-    scenario: NegotiationScenarioLike,
+    scenario: "NegotiationScenario",
     seats: Sequence[Sequence[int]],
     bargains: Sequence[Bargain],
     tactics: Sequence[Sequence[Tactic]],

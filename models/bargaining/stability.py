@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 from math import inf, nan
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -12,9 +12,11 @@ from ..records import Column
 from .alternatives import has_binding_capacity
 from .deal_quality import solve_bargain
 from .history import RecordedSession
-from .seating import SeatedModel
 from .session import Table
 from .stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
+
+if TYPE_CHECKING:
+    from ..catalogue.negotiation import Negotiation
 
 __all__ = [
     "PARTY_RANGE",
@@ -70,7 +72,7 @@ STABILITY = {
 }
 
 
-def stability(model: SeatedModel) -> dict[str, float]:
+def stability(model: "Negotiation") -> dict[str, float]:
     """Return the values of `STABILITY` for a `Negotiation`."""
     tables = model.tables
     if not _applies(model):
@@ -96,7 +98,7 @@ def stability(model: SeatedModel) -> dict[str, float]:
     }
 
 
-def list_price_war_warnings(model: SeatedModel) -> tuple[str, ...]:
+def list_price_war_warnings(model: "Negotiation") -> tuple[str, ...]:
     """Return a warning if the parties of one side have undercut each other far below their stable gains."""
     fought = [
         table
@@ -118,7 +120,7 @@ def list_price_war_warnings(model: SeatedModel) -> tuple[str, ...]:
     return (_PRICE_WAR,) if (kept < stable / 4).any() else ()
 
 
-def _applies(model: SeatedModel) -> bool:
+def _applies(model: "Negotiation") -> bool:
     return model.scenario.capacity is not None and all(table.deal for table in model.tables)
 
 
@@ -190,7 +192,7 @@ def _blocking(tables: Sequence[Table], capacities: Sequence[float]) -> list[floa
     return added
 
 
-def stable_range(model: SeatedModel) -> dict[str, NDArray[np.float64]]:
+def stable_range(model: "Negotiation") -> dict[str, NDArray[np.float64]]:
     """Return the values of `PARTY_RANGE` for each node of a `Negotiation`."""
     seats, unknown = model.seating.seats, dict.fromkeys(_ENDS, np.full(model.network.n, nan))
     if not _applies(model) or model.seating.roles is None or not has_two_sides(seats):

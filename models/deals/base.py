@@ -7,9 +7,9 @@ reports how traitors were caught.
 """
 
 from abc import abstractmethod
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from math import inf
-from typing import Annotated, Any, ClassVar, Protocol, Self
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -34,6 +34,9 @@ from ..placements._search import choose_traitor_nodes
 from ..placements.named import Named as NamedPlacement
 from ..records import TRAITOR_NODES, Column
 from .deal import Catch, Deal, Ending
+
+if TYPE_CHECKING:
+    from ..catalogue.treaty import Treaty
 
 __all__ = ["DealingModel", "DealingScenario", "party_gains", "run_gains"]
 
@@ -330,41 +333,8 @@ class DealingModel(AgreementModel[_Scenario_co]):
         return () if self.stage is None else self.stage.cautions
 
 
-class ModelWithGains(Protocol):
-    """A model whose parties have gains, such as a `DealingModel` or a `Treaty`."""
-
-    @property
-    def clock(self) -> int:
-        """The number of steps so far."""
-
-    @property
-    def network(self) -> Network:
-        """The network of the parties."""
-
-    @property
-    def traitors(self) -> NDArray[np.intp]:
-        """The nodes of the traitors."""
-
-    @property
-    def honest(self) -> Sequence[int] | NDArray[np.intp]:
-        """The nodes of the honest parties."""
-
-    @property
-    def caught(self) -> Mapping[int, object]:
-        """The parties that were caught, by node, and how each was caught."""
-
-    def gains(self) -> Values:
-        """Return the gain of each party so far, computed from its true values, (n,)."""
-
-    def dues(self) -> Values:
-        """Return the gain that theory predicts for each party if no party lies, (n,); NaN without a prediction."""
-
-    def format_party_names(self, nodes: Sequence[int], /) -> str:
-        """Return the names of some parties as one text, or their node ids if they have no names."""
-
-
-def run_gains(model: ModelWithGains) -> dict[str, Any]:
-    """Return a run's columns about nodes, traitors and gains, for any model with the methods `gains` and `dues`."""
+def run_gains(model: "DealingModel[Any] | Treaty") -> dict[str, Any]:
+    """Return a run's columns about nodes, traitors and gains."""
     gains, dues, traitors = model.gains(), model.dues(), model.traitors
     honest = np.asarray(model.honest, dtype=np.intp)
     return {
@@ -378,8 +348,8 @@ def run_gains(model: ModelWithGains) -> dict[str, Any]:
     }
 
 
-def party_gains(model: ModelWithGains) -> dict[str, NDArray[Any]]:
-    """Return the step and the shared columns of parties, for any model with the methods `gains` and `dues`."""
+def party_gains(model: "DealingModel[Any] | Treaty") -> dict[str, NDArray[Any]]:
+    """Return the step and the shared columns of parties."""
     nodes = np.arange(model.network.n)
     return {
         "step": np.full(len(nodes), model.clock),

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Literal, Protocol, Self, runtime_checkable
+from typing import TYPE_CHECKING, Any, Literal, Self, cast
 
 import numpy as np
 from numpy.typing import NDArray
@@ -22,27 +22,11 @@ from ..networks.network import Network
 from ..seeds import Purpose, Seed
 
 if TYPE_CHECKING:
-    from ..bargaining.domains import Domain
+    from ..catalogue.treaty import TreatyScenario
 
 __all__ = ["Drafting", "TreatySetup"]
 
 Drafting = Literal["passable", "selfish", "utilitarian"]
-
-
-@runtime_checkable
-class _WithDomain(Protocol):
-    """A scenario that has possible deals."""
-
-    @property
-    def domain(self) -> "Domain": ...
-
-
-class TreatyScenarioLike(MessageScenarioLike, _WithDomain, Protocol):
-    """The parameters of a `TreatyScenario`, which documents them."""
-
-    @property
-    def draft(self) -> Drafting:
-        """The rule by which country 0 chooses the deal that it drafts."""
 
 
 @dataclass(frozen=True)
@@ -60,7 +44,7 @@ class TreatySetup(MessageSetup):
         the proposer's first choice, and draft 1 is its second choice.
     """
 
-    scenario: TreatyScenarioLike
+    scenario: "TreatyScenario"
     bargain: Bargain | None = None
     needed: int = 0
     drafts: tuple[int, ...] = ()
@@ -97,9 +81,9 @@ class TreatySetup(MessageSetup):
     @staticmethod
     def draw_network(scenario: MessageScenarioLike, seed: Seed) -> Network:
         """Return the network. Its nodes have the names of the countries, and are in the order of the domain."""
-        assert isinstance(scenario, _WithDomain)
+        domain = cast("TreatyScenario", scenario).domain
         network = MessageSetup.draw_network(scenario, seed)
-        return with_names(network, scenario.domain.party_names, f"domain={scenario.domain}")
+        return with_names(network, domain.party_names, f"domain={domain}")
 
     @staticmethod
     def draw_inputs(scenario: MessageScenarioLike, network: Network, seed: Seed) -> tuple[Value, ...]:

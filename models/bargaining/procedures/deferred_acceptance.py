@@ -20,14 +20,15 @@ from ....agents.conducts.inventing import Inventing
 from ....agents.conducts.silent import Silent
 from ....core.errors import InputError
 from ...deals.deal import Ending
-from ..interface import NegotiationScenarioLike
 from ..liars import Lying
 from ..session import Table
 from ..stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
 from . import Stepwise
 
 if TYPE_CHECKING:
-    from ..seating import SeatedModel, Seating
+    from ...catalogue.negotiation import Negotiation
+    from ..scenario import NegotiationScenario
+    from ..seating import Seating
 
 __all__ = ["DeferredAcceptance"]
 
@@ -43,7 +44,7 @@ class DeferredAcceptance(Stepwise):
         "first", description="side that proposes, in the order of the domain; in trade, the buyers are first"
     )
 
-    def check_market(self, scenario: NegotiationScenarioLike, seating: "Seating") -> None:
+    def check_market(self, scenario: "NegotiationScenario", seating: "Seating") -> None:
         """Raise InputError unless the market has two sides, and traitors leave the offers to the procedure."""
         if seating.roles is None:
             first, second = (seating.whole.names or ("ROLE", "OTHER"))[:2]
@@ -60,7 +61,7 @@ class DeferredAcceptance(Stepwise):
             if isinstance(lie, Inventing) or (lie.lies and lie.quotes and type(lie) not in (Silent, Crash)):
                 raise InputError(f"conduct={lie} changes offers, but procedure={self} makes them; use bluff")
 
-    def idle_settings(self, scenario: NegotiationScenarioLike, seating: "Seating") -> list[str]:
+    def idle_settings(self, scenario: "NegotiationScenario", seating: "Seating") -> list[str]:
         """Return a sentence for each setting that matters only if parties haggle."""
         idle = [name for name in _IDLE if name in scenario.find_changed()]
         if any(profile.discount < 1 for profile in seating.whole.profiles):
@@ -74,7 +75,7 @@ class DeferredAcceptance(Stepwise):
         """Close a session that has no rivals."""
         self._close([table], [1] * (max(table.nodes) + 1), [0])
 
-    def clear(self, model: "SeatedModel") -> Sequence[Table]:
+    def clear(self, model: "Negotiation") -> Sequence[Table]:
         """Close all sessions of a `Negotiation` together, and return them."""
         self.check_market(model.scenario, model.seating)  # a random network can lack two sides in some runs
         tables: Sequence[Table] = model.tables
