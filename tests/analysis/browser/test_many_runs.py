@@ -47,3 +47,22 @@ def test_the_levels_of_traitors_start_at_zero(traitors: int, levels: str) -> Non
     scenario = models["market"].Scenario(traitors=traitors, conduct="breach")
     (control,) = (control for control in controls(scenario) if control.path == "traitors")
     assert suggested(control, scenario) == levels
+
+
+@pytest.mark.parametrize(("network", "nodes"), [("grid(rows=5, columns=7)", 35), ("karate", 34)])
+def test_suggested_networks_have_the_present_size(network: str, nodes: int) -> None:
+    scenario = models["price-ledger"].Scenario(network=network)
+    (control,) = (control for control in controls(scenario) if control.path == "network")
+    assert suggested(control, scenario) == f"{network},watts-strogatz(n={nodes}),barabasi-albert(n={nodes})"
+
+
+def test_the_panel_stays_open_over_an_error(rendered: Callable[..., Any]) -> None:
+    def refuse(sweep: SmallSweep | None) -> None:
+        if sweep:
+            raise ValueError("refused")
+
+    widgets = rendered(ManyRuns(Playback(models["averaging"], Address("averaging")), None, refuse))
+    next(widget for widget in widgets() if isinstance(widget, vw.Btn) and "Run" in widget.children).click()
+    assert any(isinstance(widget, vw.Alert) for widget in widgets())
+    (panel,) = (widget for widget in widgets() if getattr(widget, "tag", "") == "details")
+    assert panel.attributes["open"]

@@ -3,13 +3,15 @@
 from contextlib import nullcontext
 from typing import Any
 
+import ipyvuetify as vw
 import pytest
+import solara
 from accord import Society
 from accord.analysis.browser import for_solara_viz
 from accord.models import Averaging, Generals, Swarm
 from accord.models.catalogue import models
 from matplotlib.figure import Figure
-from mesa.visualization import draw_space
+from mesa.visualization import Slider, SolaraViz, draw_space
 from mesa.visualization.components import AgentPortrayalStyle
 
 
@@ -97,3 +99,17 @@ def test_mesa_draws_the_agent_of_each_node_without_a_wrapper(kind: type) -> None
             model.grid, lambda agent: drawn.append(agent) or AgentPortrayalStyle(), ax=Figure().subplots()
         )
     assert drawn == list(model.agents)[:6]
+
+
+@pytest.mark.parametrize("name", ["price-ledger", "generals"])
+def test_mesa_steps_and_resets_a_model_without_a_wrapper(name: str) -> None:
+    model = solara.reactive(models[name](traitors=0, rng=1))
+    controls = {"traitors": Slider("Traitors", 1, 0, 1, 1), "rng": 3}
+    page = SolaraViz(model, components=[lambda _: solara.Text("shown")], model_params=controls)
+    _, shown = solara.render(solara.AppLayout(children=[page]), handle_error=False)
+    for button, step in (("Step", 1), ("Reset", 0), ("Step", 1)):
+        shown.find(vw.Btn, children=[button]).widget.click()
+        assert model.value.clock == step
+    shown.close()
+    assert (model.value.scenario.traitors, model.value.seed.number) == (1, 3)
+    assert model.value.scenario  # it is false only to Mesa's page

@@ -4,6 +4,7 @@ import shlex
 from pathlib import Path
 
 import accord
+import pandas as pd
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
@@ -166,3 +167,33 @@ def test_the_map_has_the_headlines_that_fit_its_runs() -> None:
 def test_a_society_offers_the_gains_of_both_sides() -> None:
     kind = load_model(f"{Path(__file__).parents[1] / 'own_models/firms.py'}:Firms")
     assert results_of(kind) == ["honest_gain", "traitor_gain", "edges", "steps"]
+
+
+@pytest.mark.parametrize(
+    ("given", "varied", "traitors"),
+    [
+        ({"traitors": "1"}, {"traitor_share": "0.2,0.3"}, ["2", "3"]),
+        ({"traitor_share": "0.2"}, {"traitors": "1,3"}, ["1", "3"]),
+        ({"traitor_share": "0.2"}, {"network.n": "5,20"}, ["1", "4"]),
+    ],
+)
+def test_the_share_and_the_number_of_traitors_replace_each_other(given, varied, traitors) -> None:
+    address = Address("averaging", {"network": "ring(n=10)", "max_steps": "2", **given})
+    sweep = SmallSweep(Playback(models["averaging"], address), varied, 1)
+    list(sweep.compute())
+    assert [sweep.runs((level,))[0].address.settings["traitors"] for level in (0, 1)] == traitors
+
+
+def test_the_warnings_are_those_of_the_command() -> None:
+    playback = Playback(models["averaging"], Address("averaging", {"max_steps": "2"}))
+    with pytest.warns(UserWarning, match="nodes") as issued:
+        accord.sweep("averaging", {"network": ["ring", "star"], "max_steps": 2})
+    assert SmallSweep(playback, {"network": "ring,star"}, 1).warnings == [
+        str(warning.message) for warning in issued
+    ]
+
+
+@pytest.mark.parametrize(("gain", "first"), [(0.3, "honest_gain"), (0.0, "trust")])
+def test_a_society_opens_on_its_gain_or_first_reporter(gain: float, first: str) -> None:
+    runs = pd.DataFrame({"edges": [5], "trust": [0.2], "anger": [0.7], "honest_gain": [gain]})
+    assert results_of(load_model(accord.Society), runs)[0] == first
