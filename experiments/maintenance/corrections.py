@@ -2,56 +2,35 @@
 
 A folder can contain runs from before a correction. accord still opens it, but adds no runs, because the results would
 be a mixture. The manifest of a folder lists the corrections that all its runs include.
+
+This file is the table. `affected_runs.py` has its longer conditions. `outdated.py` applies the table when a folder is
+opened, and `mixtures.py` when runs are added.
 """
 
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
 
 import numpy as np
 
-from ...agents.bargaining.solutions import solve
-from ...agents.conducts.misreport import Misreport
-from ...agents.conducts.random import Random
-from ...agents.conducts.replaying import Replaying
 from ...agents.conducts.stale import Stale
-from ...agents.messages.protocols import Faults, Problem
-from ...agents.opinions.rules import Contact
-from ...agents.party.parts import Agents
-from ...agents.stores.protocols.raft import Raft
-from ...core.by_party import walk_named_parts
-from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code, is_of_accord
 from ...models.bargaining.domains.trade import Trade
-from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.bargaining.procedures.sealed_offers import SealedOffers
-from ...models.chains.cuts import worst_cut
-from ...models.chains.votes import Votes
 from ...models.market.institutions.uniform_price import UniformPrice
 from ...models.market.price_range import spreads
-from ...models.market.valuations.shocks import Shocks
-from ...models.messages.channels.link_delay import LinkDelay
-from ...models.networks.built import build, build_undirected_network, count_nodes_and_edges
-from ...models.networks.changing import ChangingTopology
+from ...models.networks.built import build
 from ...models.networks.formats.arrowheads import AS_DRAWN
-from ...models.networks.laplacian import own_weights
-from ...models.networks.routes import is_complete
-from ...models.networks.schemes.trust import Trust
-from ...models.networks.topologies.file import File
-from ...models.opinions.setup import build_fixed_network_and_weights
-from ...models.parties.table_parts import FromFile
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
-from ..designs.seats import SEATS
+from . import affected_runs
+from .affected_runs import has_lost_control_seats
 
 if TYPE_CHECKING:
     from ...models.bargaining.scenario import NegotiationScenario
-    from ...models.catalogue.averaging import AveragingScenario
     from ...models.catalogue.biased_averaging import BiasedAveragingScenario
     from ...models.catalogue.chain import ChainScenario
-    from ...models.catalogue.disks import DisksScenario
     from ...models.catalogue.generals import GeneralsScenario
     from ...models.catalogue.ledgers import LedgersScenario
     from ...models.catalogue.locks import LocksScenario
@@ -61,7 +40,6 @@ if TYPE_CHECKING:
     from ...models.market.scenario import MarketScenario
     from ...models.price_ledger.scenario import PriceLedgerScenario
     from ...models.settlement.scenario import SettlementScenario
-    from ...models.stores.ledgers.scenario import ServersScenario
 
 __all__ = ["ANY", "CORRECTIONS", "FILES", "MESA", "NESTED", "OWN_CODE", "SOCIETY", "has_lost_control_seats"]
 
@@ -72,7 +50,7 @@ NESTED = "any model that was observed twice"
 SOCIETY = "any Society"
 OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
-_DRAWS = 5  # of a random domain, to find ties
+
 
 _ScenarioT = TypeVar("_ScenarioT", bound=Scenario)
 
@@ -90,226 +68,6 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     concerns: Callable[[_ScenarioT], bool]
     frame: str = ""
     symptom: Callable[[Any], bool] | None = None
-
-
-def has_lost_control_seats(manifest: Mapping[str, Any]) -> bool:
-    """Return whether the control runs of a folder lack the traitors that a conduct by name, role or column chose."""
-    factors, control = manifest["identity"]["factors"], manifest["plan"].get("control", ())
-    if (
-        "control-seats" in manifest.get("corrections", ())
-        or "conduct" not in control
-        or {*SEATS} & {*control}
-    ):
-        return False
-    *treated, untreated = (
-        isinstance(level, Mapping) and level.get("name") in ("conduct", "attribute")
-        for level in factors["conduct"]
-    )
-    return any(treated) and not untreated and not {*SEATS} <= {name.partition(".")[0] for name in factors}
-
-
-def _has_weights(scenario: "AveragingScenario") -> bool:
-    """Return whether random neighbours now have different probabilities."""
-    if scenario.rule.contact is Contact.ALL or not scenario.rule.uses_weights or scenario.network.is_random:
-        return False
-    return isinstance(scenario.weights, Trust) or _network(scenario).edge_weights is not None
-
-
-def _has_own_weights(scenario: "AveragingScenario") -> bool:
-    """Return whether links of parties to themselves now count."""
-    return not scenario.network.is_random and bool(own_weights(_network(scenario)).any())
-
-
-def _network(scenario: "AveragingScenario") -> Any:
-    return build_fixed_network_and_weights(scenario.network, scenario.weights)[0]
-
-
-def _playing(scenario: "NegotiationScenario", name: str) -> list[Any]:
-    """Return the tactics of the parties that have this name."""
-    first = getattr(scenario.tactic, "by_node", [scenario.tactic])
-    tactics = (*first, scenario.rivals, *scenario.tactics.by_name.values())
-    return [tactic for tactic in tactics if get_public_name(type(tactic)) == name]
-
-
-def _misreports_a_limit(scenario: "NegotiationScenario") -> bool:
-    misreports = any(isinstance(each, Misreport) for each in scenario.conduct.singles)
-    return scenario.traitors > 0 and misreports and isinstance(scenario.domain, Trade)
-
-
-def _swapped_the_roles(scenario: "NegotiationScenario") -> bool:
-    """Return whether the node `seller` played the buyer. Other nodes with the names of roles always played them."""
-    if not isinstance(scenario.domain, Trade) or count_nodes_and_edges(scenario.network)[0] > 2:
-        return False
-    return bool(build(scenario.topology, np.random.default_rng(0)).labels == ("seller", "buyer"))
-
-
-def _shifts_a_draw(scenario: "MarketScenario") -> bool:
-    """Return whether some entry of `shocks` now uses the draw of an earlier one."""
-    shocks = (part for _, part in walk_named_parts(scenario) if isinstance(part, Shocks))
-    return any(each.draws != list(range(len(each.draws))) for each in shocks)
-
-
-def _replaced_the_seller(scenario: "MarketScenario") -> bool:
-    """Return whether the mix gave the only seller another strategy than `sellers`."""
-    if scenario.sellers is None or scenario.mix_side != "both" or scenario.mix.counts(1)[-1]:
-        return False
-    return bool(build(scenario.valuation, np.random.default_rng(0)).sellers == 1)
-
-
-def _ignored_links(scenario: "AveragingScenario") -> bool:
-    """Return whether the links change, or random neighbours follow a trust matrix."""
-    network, rule = scenario.network, scenario.rule
-    if any(isinstance(each, ChangingTopology) for each in (network, getattr(network, "of", None))):
-        return True
-    return rule.contact is not Contact.ALL and rule.uses_weights and isinstance(scenario.weights, Trust)
-
-
-def _has_ties(scenario: "NegotiationScenario") -> bool:
-    """Return whether the order of a domain's values decided between outcomes, or between solutions."""
-    if isinstance(scenario.domain, Trade):
-        return False
-    for seed in range(_DRAWS if scenario.domain.is_random else 1):
-        bargain = build(scenario.domain, np.random.default_rng(seed))
-        if any(profile.has_ties for profile in bargain.profiles):
-            return True
-        problem = bargain.utilities, bargain.disagreement
-        is_price = bargain.is_about_price and bargain.space.issues[0].is_ordered
-        if not is_price and solve(*problem)[1:] != solve(*problem, by_party=True)[1:]:
-            return True
-    return False
-
-
-def _caught_otherwise(scenario: "NegotiationScenario") -> bool:
-    """Return whether two traitors can break one deal, or a session can end before the first offer of a traitor."""
-    if not (scenario.traitors and scenario.conduct.lies):
-        return False
-    if scenario.traitors > 1 and scenario.conduct.defines("honours"):
-        return True
-    if type(scenario.procedure) is not AlternatingOffers or scenario.deadline == 1 or scenario.break_off:
-        return True
-    domain = scenario.domain
-    return not isinstance(domain, Trade) and len(build(domain, np.random.default_rng(0)).profiles) > 2
-
-
-def _has_fixed_steps(scenario: "AveragingScenario") -> bool:
-    parts = [scenario.rule, scenario.conduct] if scenario.traitors else [scenario.rule]
-    return any(kind.fixed_steps for part in parts if isinstance(part, Agents) for kind in part.classes)
-
-
-def _has_another_problem(scenario: "GeneralsScenario") -> bool:
-    """Return whether the problem or its tolerance differs from that of the class for all other parties."""
-    protocol = scenario.protocol
-    usual = protocol.classes[0] if isinstance(protocol, Agents) else None
-    return usual is not None and (protocol.problem, protocol.tolerance) != (usual.problem, usual.tolerance)
-
-
-def _may_be_cut(scenario: "LedgersScenario") -> bool:
-    """Return whether the liars may divide the nodes in a way that the ledger does not survive."""
-    is_vote = scenario.ledger in ("pbft", "hotstuff")
-    if not scenario.liars or scenario.ledger == "raft" or scenario.network.is_random:
-        return bool(scenario.liars) and scenario.ledger != "raft"
-    network = build_undirected_network(scenario.network, np.random.default_rng(0))
-    if not network.is_connected:  # the runs have failed
-        return False
-    liars, votes = scenario.liars_among(network.n), Votes(np.empty((network.n, 0)), 0)
-    if is_vote and liars > votes.f:
-        return False
-    return worst_cut(network, liars).proven < (votes.quorum if is_vote else network.n - liars)
-
-
-def _may_break_ledger(scenario: "LedgersScenario") -> bool:
-    """Return whether the liars may violate a property of a ledger."""
-    if scenario.ledger not in ("pbft", "hotstuff"):
-        return bool(scenario.liars)
-    nodes = int(count_nodes_and_edges(scenario.network)[0])
-    return _may_be_cut(scenario) or 3 * scenario.liars_among(nodes) >= nodes
-
-
-def _joined_components(scenario: "ChainScenario") -> bool:
-    """Return whether blocks without a delay may have reached miners in another component."""
-    topology = scenario.network
-    if scenario.delay or topology.is_random:
-        return not scenario.delay and getattr(topology, "connected", "") == "any"
-    return not build_undirected_network(topology, np.random.default_rng(0)).is_connected
-
-
-def _repeats_requests(scenario: "DisksScenario") -> bool:
-    """Return whether faulty servers may ask again and again for the same writes."""
-    repeats = any(isinstance(part, Random | Replaying) for _, part in walk_named_parts(scenario))
-    return scenario.traitors > 0 and (repeats or has_own_code((scenario.conduct,)))
-
-
-def _split_votes(scenario: "ServersScenario") -> bool:
-    """Return whether Raft has so many servers on an incomplete network that its timeouts can now spread."""
-    if not (scenario.relay and isinstance(scenario.protocol, Raft)):
-        return False
-    network = build(scenario.topology, np.random.default_rng(0))
-    return network.n > 3 * scenario.protocol.patience and not is_complete(network)
-
-
-def _relays_ratification(scenario: "GeneralsScenario | TreatyScenario") -> bool:
-    """Return whether the signed votes of a ratification travel through other parties."""
-    if not (scenario.relay and get_public_name(type(scenario.protocol)) == "ratification"):
-        return False
-    return scenario.network.is_random or not is_complete(build(scenario.topology, np.random.default_rng(0)))
-
-
-def _has_liars(
-    scenario: "AveragingScenario | GeneralsScenario | OptimisationScenario | TreatyScenario",
-) -> bool:
-    return bool(scenario.traitors and scenario.conduct.lies)
-
-
-def _may_have_lying_pairs(scenario: "AveragingScenario") -> bool:
-    """Return whether a party can hear one traitor through another."""
-    return scenario.rule.contact is Contact.CHAIN and scenario.traitors > 1
-
-
-def _may_have_lying_sender(scenario: "GeneralsScenario | TreatyScenario") -> bool:
-    is_broadcast = scenario.protocol.problem is Problem.BROADCAST
-    return is_broadcast and _has_liars(scenario) and scenario.conduct.faults is Faults.BYZANTINE
-
-
-def _has_untested_attack(runs: Any, properties: str = "agreement|validity|optimality") -> bool:
-    """Return whether a run with traitors did not test one of the properties, which are a regular expression."""
-    has_traitors = runs["traitor_nodes"].fillna("") != ""
-    return bool(runs.loc[has_traitors, "vacuous"].str.contains(properties, na=False).any())
-
-
-def _has_untested_broadcast(runs: Any) -> bool:
-    return _has_untested_attack(runs[runs["covered"].eq(True)], "termination")
-
-
-def _has_late_violation(runs: Any, *properties: str) -> bool:
-    """Return whether a violation of one of the properties has the last step of its run."""
-    return any(
-        (runs[name].eq("violated") & runs[f"{name}_step"].eq(runs["steps"])).any()
-        for name in properties
-        if name in runs
-    )
-
-
-def _has_file_note(scenario: Scenario, beginning: str) -> bool:
-    """Return whether the reader of a network file or a table has a note with this beginning."""
-    notes: list[str] = []
-    for _, part in walk_named_parts(scenario):
-        with suppress(InputError):  # the sweep reports such errors itself
-            if isinstance(part, File):
-                notes.extend(part.build().notes)
-            elif isinstance(part, FromFile):
-                notes.extend(part.notes)
-    return any(note.startswith(beginning) for note in notes)
-
-
-def _has_merged_delays(scenario: Scenario) -> bool:
-    """Return whether `link-delay` reads a link that was listed several times."""
-    if not any(isinstance(part, LinkDelay) for _, part in walk_named_parts(scenario)):
-        return False
-    topology = getattr(scenario, "topology", None)
-    if topology is None:
-        return False
-    network = build(topology, np.random.default_rng(0), changing=True)
-    return network.mean_weights is not None
 
 
 # These names tell the type checker which scenario a lambda receives.
@@ -330,10 +88,12 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "random-neighbours": Correction(
         "averaging",
         "rules with random neighbours use the weights of the links or of a trust matrix",
-        _has_weights,
+        affected_runs.has_weights,
     ),
     "self-weights": Correction(
-        "averaging", "the weights of links from a party to itself count for its own opinion", _has_own_weights
+        "averaging",
+        "the weights of links from a party to itself count for its own opinion",
+        affected_runs.has_own_weights,
     ),
     "measured-opinions": _BiasedAveragingCorrection(
         "biased-averaging",
@@ -345,7 +105,9 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "break-off": _NegotiationCorrection(
         "negotiation",
         "the tactic equilibrium includes the risk that the negotiation breaks off",
-        lambda scenario: bool(scenario.break_off and _playing(scenario, "equilibrium")),
+        lambda scenario: bool(
+            scenario.break_off and affected_runs.list_tactics_named(scenario, "equilibrium")
+        ),
     ),
     "one-answer": _NegotiationCorrection(
         "negotiation",
@@ -370,18 +132,20 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "false-limits": Correction(
         "negotiation",
         "in the domain trade, the conduct misreport changes the value or the cost",
-        _misreports_a_limit,
+        affected_runs.misreports_a_limit,
     ),
     "shifted-draw": Correction(
-        "market", "a shift in shocks moves the same random values and costs", _shifts_a_draw
+        "market", "a shift in shocks moves the same random values and costs", affected_runs.shifts_a_draw
     ),
     "only-seller": Correction(
-        "market", "the only seller keeps the strategy `sellers` in spite of a mix", _replaced_the_seller
+        "market",
+        "the only seller keeps the strategy `sellers` in spite of a mix",
+        affected_runs.replaced_the_seller,
     ),
     "vector-links": Correction(
         "vectors",
         "links change during a run, and rules with random neighbours use a trust matrix",
-        _ignored_links,
+        affected_runs.ignored_links,
     ),
     "whole-vectors": _OptimisationCorrection(
         "optimisation",
@@ -389,7 +153,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         lambda scenario: get_public_name(type(scenario.rule)) == "geometric-median",
     ),
     "named-roles": Correction(
-        "negotiation", "nodes with the names of roles now play these roles", _swapped_the_roles
+        "negotiation", "nodes with the names of roles now play these roles", affected_runs.swapped_the_roles
     ),
     "invalid-runs": Correction(
         "negotiation",
@@ -438,16 +202,21 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         lambda scenario: (
             isinstance(scenario.procedure, SealedOffers)
             and scenario.procedure.k != 0.5
-            and any(not tactic.has_k for tactic in _playing(scenario, "chatterjee-samuelson"))
+            and any(
+                not tactic.has_k
+                for tactic in affected_runs.list_tactics_named(scenario, "chatterjee-samuelson")
+            )
         ),
     ),
     "ties": Correction(
-        "negotiation", "lots decide between equally good outcomes, and not the order of the values", _has_ties
+        "negotiation",
+        "lots decide between equally good outcomes, and not the order of the values",
+        affected_runs.has_ties,
     ),
     "guest-values": Correction(
         "negotiation",
         "NegMAS agents get the real values of the issues, and additive utilities with weights",
-        lambda scenario: bool(_playing(scenario, "negmas")),
+        lambda scenario: bool(affected_runs.list_tactics_named(scenario, "negmas")),
     ),
     "tied-drafts": _TreatyCorrection(
         "treaty",
@@ -457,7 +226,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "second-breach": Correction(
         "negotiation",
         "each traitor is caught by its own breach or silence",
-        _caught_otherwise,
+        affected_runs.may_catch_other_traitors,
     ),
     "played-rivals": Correction(
         "negotiation",
@@ -490,10 +259,12 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "resting-step": Correction(
         "averaging",
         "with fixed_steps, agreement_step is the step since which the opinions rest",
-        _has_fixed_steps,
+        affected_runs.has_fixed_steps,
     ),
     "any-problem": Correction(
-        "generals", "problem and tolerance count on each class of a mapping", _has_another_problem
+        "generals",
+        "problem and tolerance count on each class of a mapping",
+        affected_runs.has_another_problem,
     ),
     "stale-relay": _GeneralsCorrection(
         "generals",
@@ -501,7 +272,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         lambda scenario: (
             scenario.relay
             and scenario.traitors > 0
-            and any(isinstance(each, Stale) for each in scenario.conduct.singles)
+            and any(isinstance(conduct, Stale) for conduct in scenario.conduct.singles)
         ),
     ),
     "checked-tables": Correction(
@@ -510,9 +281,13 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "quantities",
         lambda scenario: False,  # only a repeated run shows whether it concerns a table
     ),
-    "cut-ledgers": Correction("ledgers", "liars can divide the nodes of a sparse network", _may_be_cut),
+    "cut-ledgers": Correction(
+        "ledgers", "liars can divide the nodes of a sparse network", affected_runs.may_be_cut
+    ),
     "separate-miners": Correction(
-        "chain", "with delay=0, blocks no longer reach other components of the network", _joined_components
+        "chain",
+        "with delay=0, blocks no longer reach other components of the network",
+        affected_runs.joined_components,
     ),
     "control-seats": Correction(
         _CONTROLLED,
@@ -566,12 +341,14 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         frame="trajectories",
     ),
     "repeated-requests": Correction(
-        "disks", "servers pause if another one keeps asking for the same writes", _repeats_requests
+        "disks",
+        "servers pause if another one keeps asking for the same writes",
+        affected_runs.repeats_requests,
     ),
     "split-votes": Correction(
         "servers",
         "with a relay, many servers of Raft spread their timeouts after failed elections",
-        _split_votes,
+        affected_runs.may_split_votes,
     ),
     "worst-optimisation": _OptimisationCorrection(
         "optimisation",
@@ -583,22 +360,26 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "the placement worst compares its candidates",
         lambda scenario: scenario.biased > 0 and scenario.placement.tried > 1,
     ),
-    "treaty-relay": Correction("treaty", "ratification uses the authenticated relay", _relays_ratification),
+    "treaty-relay": Correction(
+        "treaty", "ratification uses the authenticated relay", affected_runs.relays_ratification
+    ),
     "ratification-relay": Correction(
-        "generals", "ratification uses the authenticated relay", _relays_ratification
+        "generals", "ratification uses the authenticated relay", affected_runs.relays_ratification
     ),
     "chain-dates": _ChainCorrection(
         "chain",
         "a violation has the step at which it began",
         lambda scenario: scenario.attack != "none" or scenario.delay > 0,
-        symptom=lambda runs: _has_late_violation(runs, "agreement", "validity"),
+        symptom=lambda runs: affected_runs.has_late_violation(runs, "agreement", "validity"),
     ),
-    "ledgers-dates": Correction("ledgers", "a violation has the step at which it began", _may_break_ledger),
+    "ledgers-dates": Correction(
+        "ledgers", "a violation has the step at which it began", affected_runs.may_break_ledger
+    ),
     "sampling-dates": Correction(
         "sampling",
         "a violation has the step at which it began",
         lambda scenario: True,
-        symptom=lambda runs: _has_late_violation(runs, "agreement", "validity"),
+        symptom=lambda runs: affected_runs.has_late_violation(runs, "agreement", "validity"),
     ),
     "locks-dates": Correction(
         "locks", "termination_step is the step by which all threads had entered", lambda scenario: True
@@ -612,49 +393,49 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "withstood-lies": Correction(
         "averaging",
         "a lie that moves nobody counts as a test",
-        _has_liars,
-        symptom=_has_untested_attack,
+        affected_runs.has_liars,
+        symptom=affected_runs.has_untested_attack,
     ),
     "withstood-vectors": Correction(
         "vectors",
         "a lie that moves nobody counts as a test",
-        _has_liars,
-        symptom=_has_untested_attack,
+        affected_runs.has_liars,
+        symptom=affected_runs.has_untested_attack,
     ),
     "withstood-estimates": Correction(
         "optimisation",
         "a lie tests parties that start in agreement",
-        _has_liars,
-        symptom=_has_untested_attack,
+        affected_runs.has_liars,
+        symptom=affected_runs.has_untested_attack,
     ),
     "withstood-sender": Correction(
         "generals",
         "refusing a lying sender counts as a test",
-        _may_have_lying_sender,
-        symptom=_has_untested_broadcast,
+        affected_runs.may_have_lying_sender,
+        symptom=affected_runs.has_untested_broadcast,
     ),
     "withstood-proposer": Correction(
         "treaty",
         "refusing a lying proposer counts as a test",
-        _may_have_lying_sender,
-        symptom=_has_untested_broadcast,
+        affected_runs.may_have_lying_sender,
+        symptom=affected_runs.has_untested_broadcast,
     ),
     "negotiation-dates": _NegotiationCorrection(
         "negotiation",
         "a violation has the step at which it began",
         lambda scenario: scenario.count_parties() > 2,
-        symptom=lambda runs: _has_late_violation(runs, "validity", "within_capacity"),
+        symptom=lambda runs: affected_runs.has_late_violation(runs, "validity", "within_capacity"),
     ),
     "matching-dates": _MatchingCorrection(
         "matching",
         "a violation has the step at which it began",
         lambda scenario: get_public_name(type(scenario.matching)) != "leaving",
-        symptom=lambda runs: _has_late_violation(runs, "validity", "balance"),
+        symptom=lambda runs: affected_runs.has_late_violation(runs, "validity", "balance"),
     ),
     "lying-pairs": Correction(
         "averaging",
         "under the Sznajd rule, two linked traitors can convince a neighbour",
-        _may_have_lying_pairs,
+        affected_runs.may_have_lying_pairs,
     ),
     "truth-values": Correction(
         OWN_CODE,
@@ -664,23 +445,27 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "yed-arrowheads": Correction(
         FILES,
         "the arrowheads in a drawing of yEd give the directions",
-        lambda scenario: _has_file_note(scenario, AS_DRAWN),
+        lambda scenario: affected_runs.has_file_note(scenario, AS_DRAWN),
     ),
     "commas-in-names": Correction(
         FILES,
         "names between blanks are no longer split at their commas",
-        lambda scenario: _has_file_note(scenario, COMMAS_IN_NAMES),
+        lambda scenario: affected_runs.has_file_note(scenario, COMMAS_IN_NAMES),
     ),
     "column-types": Correction(
         FILES,
         "rows with the types and flags of columns are not data",
-        lambda scenario: _has_file_note(scenario, TYPES_LEFT_OUT),
+        lambda scenario: affected_runs.has_file_note(scenario, TYPES_LEFT_OUT),
     ),
     "mean-delays": Correction(
-        FILES, "a link that is listed several times has the mean of its delays", _has_merged_delays
+        FILES,
+        "a link that is listed several times has the mean of its delays",
+        affected_runs.has_merged_delays,
     ),
     "society-delays": Correction(
-        SOCIETY, "a link that is listed several times has the mean of its delays", _has_merged_delays
+        SOCIETY,
+        "a link that is listed several times has the mean of its delays",
+        affected_runs.has_merged_delays,
     ),
     "neighbour-nodes": Correction(
         OWN_CODE,

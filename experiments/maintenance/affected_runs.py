@@ -1,0 +1,314 @@
+"""Affected runs: the conditions under which an entry of `corrections.py` concerns a folder.
+
+Most conditions examine a scenario. Those that take `runs` look for a symptom in the stored frame of runs.
+"""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+
+from ...agents.bargaining.solutions import solve
+from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.random import Random
+from ...agents.conducts.replaying import Replaying
+from ...agents.messages.protocols import Faults, Problem
+from ...agents.opinions.rules import Contact
+from ...agents.party.parts import Agents
+from ...agents.stores.protocols.raft import Raft
+from ...core.by_party import walk_named_parts
+from ...core.errors import InputError
+from ...core.parameters import get_public_name, has_own_code
+from ...models.bargaining.domains.trade import Trade
+from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
+from ...models.chains.cuts import worst_cut
+from ...models.chains.votes import Votes
+from ...models.market.valuations.shocks import Shocks
+from ...models.messages.channels.link_delay import LinkDelay
+from ...models.networks.built import build, build_undirected_network, count_nodes_and_edges
+from ...models.networks.changing import ChangingTopology
+from ...models.networks.laplacian import own_weights
+from ...models.networks.routes import is_complete
+from ...models.networks.schemes.trust import Trust
+from ...models.networks.topologies.file import File
+from ...models.opinions.setup import build_fixed_network_and_weights
+from ...models.parties.table_parts import FromFile
+from ...models.scenario import Scenario
+from ..designs.seats import SEATS
+
+if TYPE_CHECKING:
+    from ...models.bargaining.scenario import NegotiationScenario
+    from ...models.catalogue.averaging import AveragingScenario
+    from ...models.catalogue.chain import ChainScenario
+    from ...models.catalogue.disks import DisksScenario
+    from ...models.catalogue.generals import GeneralsScenario
+    from ...models.catalogue.ledgers import LedgersScenario
+    from ...models.catalogue.optimisation import OptimisationScenario
+    from ...models.catalogue.treaty import TreatyScenario
+    from ...models.market.scenario import MarketScenario
+    from ...models.stores.ledgers.scenario import ServersScenario
+
+__all__ = [
+    "has_another_problem",
+    "has_file_note",
+    "has_fixed_steps",
+    "has_late_violation",
+    "has_liars",
+    "has_lost_control_seats",
+    "has_merged_delays",
+    "has_own_weights",
+    "has_ties",
+    "has_untested_attack",
+    "has_untested_broadcast",
+    "has_weights",
+    "ignored_links",
+    "joined_components",
+    "list_tactics_named",
+    "may_be_cut",
+    "may_break_ledger",
+    "may_catch_other_traitors",
+    "may_have_lying_pairs",
+    "may_have_lying_sender",
+    "may_split_votes",
+    "misreports_a_limit",
+    "relays_ratification",
+    "repeats_requests",
+    "replaced_the_seller",
+    "shifts_a_draw",
+    "swapped_the_roles",
+]
+
+_DRAWS = 5  # of a random domain, to find ties
+
+
+def has_lost_control_seats(manifest: Mapping[str, Any]) -> bool:
+    """Return whether the control runs of a folder lack the traitors that a conduct by name, role or column chose."""
+    factors = manifest["identity"]["factors"]
+    control = manifest["plan"].get("control", ())
+    if (
+        "control-seats" in manifest.get("corrections", ())
+        or "conduct" not in control
+        or {*SEATS} & {*control}
+    ):
+        return False
+
+    # the last level is the control
+    *treated, untreated = (
+        isinstance(level, Mapping) and level.get("name") in ("conduct", "attribute")
+        for level in factors["conduct"]
+    )
+    return any(treated) and not untreated and not {*SEATS} <= {name.partition(".")[0] for name in factors}
+
+
+def has_weights(scenario: "AveragingScenario") -> bool:
+    """Return whether random neighbours now have different probabilities."""
+    if scenario.rule.contact is Contact.ALL or not scenario.rule.uses_weights or scenario.network.is_random:
+        return False
+    return isinstance(scenario.weights, Trust) or _build_fixed_network(scenario).edge_weights is not None
+
+
+def has_own_weights(scenario: "AveragingScenario") -> bool:
+    """Return whether links of parties to themselves now count."""
+    return not scenario.network.is_random and bool(own_weights(_build_fixed_network(scenario)).any())
+
+
+def _build_fixed_network(scenario: "AveragingScenario") -> Any:
+    return build_fixed_network_and_weights(scenario.network, scenario.weights)[0]
+
+
+def list_tactics_named(scenario: "NegotiationScenario", name: str) -> list[Any]:
+    """Return the tactics of the parties that have this name."""
+    first = getattr(scenario.tactic, "by_node", [scenario.tactic])
+    tactics = (*first, scenario.rivals, *scenario.tactics.by_name.values())
+    return [tactic for tactic in tactics if get_public_name(type(tactic)) == name]
+
+
+def misreports_a_limit(scenario: "NegotiationScenario") -> bool:
+    """Return whether a traitor misreports its value or its cost in the domain trade."""
+    misreports = any(isinstance(conduct, Misreport) for conduct in scenario.conduct.singles)
+    return scenario.traitors > 0 and misreports and isinstance(scenario.domain, Trade)
+
+
+def swapped_the_roles(scenario: "NegotiationScenario") -> bool:
+    """Return whether the node `seller` played the buyer. Other nodes with the names of roles always played them."""
+    if not isinstance(scenario.domain, Trade) or count_nodes_and_edges(scenario.network)[0] > 2:
+        return False
+    return bool(build(scenario.topology, np.random.default_rng(0)).labels == ("seller", "buyer"))
+
+
+def shifts_a_draw(scenario: "MarketScenario") -> bool:
+    """Return whether some entry of `shocks` now uses the draw of an earlier one."""
+    shocks = (part for _, part in walk_named_parts(scenario) if isinstance(part, Shocks))
+    return any(shock.draws != list(range(len(shock.draws))) for shock in shocks)
+
+
+def replaced_the_seller(scenario: "MarketScenario") -> bool:
+    """Return whether the mix gave the only seller another strategy than `sellers`."""
+    if scenario.sellers is None or scenario.mix_side != "both" or scenario.mix.counts(1)[-1]:
+        return False
+    return bool(build(scenario.valuation, np.random.default_rng(0)).sellers == 1)
+
+
+def ignored_links(scenario: "AveragingScenario") -> bool:
+    """Return whether the links change, or random neighbours follow a trust matrix."""
+    network = scenario.network
+    rule = scenario.rule
+    if any(isinstance(part, ChangingTopology) for part in (network, getattr(network, "of", None))):
+        return True
+    return rule.contact is not Contact.ALL and rule.uses_weights and isinstance(scenario.weights, Trust)
+
+
+def has_ties(scenario: "NegotiationScenario") -> bool:
+    """Return whether the order of a domain's values decided between outcomes, or between solutions."""
+    if isinstance(scenario.domain, Trade):
+        return False
+
+    for seed in range(_DRAWS if scenario.domain.is_random else 1):
+        bargain = build(scenario.domain, np.random.default_rng(seed))
+        if any(profile.has_ties for profile in bargain.profiles):
+            return True
+        problem = bargain.utilities, bargain.disagreement
+        is_price = bargain.is_about_price and bargain.space.issues[0].is_ordered
+        if not is_price and solve(*problem)[1:] != solve(*problem, by_party=True)[1:]:
+            return True
+    return False
+
+
+def may_catch_other_traitors(scenario: "NegotiationScenario") -> bool:
+    """Return whether two traitors can break one deal, or a session can end before the first offer of a traitor."""
+    if not (scenario.traitors and scenario.conduct.lies):
+        return False
+    if scenario.traitors > 1 and scenario.conduct.defines("honours"):
+        return True
+    if type(scenario.procedure) is not AlternatingOffers or scenario.deadline == 1 or scenario.break_off:
+        return True
+    domain = scenario.domain
+    return not isinstance(domain, Trade) and len(build(domain, np.random.default_rng(0)).profiles) > 2
+
+
+def has_fixed_steps(scenario: "AveragingScenario") -> bool:
+    """Return whether some class of the user's agents sets `fixed_steps`."""
+    parts = [scenario.rule, scenario.conduct] if scenario.traitors else [scenario.rule]
+    return any(kind.fixed_steps for part in parts if isinstance(part, Agents) for kind in part.classes)
+
+
+def has_another_problem(scenario: "GeneralsScenario") -> bool:
+    """Return whether the problem or its tolerance differs from that of the class for all other parties."""
+    protocol = scenario.protocol
+    usual = protocol.classes[0] if isinstance(protocol, Agents) else None
+    return usual is not None and (protocol.problem, protocol.tolerance) != (usual.problem, usual.tolerance)
+
+
+def may_be_cut(scenario: "LedgersScenario") -> bool:
+    """Return whether the liars may divide the nodes in a way that the ledger does not survive."""
+    is_vote = scenario.ledger in ("pbft", "hotstuff")
+    if not scenario.liars or scenario.ledger == "raft" or scenario.network.is_random:
+        return bool(scenario.liars) and scenario.ledger != "raft"
+    network = build_undirected_network(scenario.network, np.random.default_rng(0))
+    if not network.is_connected:  # the runs have failed
+        return False
+
+    liars = scenario.liars_among(network.n)
+    votes = Votes(np.empty((network.n, 0)), 0)
+    if is_vote and liars > votes.f:
+        return False
+    return worst_cut(network, liars).proven < (votes.quorum if is_vote else network.n - liars)
+
+
+def may_break_ledger(scenario: "LedgersScenario") -> bool:
+    """Return whether the liars may violate a property of a ledger."""
+    if scenario.ledger not in ("pbft", "hotstuff"):
+        return bool(scenario.liars)
+    nodes = int(count_nodes_and_edges(scenario.network)[0])
+    return may_be_cut(scenario) or 3 * scenario.liars_among(nodes) >= nodes
+
+
+def joined_components(scenario: "ChainScenario") -> bool:
+    """Return whether blocks without a delay may have reached miners in another component."""
+    topology = scenario.network
+    if scenario.delay or topology.is_random:
+        return not scenario.delay and getattr(topology, "connected", "") == "any"
+    return not build_undirected_network(topology, np.random.default_rng(0)).is_connected
+
+
+def repeats_requests(scenario: "DisksScenario") -> bool:
+    """Return whether faulty servers may ask again and again for the same writes."""
+    repeats = any(isinstance(part, Random | Replaying) for _, part in walk_named_parts(scenario))
+    return scenario.traitors > 0 and (repeats or has_own_code((scenario.conduct,)))
+
+
+def may_split_votes(scenario: "ServersScenario") -> bool:
+    """Return whether Raft has so many servers on an incomplete network that its timeouts can now spread."""
+    if not (scenario.relay and isinstance(scenario.protocol, Raft)):
+        return False
+    network = build(scenario.topology, np.random.default_rng(0))
+    return network.n > 3 * scenario.protocol.patience and not is_complete(network)
+
+
+def relays_ratification(scenario: "GeneralsScenario | TreatyScenario") -> bool:
+    """Return whether the signed votes of a ratification travel through other parties."""
+    if not (scenario.relay and get_public_name(type(scenario.protocol)) == "ratification"):
+        return False
+    return scenario.network.is_random or not is_complete(build(scenario.topology, np.random.default_rng(0)))
+
+
+def has_liars(
+    scenario: "AveragingScenario | GeneralsScenario | OptimisationScenario | TreatyScenario",
+) -> bool:
+    """Return whether the scenario has traitors that lie."""
+    return bool(scenario.traitors and scenario.conduct.lies)
+
+
+def may_have_lying_pairs(scenario: "AveragingScenario") -> bool:
+    """Return whether a party can hear one traitor through another."""
+    return scenario.rule.contact is Contact.CHAIN and scenario.traitors > 1
+
+
+def may_have_lying_sender(scenario: "GeneralsScenario | TreatyScenario") -> bool:
+    """Return whether the sender of a broadcast can be a Byzantine liar."""
+    is_broadcast = scenario.protocol.problem is Problem.BROADCAST
+    return is_broadcast and has_liars(scenario) and scenario.conduct.faults is Faults.BYZANTINE
+
+
+def has_untested_attack(runs: Any, properties: str = "agreement|validity|optimality") -> bool:
+    """Return whether a run with traitors did not test one of the properties, which are a regular expression."""
+    has_traitors = runs["traitor_nodes"].fillna("") != ""
+    return bool(runs.loc[has_traitors, "vacuous"].str.contains(properties, na=False).any())
+
+
+def has_untested_broadcast(runs: Any) -> bool:
+    """Return whether a run with traitors that the guarantee covers did not test termination."""
+    return has_untested_attack(runs[runs["covered"].eq(True)], "termination")
+
+
+def has_late_violation(runs: Any, *properties: str) -> bool:
+    """Return whether a violation of one of the properties has the last step of its run."""
+    return any(
+        (runs[name].eq("violated") & runs[f"{name}_step"].eq(runs["steps"])).any()
+        for name in properties
+        if name in runs
+    )
+
+
+def has_file_note(scenario: Scenario, beginning: str) -> bool:
+    """Return whether the reader of a network file or a table has a note with this beginning."""
+    notes: list[str] = []
+    for _, part in walk_named_parts(scenario):
+        with suppress(InputError):  # the sweep reports such errors itself
+            if isinstance(part, File):
+                notes.extend(part.build().notes)
+            elif isinstance(part, FromFile):
+                notes.extend(part.notes)
+    return any(note.startswith(beginning) for note in notes)
+
+
+def has_merged_delays(scenario: Scenario) -> bool:
+    """Return whether `link-delay` reads a link that was listed several times."""
+    if not any(isinstance(part, LinkDelay) for _, part in walk_named_parts(scenario)):
+        return False
+    topology = getattr(scenario, "topology", None)
+    if topology is None:
+        return False
+    network = build(topology, np.random.default_rng(0), changing=True)
+    return network.mean_weights is not None
