@@ -1,51 +1,42 @@
-"""Result: the results of a sweep as pandas DataFrames. Each frame is read from the folder when it is first used."""
+"""Result: the results of a sweep as pandas DataFrames.
 
-import weakref
-from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Mapping
+This file relates the runs to their design, and repeats them. `frames/stored_frames.py` reads the frames,
+`folders/open_folder.py` keeps track of the folder, and `core/display.py` adds summaries and plots.
+"""
+
+from collections.abc import Callable
 from copy import copy
 from dataclasses import replace
 from functools import cached_property
 from logging import getLogger
 from pathlib import Path
-from shutil import rmtree
-from tempfile import mkdtemp
 from typing import TYPE_CHECKING, Any, Self
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ..core.display import Summarised
 from ..core.errors import InputError
 from ..core.printing import escape_unprintable_text
 from ..models.agreement import AgreementModel
 from ..models.declarations import Feature, Theory, parse_enum_members
-from ..models.records import Column, Detail
 from .designs.design import Design
 from .designs.plan import Plan
-from .folders.file_names import FRAMES, MANIFEST
-from .folders.kept_path import KeptPath
+from .folders.file_names import FRAMES
 from .folders.manifest import get_stored_files, read_manifest_and_layout
-from .folders.sessions import has_same_first_session, list_sessions_with_their_runs
+from .folders.open_folder import PickledState
+from .folders.sessions import list_sessions_with_their_runs
 from .folders.shards import (
-    find_undeclared_columns,
-    read_frame,
     read_recorded_values_of_run,
     read_run_numbers_and_statuses,
 )
 from .frames.answers import build_answers_frame
-from .frames.bounds import declare_shares
-from .frames.completing import complete_runs_frame, needs_legacy_witnesses_column
 from .frames.controls import subtract_control_runs
 from .frames.failures import describe_failed_settings, describe_first_error
-from .frames.mesa_tables import unpack_tables
 from .frames.outcomes import NO_OUTCOMES, is_ok
 from .frames.selecting import select_run_numbers
+from .frames.stored_frames import StoredFrames
 from .frames.tidying import tidy_runs_frame
-from .frames.truth_values import convert_truth_columns
-from .frames.unanswered import has_llm_negotiation_columns
 from .maintenance.outdated import warn_of_missing_corrections
-from .maintenance.verifying import report_lost_runs, report_stray_shard_files
 from .sharing.replaying import replay_and_compare_run
 from .sharing.stored_run import StoredRun, read_point_levels
 from .user_code.class_loading import CodeFiles, register_code
@@ -58,7 +49,7 @@ __all__ = ["Result"]
 
 
 @escape_unprintable_text
-class Result(Summarised):
+class Result(StoredFrames, Summarised):
     """The results of a sweep.
 
     A result still finds its folder after the working directory has changed, but reading a frame raises InputError if
@@ -97,19 +88,12 @@ class Result(Summarised):
     accord.experiments.frames.columns.schema : The meaning of each column.
     """
 
-    folder = KeptPath()
     _are_failures_reported = False
     _earlier_failures = 0  # number of failed runs that the sweep found in its folder, and did not repeat
 
     def __init__(self, folder: Path | str) -> None:
-        self.folder = Path(folder)
-        self.manifest, self._layout = read_manifest_and_layout(self.folder)
-        self.is_temporary = False
+        super().__init__(folder)
         self._plan: Plan | None = None
-        self._whole: Result | None = None  # the complete result, if this one has only the runs in `_kept`
-        self._owner: Result | None = None  # of a copy: the result with which a temporary folder is deleted
-        self._written: int | None = None  # the time of the manifest when it was last checked
-        self._kept = np.zeros(0, dtype=np.int64)
         warn_of_missing_corrections(self.folder, self.manifest, self._layout)
 
     @classmethod
@@ -143,73 +127,10 @@ class Result(Summarised):
         result._plan = plan
         return result
 
-    def _make_folder_temporary(self) -> None:
-        """Let the folder be deleted together with the result."""
-        self.is_temporary = True
-        weakref.finalize(self, rmtree, self.folder, ignore_errors=True)
-
-    def __copy__(self) -> Self:
-        twin = object.__new__(type(self))
-        vars(twin).update(vars(self), _owner=self._owner or self)
-        return twin
-
-    def __getstate__(self) -> tuple[dict[str, Any], dict[str, bytes]]:
-        """Return the attributes, and the files of a temporary folder. The plan can have code that cannot be pickled."""
-        files = {}
-        if self.is_temporary and self._owner is None:
-            for path in self._require_folder().rglob("*"):
-                if path.is_file():
-                    files[path.relative_to(self.folder).as_posix()] = path.read_bytes()
-        return {**vars(self), "_plan": None, "_written": None}, files
-
-    def __setstate__(self, state: tuple[dict[str, Any], dict[str, bytes]]) -> None:
-        attributes, files = state
-        vars(self).update(attributes)
-        if not self.is_temporary:
-            return
-
-        if self._owner is None:
-            self.folder = Path(mkdtemp(prefix="accord-"))
-            self._make_folder_temporary()
-        else:
-            self.folder = self._owner.folder
-
-        for name, content in files.items():
-            (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
-            (self.folder / name).write_bytes(content)
-        if "results_folder" in vars(self).get("runs", ()):
-            self.runs["results_folder"] = str(self.folder)
-
-    def _require_folder(self) -> Path:
-        """Return the folder, or raise InputError if it no longer has these results."""
-        folder: Path = self.folder
-        remedy = "open them in their new place with Result.open, or repeat the sweep"
-        if not (folder / MANIFEST).exists():
-            raise InputError(f"the results in {folder.absolute()} have been moved or deleted; {remedy}")
-
-        written = (folder / MANIFEST).stat().st_mtime_ns
-        if written != self._written:
-            if not has_same_first_session(self.manifest, read_manifest_and_layout(folder)[0]):
-                raise InputError(f"another sweep has replaced the results in {folder.absolute()}; {remedy}")
-            self._written = written
-        return folder
-
-    def only(self, runs: Iterable[int]) -> Self:
-        """Return a result that has only some of the runs. The runs keep their numbers.
-
-        Its steps and parties are read without those of the other runs, which saves memory if a sweep is large.
-
-        >>> from accord import sweep
-        >>> result = sweep("averaging", {"network": "petersen", "traitors": [0, 1]}, replicates=3)
-        >>> result.only(result.runs.query("traitors == 1")["run"])
-        <Result of averaging: 3 of 6 runs (3 ok) in ...>
-        """
-        part = copy(self)
-        for frame in (*FRAMES, "answers", "counts"):
-            part.__dict__.pop(frame, None)
-        part._whole = self
-        part._kept = np.fromiter(runs, dtype=np.int64)
-        return part
+    def __getstate__(self) -> PickledState:
+        """Leave out the plan, which can have code that cannot be pickled."""
+        attributes, files = super().__getstate__()
+        return {**attributes, "_plan": None}, files
 
     def select(self, **levels: Any) -> Self:
         """Return a result that has only the runs with the given levels of its factors.
@@ -300,23 +221,6 @@ class Result(Summarised):
         self._report_failures_once()
         return tidy_runs_frame(self.runs, self.factors)
 
-    @cached_property
-    def runs(self) -> "pd.DataFrame":
-        """The frame of runs, sorted by run."""
-        runs = self._read_frame("runs")
-        if self._whole is None:
-            runs = complete_runs_frame(runs, self.manifest, self._layout)
-            report_stray_shard_files(self.folder)
-            report_lost_runs(self.folder, self.manifest, len(runs))
-        if ":" in self.model:  # a user's model, which this process may never import
-            declare_shares(runs, self._layout.columns["runs"])
-        return runs
-
-    @property
-    def _has_witnesses_alias(self) -> bool:
-        """Whether `runs` repeats `affected` under its released name, which no factor or result needs."""
-        return needs_legacy_witnesses_column(self._layout)
-
     @property
     def settings(self) -> "pd.DataFrame":
         """The number of each run with its factors, replicate and seed. Merge it with other frames.
@@ -331,73 +235,12 @@ class Result(Summarised):
         return self.runs[["run", *self.factors, "replicate", "seed"]]
 
     @cached_property
-    def steps(self) -> "pd.DataFrame":
-        """The frame of steps, sorted by run and step."""
-        return self._read_detail_frame("steps", {Detail.STEPS})
-
-    def steps_with(self, columns: Collection[str]) -> "pd.DataFrame":
-        """Return the frame of steps with only `run`, `step`, and those of the given columns that it has.
-
-        The other columns are not read, which saves time and memory if a sweep is large.
-
-        >>> from accord import sweep
-        >>> sweep("averaging", {"network": "petersen"}).steps_with(["mean"]).columns.tolist()
-        ['run', 'step', 'mean']
-        """
-        return self._read_detail_frame("steps", {Detail.STEPS}, {"run", "step", *columns})
-
-    @cached_property
-    def parties(self) -> "pd.DataFrame":
-        """The frame of parties, sorted by run, step and party."""
-        return self._read_detail_frame("parties", {Detail.PARTIES, Detail.TRAJECTORIES})
-
-    @cached_property
-    def operations(self) -> "pd.DataFrame":
-        """The frame of clients' commands, sorted by run."""
-        return self._read_detail_frame("operations", {Detail.OPERATIONS})
-
-    @cached_property
-    def leaders(self) -> "pd.DataFrame":
-        """The frame of new leaders, sorted by run and time."""
-        return self._read_detail_frame("leaders", {Detail.LEADERS})
-
-    @cached_property
-    def evidence(self) -> "pd.DataFrame":
-        """The frame of convicted parties, sorted by run and party."""
-        return self._read_detail_frame("evidence", {Detail.EVIDENCE})
-
-    @cached_property
-    def deals(self) -> "pd.DataFrame":
-        """The frame of deals, sorted by run and order."""
-        return self._read_detail_frame("deals", {Detail.DEALS})
-
-    @cached_property
-    def offers(self) -> "pd.DataFrame":
-        """The frame of offers and answers with their texts, or of bids and asks, sorted by run, session and time."""
-        return self._read_detail_frame("offers", {Detail.OFFERS})
-
-    @cached_property
     def answers(self) -> "pd.DataFrame":
         """The frame of the answers of language models and persons, sorted by run and time.
 
         It repeats the runs from their records, and asks no server. Use `only` first if you need only some runs.
         """
         return build_answers_frame(self.runs, lambda run: self._prepare_repetition(run, None)[0])
-
-    @cached_property
-    def accusations(self) -> "pd.DataFrame":
-        """The frame of a market's accusations, sorted by run and period."""
-        return self._read_detail_frame("accusations", {Detail.ACCUSATIONS})
-
-    @cached_property
-    def tables(self) -> dict[str, "pd.DataFrame"]:
-        """The tables of a Mesa model's DataCollector, by name. Each has the rows of all runs, and the column `run`."""
-        return unpack_tables(self._read_detail_frame("tables", {Detail.TABLES}))
-
-    @property
-    def failed(self) -> "pd.DataFrame":
-        """The rows of runs that failed, crashed, got no valid answer, or were killed at the time limit."""
-        return self.runs[self.runs["status"] != "ok"]
 
     def _describe_failures(self, runs: "pd.DataFrame") -> tuple[str, str]:
         """Return two clauses about the frame of runs: where runs failed, and the first error."""
@@ -414,26 +257,6 @@ class Result(Summarised):
         if not self._are_failures_reported and not is_ok(self.runs).all():
             getLogger(__name__).warning("%s; %s; see result.failed", *self._describe_failures(self.runs))
             self._are_failures_reported = True
-
-    @cached_property
-    def counts(self) -> dict[str, int]:
-        """The number of runs by status. The number of runs that are not finished has the key "missing"."""
-        if self._whole is None:
-            runs, statuses = read_run_numbers_and_statuses(self._require_folder(), self._layout)
-            wanted = self._layout.wanted
-            wanted[runs] = False
-            missing = int(wanted.sum())
-            if has_llm_negotiation_columns(self._layout.columns["runs"]):
-                statuses = self._read_frame("runs")["status"].tolist()
-        else:
-            statuses = self.runs["status"].tolist()
-            missing = 0
-
-        found = Counter(statuses)
-        counts = {status: found[status] for status in sorted(found, key=_rank_status)}
-        if missing:
-            counts["missing"] = missing
-        return counts
 
     @property
     def model(self) -> str:
@@ -482,15 +305,6 @@ class Result(Summarised):
     def recorded_levels(self, point: int) -> dict[str, Any]:
         """Return the levels of a point of the design as plain JSON values, with all parameters of objects."""
         return read_point_levels(self.manifest, self._layout, point)
-
-    @cached_property
-    def columns(self) -> Mapping[str, Mapping[str, Column]]:
-        """The dtype, unit and meaning of each column, by frame.
-
-        Mesa models declare no columns for their reporters. The meaning of such a column is its name.
-        """
-        others = find_undeclared_columns(self._require_folder(), self._layout)
-        return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
 
     @cached_property
     def sessions(self) -> list[dict[str, Any]]:
@@ -608,34 +422,3 @@ class Result(Summarised):
             return f"<Result of {name}: {error}>"
         some = "" if self._whole is None else f"{len(self.runs)} of "
         return f"<Result of {name}: {some}{self._layout.wanted.sum()} runs ({counts}) in {self.folder}>"
-
-    def _read_detail_frame(
-        self, frame: str, details: set[Detail], columns: Collection[str] | None = None
-    ) -> "pd.DataFrame":
-        if not details & set(self.manifest["plan"]["record"]):
-            raise InputError(
-                f"{frame} were not recorded; repeat the sweep with record=({min(details).value!r},)"
-            )
-        return self._read_frame(frame, columns=columns)
-
-    def _read_frame(
-        self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
-    ) -> "pd.DataFrame":
-        """Return a frame with all runs, or with those in `kept`. It is read from the folder if it is not in memory."""
-        if self._whole is None:
-            stored = read_frame(self._require_folder(), frame, self._layout, kept, columns)
-            return convert_truth_columns(stored)
-
-        kept = self._kept if kept is None else np.intersect1d(kept, self._kept)
-        # the attribute `tables` does not have the form in which the tables are stored
-        if frame == "tables" or (frame != "runs" and frame not in vars(self._whole)):
-            return self._whole._read_frame(frame, kept, columns)
-
-        whole: pd.DataFrame = getattr(self._whole, frame)
-        if columns is not None:
-            whole = whole[[name for name in whole.columns if name in columns]]
-        return whole[whole["run"].isin(kept)].reset_index(drop=True)
-
-
-def _rank_status(status: str) -> tuple[bool, str]:
-    return status != "ok", status

@@ -6,11 +6,12 @@ remain if the control replaces the conduct.
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any, Protocol, runtime_checkable
+from typing import Any
 
 import numpy as np
 
 from ...agents.conducts._several import Several
+from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, paired
@@ -46,13 +47,10 @@ def add_traitor_seats_to_controls(design: Design, scenario_at: Callable[[int], S
     return replace(design, levels=whole.levels, side_by_side=True, where=None, chosen=None)
 
 
-@runtime_checkable
-class _HasSeats(Protocol):
-    def seats(self) -> dict[str, Any]: ...
-
-
 def _find_seats(scenario: Scenario) -> dict[str, Any]:
-    assert isinstance(scenario, _HasSeats), "a conduct that chooses its traitors needs a scenario with seats"
+    assert isinstance(scenario, PartyScenario), (
+        "a conduct that chooses its traitors needs a scenario with seats"
+    )
     return scenario.seats()
 
 

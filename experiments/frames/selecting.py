@@ -1,8 +1,7 @@
 """Selecting runs by the levels of their factors, in any form that the parameter accepts."""
 
 from collections.abc import Mapping
-from pathlib import Path
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -20,31 +19,12 @@ from ..user_code.stored_files import NO_FILES, StoredFiles
 from .rivals import drop_replaced_runs, list_played_levels
 
 if TYPE_CHECKING:
-    import pandas as pd
+    from ..result import Result
 
 __all__ = ["mark_points_with_levels", "select_run_numbers"]
 
 
-class _Result(Protocol):
-    """What a selection reads from a `Result`."""
-
-    @property
-    def folder(self) -> Path: ...
-    @property
-    def manifest(self) -> Mapping[str, Any]: ...
-    @property
-    def model(self) -> str: ...
-    @property
-    def design(self) -> Design: ...
-    @property
-    def factors(self) -> Mapping[str, tuple[Any, ...]]: ...
-    @property
-    def replicates(self) -> int: ...
-    @property
-    def runs(self) -> "pd.DataFrame": ...
-
-
-def select_run_numbers(result: _Result, given: Mapping[str, Any]) -> NDArray[np.int64]:
+def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np.int64]:
     """Return the numbers of the runs that have one of the given levels of each factor."""
     files = get_stored_files(result.folder, result.manifest)
     model = find_known_model(result.model)
@@ -64,7 +44,7 @@ def select_run_numbers(result: _Result, given: Mapping[str, Any]) -> NDArray[np.
     return numbers[is_chosen[numbers // result.replicates]]
 
 
-def _resolve_level_names(result: _Result, factor: str, given: Any) -> Any:
+def _resolve_level_names(result: "Result", factor: str, given: Any) -> Any:
     """Return one or several levels of a factor, with the levels themselves in the place of their names."""
     names = dict(result.manifest.get("wording", {}).get(factor, {}).get("names", ()))
     if not names:

@@ -1,0 +1,86 @@
+"""An open results folder: where it is, whether it still has the same sweep, and when it is deleted.
+
+A sweep without `out` writes to a temporary folder, which one object owns. Copies refer to this owner, so the folder
+exists until the last of them is gone. A pickle contains the files, because it can outlive the folder.
+"""
+
+import weakref
+from pathlib import Path
+from shutil import rmtree
+from tempfile import mkdtemp
+from typing import Any, Self
+
+from ...core.errors import InputError
+from .file_names import MANIFEST
+from .kept_path import KeptPath
+from .manifest import read_manifest_and_layout
+from .sessions import has_same_first_session
+
+__all__ = ["OpenFolder", "PickledState"]
+
+PickledState = tuple[dict[str, Any], dict[str, bytes]]
+"""The attributes of an object, and the contents of its temporary files by their relative paths."""
+
+
+class OpenFolder:
+    """A results folder whose manifest has been read."""
+
+    folder = KeptPath()
+
+    def __init__(self, folder: Path | str) -> None:
+        self.folder = Path(folder)
+        self.manifest, self._layout = read_manifest_and_layout(self.folder)
+        self.is_temporary = False
+        self._owner: OpenFolder | None = (
+            None  # of a copy: the object with which a temporary folder is deleted
+        )
+        self._written: int | None = None  # the time of the manifest when it was last checked
+
+    def _make_folder_temporary(self) -> None:
+        """Let the folder be deleted together with the result."""
+        self.is_temporary = True
+        weakref.finalize(self, rmtree, self.folder, ignore_errors=True)
+
+    def __copy__(self) -> Self:
+        twin = object.__new__(type(self))
+        vars(twin).update(vars(self), _owner=self._owner or self)
+        return twin
+
+    def __getstate__(self) -> PickledState:
+        """Return the attributes, and the files of a temporary folder."""
+        files = {}
+        if self.is_temporary and self._owner is None:
+            for path in self._require_folder().rglob("*"):
+                if path.is_file():
+                    files[path.relative_to(self.folder).as_posix()] = path.read_bytes()
+        return {**vars(self), "_written": None}, files
+
+    def __setstate__(self, state: PickledState) -> None:
+        attributes, files = state
+        vars(self).update(attributes)
+        if not self.is_temporary:
+            return
+
+        if self._owner is None:
+            self.folder = Path(mkdtemp(prefix="accord-"))
+            self._make_folder_temporary()
+        else:
+            self.folder = self._owner.folder
+
+        for name, content in files.items():
+            (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.folder / name).write_bytes(content)
+
+    def _require_folder(self) -> Path:
+        """Return the folder, or raise InputError if it no longer has these results."""
+        folder: Path = self.folder
+        remedy = "open them in their new place with Result.open, or repeat the sweep"
+        if not (folder / MANIFEST).exists():
+            raise InputError(f"the results in {folder.absolute()} have been moved or deleted; {remedy}")
+
+        written = (folder / MANIFEST).stat().st_mtime_ns
+        if written != self._written:
+            if not has_same_first_session(self.manifest, read_manifest_and_layout(folder)[0]):
+                raise InputError(f"another sweep has replaced the results in {folder.absolute()}; {remedy}")
+            self._written = written
+        return folder

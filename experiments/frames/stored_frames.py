@@ -1,0 +1,206 @@
+"""The frames of a results folder. Each is read when it is first used, and then stays in memory.
+
+A selection of runs refers to the object from which it was made. It takes its rows from the frames that this object has
+in memory, and otherwise reads only its own rows from the folder.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping
+from copy import copy
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Self
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...core.errors import InputError
+from ...models.records import Column, Detail
+from ..folders.file_names import FRAMES
+from ..folders.open_folder import OpenFolder, PickledState
+from ..folders.shards import (
+    find_undeclared_columns,
+    read_frame,
+    read_run_numbers_and_statuses,
+)
+from ..maintenance.verifying import report_lost_runs, report_stray_shard_files
+from .bounds import declare_shares
+from .completing import complete_runs_frame, needs_legacy_witnesses_column
+from .mesa_tables import unpack_tables
+from .truth_values import convert_truth_columns
+from .unanswered import has_llm_negotiation_columns
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["StoredFrames"]
+
+
+class StoredFrames(OpenFolder):
+    """An open folder that reads the frames of all its runs, or of a selection."""
+
+    def __init__(self, folder: Path | str) -> None:
+        super().__init__(folder)
+        self._whole: Self | None = None  # the complete result, if this one has only the runs in `_kept`
+        self._kept = np.zeros(0, dtype=np.int64)
+
+    def __setstate__(self, state: PickledState) -> None:
+        super().__setstate__(state)
+        # temporary files are now in a new folder
+        if self.is_temporary and "results_folder" in vars(self).get("runs", ()):
+            self.runs["results_folder"] = str(self.folder)
+
+    def only(self, runs: Iterable[int]) -> Self:
+        """Return a result that has only some of the runs. The runs keep their numbers.
+
+        Its steps and parties are read without those of the other runs, which saves memory if a sweep is large.
+
+        >>> from accord import sweep
+        >>> result = sweep("averaging", {"network": "petersen", "traitors": [0, 1]}, replicates=3)
+        >>> result.only(result.runs.query("traitors == 1")["run"])
+        <Result of averaging: 3 of 6 runs (3 ok) in ...>
+        """
+        part = copy(self)
+        for frame in (*FRAMES, "answers", "counts"):
+            part.__dict__.pop(frame, None)
+        part._whole = self
+        part._kept = np.fromiter(runs, dtype=np.int64)
+        return part
+
+    @cached_property
+    def runs(self) -> "pd.DataFrame":
+        """The frame of runs, sorted by run."""
+        runs = self._read_frame("runs")
+        if self._whole is None:
+            runs = complete_runs_frame(runs, self.manifest, self._layout)
+            report_stray_shard_files(self.folder)
+            report_lost_runs(self.folder, self.manifest, len(runs))
+        if ":" in self._layout.model:  # a user's model, which this process may never import
+            declare_shares(runs, self._layout.columns["runs"])
+        return runs
+
+    @property
+    def _has_witnesses_alias(self) -> bool:
+        """Whether `runs` repeats `affected` under its released name, which no factor or result needs."""
+        return needs_legacy_witnesses_column(self._layout)
+
+    @cached_property
+    def steps(self) -> "pd.DataFrame":
+        """The frame of steps, sorted by run and step."""
+        return self._read_detail_frame("steps", {Detail.STEPS})
+
+    def steps_with(self, columns: Collection[str]) -> "pd.DataFrame":
+        """Return the frame of steps with only `run`, `step`, and those of the given columns that it has.
+
+        The other columns are not read, which saves time and memory if a sweep is large.
+
+        >>> from accord import sweep
+        >>> sweep("averaging", {"network": "petersen"}).steps_with(["mean"]).columns.tolist()
+        ['run', 'step', 'mean']
+        """
+        return self._read_detail_frame("steps", {Detail.STEPS}, {"run", "step", *columns})
+
+    @cached_property
+    def parties(self) -> "pd.DataFrame":
+        """The frame of parties, sorted by run, step and party."""
+        return self._read_detail_frame("parties", {Detail.PARTIES, Detail.TRAJECTORIES})
+
+    @cached_property
+    def operations(self) -> "pd.DataFrame":
+        """The frame of clients' commands, sorted by run."""
+        return self._read_detail_frame("operations", {Detail.OPERATIONS})
+
+    @cached_property
+    def leaders(self) -> "pd.DataFrame":
+        """The frame of new leaders, sorted by run and time."""
+        return self._read_detail_frame("leaders", {Detail.LEADERS})
+
+    @cached_property
+    def evidence(self) -> "pd.DataFrame":
+        """The frame of convicted parties, sorted by run and party."""
+        return self._read_detail_frame("evidence", {Detail.EVIDENCE})
+
+    @cached_property
+    def deals(self) -> "pd.DataFrame":
+        """The frame of deals, sorted by run and order."""
+        return self._read_detail_frame("deals", {Detail.DEALS})
+
+    @cached_property
+    def offers(self) -> "pd.DataFrame":
+        """The frame of offers and answers with their texts, or of bids and asks, sorted by run, session and time."""
+        return self._read_detail_frame("offers", {Detail.OFFERS})
+
+    @cached_property
+    def accusations(self) -> "pd.DataFrame":
+        """The frame of a market's accusations, sorted by run and period."""
+        return self._read_detail_frame("accusations", {Detail.ACCUSATIONS})
+
+    @cached_property
+    def tables(self) -> dict[str, "pd.DataFrame"]:
+        """The tables of a Mesa model's DataCollector, by name. Each has the rows of all runs, and the column `run`."""
+        return unpack_tables(self._read_detail_frame("tables", {Detail.TABLES}))
+
+    @property
+    def failed(self) -> "pd.DataFrame":
+        """The rows of runs that failed, crashed, got no valid answer, or were killed at the time limit."""
+        return self.runs[self.runs["status"] != "ok"]
+
+    @cached_property
+    def counts(self) -> dict[str, int]:
+        """The number of runs by status. The number of runs that are not finished has the key "missing"."""
+        if self._whole is None:
+            runs, statuses = read_run_numbers_and_statuses(self._require_folder(), self._layout)
+            wanted = self._layout.wanted
+            wanted[runs] = False
+            missing = int(wanted.sum())
+            if has_llm_negotiation_columns(self._layout.columns["runs"]):
+                statuses = self._read_frame("runs")["status"].tolist()
+        else:
+            statuses = self.runs["status"].tolist()
+            missing = 0
+
+        found = Counter(statuses)
+        counts = {status: found[status] for status in sorted(found, key=_rank_status)}
+        if missing:
+            counts["missing"] = missing
+        return counts
+
+    @cached_property
+    def columns(self) -> Mapping[str, Mapping[str, Column]]:
+        """The dtype, unit and meaning of each column, by frame.
+
+        Mesa models declare no columns for their reporters. The meaning of such a column is its name.
+        """
+        others = find_undeclared_columns(self._require_folder(), self._layout)
+        return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
+
+    def _read_detail_frame(
+        self, frame: str, details: set[Detail], columns: Collection[str] | None = None
+    ) -> "pd.DataFrame":
+        if not details & set(self.manifest["plan"]["record"]):
+            raise InputError(
+                f"{frame} were not recorded; repeat the sweep with record=({min(details).value!r},)"
+            )
+        return self._read_frame(frame, columns=columns)
+
+    def _read_frame(
+        self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
+    ) -> "pd.DataFrame":
+        """Return a frame with all runs, or with those in `kept`. It is read from the folder if it is not in memory."""
+        if self._whole is None:
+            stored = read_frame(self._require_folder(), frame, self._layout, kept, columns)
+            return convert_truth_columns(stored)
+
+        kept = self._kept if kept is None else np.intersect1d(kept, self._kept)
+        # the attribute `tables` does not have the form in which the tables are stored
+        if frame == "tables" or (frame != "runs" and frame not in vars(self._whole)):
+            return self._whole._read_frame(frame, kept, columns)
+
+        whole: pd.DataFrame = getattr(self._whole, frame)
+        if columns is not None:
+            whole = whole[[name for name in whole.columns if name in columns]]
+        return whole[whole["run"].isin(kept)].reset_index(drop=True)
+
+
+def _rank_status(status: str) -> tuple[bool, str]:
+    return status != "ok", status
