@@ -70,7 +70,7 @@ def watch(
     from accord.analysis.browser.server import serve
     from accord.analysis.browser.site import Site
     from accord.analysis.subjects.model_types import has_schedule
-    from accord.core.parameters import get_public_name
+    from accord.core.parameters import get_public_name, has_own_code
     from accord.core.text_form import written
     from accord.experiments.user_code.class_loading import register_code
     from accord.models.catalogue import models
@@ -99,6 +99,7 @@ def watch(
         address = Address(known, chosen, seed or 0)
         scenario = address.scenario(site.model(known))
         site.code.add_parts(" ".join(chosen.values()))
+        site.own_parts = {known: {field: str(part) for field, part in scenario if has_own_code(part)}}
         named = Address.of(known, scenario, address.seed)
         site.allowance.named = named if find_language_model_parts(scenario) else None
         given = {key: written(getattr(scenario, key)) for key in chosen if key in scenario.model_fields_set}

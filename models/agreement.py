@@ -392,7 +392,11 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         """The judgements on the run so far. They are final once `running` is False."""
         if self._verdict is None:
             judgements = tuple(self.judge())
-            labels = {node: self.label(node) for judgement in judgements for node in judgement.witnesses}
+            labels = {
+                node: self.label(node)
+                for judgement in judgements
+                for node in (*judgement.witnesses, *judgement.named)
+            }
             verdict = Verdict(
                 self.properties,
                 judgements,

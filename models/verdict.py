@@ -97,6 +97,9 @@ class Judgement:
         An explanation in one sentence; empty if the status needs no explanation.
     vacuous
         True if the run did not test the property, because the goal of the property did not happen.
+    named
+        The parties to which the text of the verdict refers, if they are not the witnesses. For example, the first
+        victim of a lie need not be the party that shows the violation at the end.
     """
 
     status: Status
@@ -104,6 +107,7 @@ class Judgement:
     witnesses: tuple[int, ...] = ()
     reason: str = ""
     vacuous: bool = False
+    named: tuple[int, ...] = field(default=(), kw_only=True, repr=False, compare=False)
 
     @classmethod
     def of_violations(
@@ -275,8 +279,8 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         if reason:
             text += f": {reason}"
         # The parties can be victims or culprits, and they may show the violation only after its first step.
-        if judgement.witnesses:
-            text += f" (see {self._name_parties(judgement.witnesses, max_parties)})"
+        if parties := judgement.named or judgement.witnesses:
+            text += f" (see {self._name_parties(parties, max_parties)})"
         return text
 
     def _name_parties(self, nodes: Sequence[int], max_parties: int | None) -> str:

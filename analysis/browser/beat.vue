@@ -10,13 +10,15 @@ module.exports = {
   mounted() {
     this.tell();
     window.addEventListener("keydown", this.pressed);
+    window.addEventListener("click", this.revealComparison, true);
     this.$nextTick(() => {
       this.observer = new ResizeObserver(this.fit);
-      document.querySelectorAll(".accord-run, .accord-question").forEach((each) => this.observer.observe(each));
+      document.querySelectorAll(".accord-run, .accord-question, .accord-switches").forEach((each) => this.observer.observe(each));
     });
   },
   beforeDestroy() {
     window.removeEventListener("keydown", this.pressed);
+    window.removeEventListener("click", this.revealComparison, true);
     if (this.observer) this.observer.disconnect();
     clearTimeout(this.later);
   },
@@ -28,6 +30,10 @@ module.exports = {
       if (!chart) return;
       const top = chart.getBoundingClientRect().top - run.getBoundingClientRect().top + run.scrollTop;
       requestAnimationFrame(() => run.style.setProperty("--above", `${Math.ceil(top)}px`));
+    },
+    revealComparison({ target }) {
+      const panel = target.closest(".accord-many:not([open])");
+      if (panel) requestAnimationFrame(() => panel.scrollIntoView());
     },
     tell() {
       const frame = this.frame;

@@ -10,6 +10,9 @@ from weakref import WeakKeyDictionary
 import solara
 from solara.alias import rv
 
+from ...core.parameters import has_own_code, is_of_accord
+from ...models.mesa_model import MesaModel
+from ...models.mesa_model.society_scenario import SETTINGS
 from .address import Address
 from .choice import Choice
 from .controls import Control, controls, with_needs
@@ -36,7 +39,7 @@ def ControlPanel(
     """Show the settings. A change opens a new run if all changed settings are valid. Otherwise, an error appears.
 
     Settings that differ from those of the `other` run are highlighted. A closed panel shows only the seed. The
-    `telling` controls of a scene come first.
+    parameters of the user's classes come first, and then the `telling` controls of a scene.
     """
     edits, set_edits = solara.use_state({})
     wrong, set_wrong = solara.use_state(("", ""))
@@ -47,6 +50,9 @@ def ControlPanel(
     before = {} if other is None else {each.path: each.value for each in controls(other.scenario)}
     first = [control for path in telling for control in every if control.path == path]
     first = first or [control for field in _FIRST for control in every if _field(control) == field]
+    own_fields = _list_own_fields(playback)
+    own = [control for field in own_fields for control in every if _field(control) == field]
+    first = own + [control for control in first if control not in own]
     rest = [each for each in every if each not in first]
 
     def edit(path: str, text: str) -> None:
@@ -103,6 +109,20 @@ def ControlPanel(
             with rv.Html(tag="details", class_="accord-more", attributes={"open": True} if is_used else {}):
                 solara.HTML(tag="summary", unsafe_innerHTML="More")
                 typed(rest)
+
+
+def _list_own_fields(playback: Playback) -> list[str]:
+    """Return the fields that contain a class of the user, and then those that the user's model declares."""
+    scenario = playback.scenario
+    fields = type(scenario).model_fields
+    if issubclass(playback.kind, MesaModel):
+        inherited = {*SETTINGS, "traitor_share", "channel", "model_seed", "max_steps"}
+    else:
+        bases = filter(is_of_accord, type(scenario).__mro__)
+        inherited = {field for base in bases for field in getattr(base, "model_fields", ())}
+
+    parts = [field for field in fields if has_own_code(vars(scenario)[field])]
+    return parts + [field for field in fields if field not in inherited and field not in parts]
 
 
 def _field(control: Control) -> str:

@@ -108,9 +108,6 @@ def picture_of(scene: str) -> Mapping[str, Any]:
     hidden = {"show": False}
     grids = chart["grid"] if isinstance(chart.get("grid"), list) else [{}]
     series = chart["series"]
-    if address.model == "price-ledger":  # its network needs the whole card
-        grids, series = grids[:1], [part for part in series if not part.get("xAxisIndex")]
-        chart = {**chart, "xAxis": chart["xAxis"][:1], "yAxis": chart["yAxis"][:1]}
     share = 100 // len(grids)
     panels = [
         {"left": f"{at * share + 4}%", "width": f"{share - 8}%", "top": 10, "bottom": 10}

@@ -32,7 +32,7 @@ from .many_runs import ManyRuns
 from .move_panel import MovePanel
 from .node_picker import NodePicker
 from .playback import Playback, Together
-from .puzzle import PuzzlePanel
+from .puzzle import PuzzlePanel, find_attempted_scene
 from .scenes import Scene, side_of, views_in
 from .settings import Habits, Settings
 from .site import SITE, purpose
@@ -98,7 +98,10 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
     made = solara.use_ref(None)  # the run that the control panel created to check new settings
     latest = solara.use_ref(None)
     scene = solara.use_ref(None)
-    habits = solara.use_memo(Habits, [])
+    origins: dict[str, Scene | None] = solara.use_memo(
+        dict, []
+    )  # the scene of each visited run, for going back
+    habits = solara.use_memo(lambda: Habits(own_parts=dict(SITE.own_parts.get(address.model, {}))), [])
     visible = solara.use_memo(Event, [])
     pinned, pin = solara.use_state(None)
     sweep, set_sweep = solara.use_state(None)
@@ -125,8 +128,11 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
             latest.current = found
             told = side_of(found.canonical)
             before = side_of(earlier.canonical) if earlier else None
-            if told or found is not playback:
-                scene.current = told[0] if told else None
+            if told:
+                scene.current = told[0]
+            elif found is not playback:
+                scene.current = origins.get(str(found.canonical)) or find_attempted_scene(found)
+            origins[str(found.canonical)] = scene.current
             if found is not playback:
                 habits.plays = plays
             if told and found is not playback and not (before and before[0] is told[0]):
@@ -299,7 +305,7 @@ def Run(
                 if not (scene or has_switches) and (about := purpose(playback.kind)):
                     solara.HTML(tag="p", unsafe_innerHTML=escape(about))
             if has_switches:  # above all texts whose height a click can change
-                Switches(playback, play_other)
+                Switches(playback, play_other, habits.own_parts)
             rule = state_rule(playback.model)
             if told:
                 Question(told, rule)
@@ -334,7 +340,8 @@ def Run(
                                 "Charts appear when the model collects data or its agents make deals."
                             )
                     with solara.Div(classes=["accord-beside"]):
-                        Happened(playback, frame, is_playing=goal is not _HERE)
+                        is_told = told is not None and not playback.running
+                        Happened(playback, frame, is_playing=goal is not _HERE, is_told=is_told)
                         if scene and scene.puzzle:
                             PuzzlePanel(scene, playback, has_ended=not playback.running)
                         if can_turn:
@@ -346,12 +353,13 @@ def Run(
                         VerdictPanel(playback, frame, to)
             is_pinned = bench.pinned is not None
             Tools(playback, frame, is_pinned, lambda: bench.pin(None if is_pinned else playback))
+            with solara.Div():  # the charts below keep their widgets when the comparison appears
+                if has_settings and not has_words:
+                    ManyRuns(playback, bench.sweep, bench.set_sweep)
             with solara.Div(classes=["accord-views", *paired]):
                 charts(seen[1:])
                 if not has_words:
                     transcripts()
-            if has_settings and not has_words:
-                ManyRuns(playback, bench.sweep, bench.set_sweep)
             Beat(frame=frame, address=str(playback.here), event_drawn=on_drawn)
         other = pinned or bench.earlier
         Settings(

@@ -31,6 +31,7 @@ _KEYS = {  # the symbols of lines in the legend
     "dashed": "path://M0 0h8v3h-8zM12 0h8v3h-8z",
     "dotted": "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
 }
+_LONG_KEY = 180  # letters
 _NARROW, _ROWS = 480, 8  # pixels; most named rows that fit a panel of the usual height on a phone
 
 
@@ -39,6 +40,8 @@ def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     drawn = [(at, mark) for at, each in enumerate(plots) for mark in each.marks if len(mark.xy)]
     key = {mark.name: mark.kind for _, mark in drawn if mark.name}
     letters = sum(len(name) + 6 for name in key)
+    if plots[0].fills_view:  # its key changes during a run, but the nodes must not move
+        letters = _LONG_KEY
     wide = _layout(plots, 1 + letters // 95, is_narrow=False)
     chart = {
         "animation": False,
@@ -96,11 +99,12 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
             margin = 7
         else:
             margin = 4
+        top = 24 if plot.fills_view else 42
         grids.append(
             {
                 "left": f"{left + margin}%",
                 "right": f"{102 - left - share}%",
-                "top": f"{middle + 9}%" if is_lower else 42,
+                "top": f"{middle + 9}%" if is_lower else top,
                 "bottom": f"{104 - middle}%" if is_stacked and not at else foot - 18 * is_bare,
                 "containLabel": not is_bare,
             }

@@ -9,20 +9,28 @@ from solara.alias import rv
 from ...models.catalogue import models
 from .allegiance import list_traitors
 from .playback import Playback
-from .scenes import Scene, named
+from .scenes import Scene, named, scenes_of
 
-__all__ = ["PuzzlePanel", "judge_attempt"]
+__all__ = ["PuzzlePanel", "find_attempted_scene", "judge_attempt"]
 
 
 @solara.component
 def PuzzlePanel(scene: Scene, playback: Playback, has_ended: bool) -> None:
-    """Show the puzzle of a scene, and at the end of a run whether this run solves it."""
+    """Show the puzzle of a scene, and whether the run solves it, once the viewer has seen its end."""
     reply = solara.use_memo(lambda: judge_attempt(scene, playback), [playback])
+    was_ended = solara.use_ref(False)
+    was_ended.current = was_ended.current or has_ended
     if scene.puzzle is None or reply is None:
         return
     with rv.Html(tag="p", class_="accord-puzzle", attributes={"aria-live": "polite"}):
         solara.HTML(tag="span", unsafe_innerHTML=f"<b>Puzzle.</b> {escape(scene.puzzle.question)} ")
-        solara.HTML(tag="b", unsafe_innerHTML=escape(reply if has_ended else ""))
+        solara.HTML(tag="b", unsafe_innerHTML=escape(reply if was_ended.current else ""))
+
+
+def find_attempted_scene(playback: Playback) -> Scene | None:
+    """Return the scene whose puzzle a run tries to solve, if there is one."""
+    scenes = scenes_of(playback.address.model)
+    return next((scene for scene in scenes if judge_attempt(scene, playback) is not None), None)
 
 
 def judge_attempt(scene: Scene, playback: Playback) -> str | None:

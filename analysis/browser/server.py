@@ -53,6 +53,7 @@ def serve(
     SITE.allowance = site.allowance
     SITE.run_file = site.run_file
     SITE.code = site.code
+    SITE.own_parts = site.own_parts
     settings.telemetry.mixpanel_enable = False  # send no usage data
     settings.main.mode = "production"
     settings.theme.variant = settings.ThemeVariant.light

@@ -1,7 +1,7 @@
 """The settings of a page: the menu of models and the control panel, with the buttons that show and hide them."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 import solara
 
@@ -22,6 +22,9 @@ class Habits:
     speed: int | None = None
     is_open: bool | None = None
     is_described: bool | None = None
+    own_parts: dict[str, str] = field(
+        default_factory=dict
+    )  # the user's latest class in each field, with its parameters
 
 
 @solara.component

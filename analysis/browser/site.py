@@ -26,6 +26,7 @@ class Site:
     `models` has all models of the catalogue, and possibly a user's own, by their names in addresses. `results` is the
     results folder. `schedules` has those of recorded runs, by the address of the run without a step, and `run_file` is
     the file from which they were read. `code` has the files that the user can edit while the server runs.
+    `own_parts` has the user's classes that the command has named, by model and field.
     """
 
     models: Mapping[str, type[AgreementModel]] = field(default_factory=lambda: models)
@@ -34,6 +35,7 @@ class Site:
     allowance: Allowance = field(default_factory=Allowance)
     run_file: str = ""
     code: WatchedCode = field(default_factory=WatchedCode)
+    own_parts: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     @classmethod
     def of(cls, model: str | None, results: Path | None = None) -> "Site":

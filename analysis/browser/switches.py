@@ -1,5 +1,6 @@
 """Switches: rows of buttons above a run, which change its main settings with one click."""
 
+import re
 from collections.abc import Callable, Mapping
 from functools import cache, partial
 from typing import NamedTuple
@@ -8,6 +9,7 @@ import solara
 from solara.alias import rv
 
 from ...core.errors import InputError
+from ...core.parameters import has_own_code
 from ...core.text_form import text_to_value
 from ...models.catalogue import models
 from ...models.placements.given import Given
@@ -54,10 +56,17 @@ _LABELS = {"merkle": "Merkle (trusted root)"}  # the name alone would hide the d
 
 
 @solara.component
-def Switches(playback: Playback, show: Callable[[Playback], None]) -> None:
-    """Show the switches of a run's model. If a value does not fit the other settings, an error appears."""
+def Switches(
+    playback: Playback, show: Callable[[Playback], None], own_parts: dict[str, str] | None = None
+) -> None:
+    """Show the switches of a run's model. If a value does not fit the other settings, an error appears.
+
+    A class of the user has the first button. `own_parts` remembers it by field, so that the user can return to it.
+    """
     wrong, set_wrong = solara.use_state("")
     address, scenario = playback.address, playback.scenario
+    own = {} if own_parts is None else own_parts
+    own.update({field: str(part) for field, part in scenario if has_own_code(part)})
 
     def choose(field: str, value: str) -> None:
         edits = {field: value}
@@ -80,6 +89,9 @@ def Switches(playback: Playback, show: Callable[[Playback], None]) -> None:
         for label, field, values in SWITCHES[address.model]:
             with rv.Html(tag="div", attributes={"role": "group", "aria-label": label}):
                 rv.Html(tag="span", children=[label])
+                if field in own:
+                    is_own = own[field] == str(getattr(scenario, field))
+                    _Button(_name_classes(own[field]), is_own, partial(choose, field, own[field]))
                 buttons = values or {
                     _LABELS.get(name, heading(name)): name for name in scenario.choices(field)
                 }
@@ -87,6 +99,15 @@ def Switches(playback: Playback, show: Callable[[Playback], None]) -> None:
                     _Button(text, is_chosen(field, value), partial(choose, field, value))
         if wrong:
             solara.Error(wrong, dense=True)
+
+
+def _name_classes(text: str) -> str:
+    """Return the names of the user's classes in the text of a part.
+
+    >>> _name_classes("rules/mine.py:Careful(share=0.4)")
+    'Careful'
+    """
+    return " + ".join(re.findall(r"\.py:(\w+)", text)) or text.partition("(")[0]
 
 
 @cache

@@ -18,7 +18,7 @@ _NAMED = 5  # largest number of parties in the text
 
 @solara.component
 def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> None:
-    """Show the properties. A click goes to the step that decided one. With deals, only violations are unfolded."""
+    """Name the violated properties above the folded tiles. A click on a tile goes to the step that decided it."""
     with playback.lock:
         verdict = playback.model.verdict
         texts = [
@@ -27,15 +27,20 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
             else "not known yet"
             for each, judgement in zip(verdict.properties, verdict.judgements, strict=True)
         ]
-    shown, folded = list[solara.Element](), list[solara.Element]()
+
+    tiles, violated = list[solara.Element](), list[str]()
     for judged, known, text in zip(verdict.properties, verdict.judgements, texts, strict=True):
-        is_open = known.status is Status.VIOLATED or not verdict.deal_counts
-        if is_open or not known.vacuous:
-            (shown if is_open else folded).append(Judged(judged, known, text, to).key(judged.name))
-    solara.Div(classes=["accord-verdict"], children=shown)
-    if folded:
-        title = rv.Html(tag="summary", children=["Formal properties"])
-        rv.Html(tag="details", children=[title, solara.Div(classes=["accord-verdict"], children=folded)])
+        is_violated = known.status is Status.VIOLATED
+        if is_violated:
+            violated.append(heading(judged.name).lower())
+        if is_violated or not (known.vacuous and verdict.deal_counts):
+            tiles.append(Judged(judged, known, text, to).key(judged.name))
+    if tiles:
+        summary = f"Verdict: {', '.join(violated)} violated" if violated else "Verdict"
+        title = rv.Html(tag="summary", class_="violated" if violated else "", children=[summary])
+        grid = solara.Div(classes=["accord-verdict"], children=tiles)
+        rv.Html(tag="details", class_="accord-properties", children=[title, grid])
+
     # screen readers announce this text when it changes, so it has no numbers that change at every step
     decided = [
         f"{heading(each.name)}: {each.in_words(judgement.status, vacuous=judgement.vacuous)}."

@@ -127,13 +127,21 @@ def briefing(turn: Turn) -> list[str]:
 def decision(turn: Turn) -> str:
     """Return the round, and what the person gets by accepting and by leaving."""
     view, offer = turn.view, turn.question.offer
-    when = f"Round {view.round + 1}" + (f" of {view.deadline}" if view.deadline else "")
+    present = view.round
+    if offer is not None:  # an answer belongs to the round of its offer, as in the transcript and the result
+        present = max((move.round for move in view.transcript or ()), default=present)
+    when = f"Round {present + 1}" + (f" of {view.deadline}" if view.deadline else "")
+
+    sentences = [f"{when}."]
+    if offer is not None:
+        sentences.append(f"Accepting gives you {worth(turn, offer, is_heard=True)}.")
+    if not turn.can_offer:
+        sentences.append("No further offer is possible.")
+    elif present < view.round:
+        sentences.append(f"A counter-offer would open round {view.round + 1}.")
     now = view.answering or view.profile
-    return (
-        (f"{when}." if turn.can_offer else "The last round is over.")
-        + ("" if offer is None else f" Accepting gives you {worth(turn, offer, is_heard=True)}.")
-        + f" Leaving is worth {points(now.reservation)} to you."
-    )
+    sentences.append(f"Leaving is worth {points(now.reservation)} to you.")
+    return " ".join(sentences)
 
 
 def worth(turn: Turn, outcome: int, *, is_heard: bool = False) -> str:

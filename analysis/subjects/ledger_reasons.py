@@ -6,7 +6,7 @@ witnesses and traitors among a server's neighbours.
 
 from collections import Counter
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 
@@ -17,16 +17,26 @@ from ...agents.mechanisms.quorum import Quorum
 from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.signed_quorum import SignedQuorum
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
+from ...agents.messages.machine import is_value
 from ...models.dissemination.evidence import Evidence
+from ...models.dissemination.rounds import Rounds
 from ..labels import number, party_name, plural
 
 if TYPE_CHECKING:
     from ...models.catalogue.price_ledger import PriceLedger
 
-__all__ = ["Reasons"]
+__all__ = ["Reasons", "Vote"]
 
 _MAX_ITEMS = 6  # in one list of a sentence
 _MAX_REPEATED_MESSAGES = 1_000_000
+
+
+class Vote(NamedTuple):
+    """A price that one server has sent to another."""
+
+    sender: int
+    listener: int
+    is_true: bool
 
 
 class Reasons:
@@ -70,6 +80,48 @@ class Reasons:
             claims += [(int(sender), node) for sender in self._model.neighbours(node) if sender in outvoted]
         return claims
 
+    def find_counted_votes(self) -> list[Vote]:
+        """Return the votes that each learner has counted for its worst entry, or the proof that it has accepted."""
+        if not self._entries:
+            return []
+
+        votes = []
+        for node, deal in self._worst_deals.items():
+            entry = self._entries[node][deal]
+            if type(self._mechanism) is Quorum:
+                votes += [
+                    Vote(voter, node, self._is_true(price, deal)) for voter, price in entry.votes.items()
+                ]
+            elif type(self._mechanism) is Merkle and entry.source is not None:
+                votes.append(Vote(entry.source, node, self._is_true(entry.price, deal)))
+        return votes
+
+    def find_arriving_votes(self) -> list[Vote]:
+        """Return the prices that each learner will receive for its worst entry in the next step."""
+        model = self._model
+        if not (model.prices and model.running and isinstance(model.rounds, Rounds)):
+            return []
+
+        votes = set()
+        for node, deal in self._worst_deals.items():
+            for mail in model.rounds.post.get_inbox(node, deal):
+                if is_value(mail.value) and self._listens_to_sender(node, deal, mail.sender):
+                    votes.add(Vote(mail.sender, node, self._is_true(mail.value, deal)))
+        return sorted(votes)
+
+    def _listens_to_sender(self, node: int, deal: int, sender: int) -> bool:
+        """Return whether a message from another server may still affect an entry."""
+        kind = type(self._mechanism)
+        if kind not in (Quorum, Merkle, SignedQuorum):
+            return sender != node
+        entry = self._entries[node][deal]
+        has_voted = kind is Quorum and sender in entry.votes
+        return entry.price is None and not has_voted
+
+    def _is_true(self, price: Any, deal: int) -> bool:
+        audit = self._model.audit
+        return bool(abs(price - audit.prices[deal]) <= audit.limits[deal])
+
     def explain_server(self, node: int) -> str:
         """Return the sentences about a server. Of several deals, they describe the one with its worst entry."""
         model = self._model
@@ -91,7 +143,7 @@ class Reasons:
         text = f"{name} {self._describe_entry(node, deal)}{self._give_reason(node, deal)}."
         text += self._describe_rejections(node)
         if len(model.prices) > 1:
-            text += f"\nThis is deal {deal + 1} of {len(model.prices)}. Whole ledger: {model.holding(node)}"
+            text += f"\nThis is deal {deal}. Whole ledger: {model.holding(node)}"
         return text
 
     def _describe_entry(self, node: int, deal: int) -> str:

@@ -162,8 +162,14 @@ class Servers(StoreModel[ServersScenario]):
             liars=self.party_setup.liars,
             entered=self.simulation.ledgers,
             ledgers={node: self.ledger(node) for node in self.truthful_servers},
+            faulty=self.traitors.tolist(),
+            name_client=self._name_client,
         )
         return judge(account)
+
+    def _name_client(self, node: int) -> str:
+        """Return the name of a client. An invented command can name any node."""
+        return self.label(node) if node in self.party_setup.clients else f"node {node}"
 
     def outcome(self) -> dict[str, Any]:
         states = [honest_state(self.simulation.states[node]) for node in self.honest_servers]

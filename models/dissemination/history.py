@@ -41,6 +41,10 @@ class History:
         Whether the traitors have had false prices, all of which the mechanism's `announce` has ignored.
     ending
         None while the rounds go on.
+    onsets
+        The audits of the rounds in which entries began to be false or to differ, by round.
+    recorded_at : (k, deals) array or None
+        The round of each learner's entry. The compiled loops give this in place of `onsets`.
     """
 
     ledgers: NDArray[np.float64]
@@ -50,6 +54,8 @@ class History:
     is_tested: bool = False
     are_lies_dropped: bool = False
     ending: Ending | None = None
+    onsets: dict[int, Audit] = field(default_factory=dict, compare=False)
+    recorded_at: NDArray[np.int64] | None = field(default=None, compare=False)
 
     @property
     def clock(self) -> int:
@@ -66,8 +72,26 @@ class History:
         before = self.audit
         self.ledgers = ledgers
         self.audit = task.audit_ledgers(ledgers)
-        self.tallies.append(self.audit.tally_entries_since(before))
+        tally = self.audit.tally_entries_since(before)
+        were_false = self.clock > 0 and self.tallies[-1].false > 0
+        did_differ = self.clock > 0 and self.tallies[-1].differs
+        self.tallies.append(tally)
+        turns_false = tally.false > 0 and not were_false
+        begins_to_differ = tally.differs and not did_differ
+        if turns_false or begins_to_differ:
+            self.onsets[self.clock] = self.audit
         self.is_tested = self.is_tested or not self.audit.is_missing.all()
+
+    def find_worst_entry_at_onset(self, step: int) -> tuple[int, int, float]:
+        """Return the server, deal and price of the entry with the greatest error when a violation began."""
+        if self.recorded_at is None:
+            audit = self.onsets[step]
+            excess = np.fmax(audit.errors - audit.limits, -np.inf)
+        else:
+            audit = self.audit
+            excess = np.where(self.recorded_at <= step, audit.errors - audit.limits, -np.inf)
+        row, deal = divmod(int(excess.argmax()), len(audit.prices))
+        return audit.learners[row], deal, float(audit.recorded[row, deal])
 
     def find_last_round(self, condition: Callable[[Tally], bool]) -> int:
         """Return the latest round whose tally meets a condition; 0 if there is none."""

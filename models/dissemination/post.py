@@ -90,6 +90,10 @@ class Post:
             inbox.clear()  # new inboxes in each round would keep the garbage collector busy in large networks
         return messages
 
+    def get_inbox(self, listener: int, deal: int) -> Sequence[Mail]:
+        """Return the messages about a deal that a server will collect next, without removing them."""
+        return self._arrived[listener][deal]
+
     def collect_only_deal(self, listener: int) -> tuple[Mail, ...]:
         """Do the same as `collect` for a task with one deal."""
         (inbox,) = self._arrived[listener]

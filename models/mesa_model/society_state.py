@@ -1,7 +1,7 @@
 """The attributes of a `Society` and of its agents, for the code that `Society` itself imports."""
 
-from collections.abc import Callable
-from typing import TYPE_CHECKING, Generic, Self, TypeGuard
+from collections.abc import Callable, Collection
+from typing import TYPE_CHECKING, Generic, NamedTuple, Self, TypeGuard
 
 import mesa
 import numpy as np
@@ -14,7 +14,17 @@ from ..networks.network import Network
 from .acts import Acts
 from .honest_values import Assignments
 
-__all__ = ["Member", "SocietyState"]
+__all__ = ["Member", "SocietyState", "SpreadLedger"]
+
+
+class SpreadLedger(NamedTuple):
+    """The result of a call of `spread`, as the browser shows it."""
+
+    price: float
+    limit: float | None  # the greatest error of a true entry; None if the witnesses observed different prices
+    entries: list[float]  # by node; NaN if an entry is missing
+    witnesses: frozenset[int]
+    liars: Collection[int]
 
 
 class Member(mesa.Agent):
@@ -38,6 +48,8 @@ _Member_co = TypeVar("_Member_co", bound=Member, default=Member, covariant=True)
 
 class SocietyState(mesa.Model, Generic[_Member_co]):
     """The part of `Society` that its topics, its run and `spread` read."""
+
+    _ledger_of_accord: SpreadLedger | None = None  # the latest one
 
     if TYPE_CHECKING:  # `Society` defines these members
         at: list[_Member_co]

@@ -25,7 +25,7 @@ from ..seeds import Seed
 from .acts import can_affect_price_spreading
 from .cautions import get_caution_counts
 from .server_room import ServerRoom
-from .society_state import Member, SocietyState
+from .society_state import Member, SocietyState, SpreadLedger
 from .values import is_finite
 
 __all__ = ["spread_price"]
@@ -116,6 +116,8 @@ def spread_price(
     entries = history.ledgers[:, 0].tolist()
     for node in task.liars:
         entries[node] = price
+    limit = None if differing else _TOLERANCE * (high - low)
+    society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_nodes, task.liars)
     return {agent: None if isnan(entry) else entry for agent, entry in zip(society.at, entries, strict=True)}
 
 

@@ -57,13 +57,11 @@ def judge(account: Account) -> list[Judgement]:
     if not history.clock or (mechanism.converges and not _have_opinions_settled(history)):
         return [Judgement(Status.INCONCLUSIVE, reason="the ledgers have not come to rest")] * 3
     are_decisions = isinstance(mechanism, Agents) and not mechanism.converges
+    differ_since = _find_first_round_of_violation(history, lambda tally: tally.differs, are_decisions)
+    false_since = _find_first_round_of_violation(history, lambda tally: tally.false > 0, are_decisions)
     return [
-        _judge_agreement(
-            history, _find_first_round_of_violation(history, lambda tally: tally.differs, are_decisions)
-        ),
-        _judge_validity(
-            history, _find_first_round_of_violation(history, lambda tally: tally.false > 0, are_decisions)
-        ),
+        _judge_agreement(account, differ_since),
+        _judge_validity(account, false_since),
         _judge_termination(history),
     ]
 
@@ -86,7 +84,8 @@ def _find_first_round_of_violation(
     return last_held + 1 if last_held < history.clock else None
 
 
-def _judge_agreement(history: History, step: int | None) -> Judgement:
+def _judge_agreement(account: Account, step: int | None) -> Judgement:
+    history = account.history
     audit = history.audit
     if step is None:
         return Judgement(Status.HELD, vacuous=not history.is_tested)
@@ -96,23 +95,34 @@ def _judge_agreement(history: History, step: int | None) -> Judgement:
         )
 
     deal = np.argmax(audit.ranges > 2 * audit.limits)
-    farthest = audit.learners[np.nanargmax(audit.errors[:, deal])]
-    reason = f"the prices of deal {deal} now differ by {audit.ranges[deal]:.4g}"
+    farthest = audit.learners[np.fmax(audit.errors[:, deal], -1).argmax()]
+    if not account.mechanism.converges:
+        return _report_first_victim(history, step, farthest)
+    reason = f"this lasted to the end, when the prices of deal {deal} differed by {audit.ranges[deal]:.4g}"
     return Judgement(Status.VIOLATED, step, (farthest,), reason)
 
 
-def _judge_validity(history: History, step: int | None) -> Judgement:
+def _judge_validity(account: Account, step: int | None) -> Judgement:
+    history = account.history
     audit = history.audit
     if step is None:
         return Judgement(Status.HELD, vacuous=not history.is_tested)
     if not history.tallies[-1].false:
         return Judgement(Status.VIOLATED, step, reason="a server decided a false price, and later changed it")
 
-    row, deal = np.argwhere(audit.is_false)[0]
-    reason = (
-        f"deal {deal} is now recorded at {audit.recorded[row, deal]:.4g}, not at {audit.prices[deal]:.4g}"
-    )
+    row, deal = divmod(int(audit.is_false.argmax()), len(audit.prices))
+    if not account.mechanism.converges:
+        return _report_first_victim(history, step, audit.learners[row])
+    price = audit.recorded[row, deal]
+    reason = f"this lasted to the end, when deal {deal} was recorded at {price:.4g}, not at {audit.prices[deal]:.4g}"
     return Judgement(Status.VIOLATED, step, (audit.learners[row],), reason)
+
+
+def _report_first_victim(history: History, step: int, affected: int) -> Judgement:
+    """Return a violation whose text describes its first step. The server `affected` shows it at present."""
+    victim, deal, price = history.find_worst_entry_at_onset(step)
+    reason = f"deal {deal} was recorded at {price:.4g}, not at {history.audit.prices[deal]:.4g}"
+    return Judgement(Status.VIOLATED, step, (affected,), reason, named=(victim,))
 
 
 def _judge_termination(history: History) -> Judgement:

@@ -4,7 +4,7 @@ Ledgers, registers and disks make different promises about their data. Each kind
 its own judge, in the file `judge.py` of its folder. The properties of each kind include those of this file.
 """
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from math import ceil
 from typing import Any
@@ -76,14 +76,14 @@ def in_rounds(finding: Finding, account: Account) -> Finding:
     )
 
 
-def describe_entry(entry: Hashable) -> str:
+def describe_entry(entry: Hashable, name_client: Callable[[int], str] = "node {}".format) -> str:
     """Return an entry of a ledger in plain words, for the reason of a verdict."""
     if entry is None:
         return "an empty entry"
     if not isinstance(entry, Command):
         return str(entry)
 
-    origin = f"command {entry.number} from node {entry.client}"
+    origin = f"command {entry.number} from {name_client(entry.client)}"
     if entry.value is None:
         return f"a read of key {entry.key} ({origin})"
     return f"a write of {entry.value:g} to key {entry.key} ({origin})"

@@ -8,7 +8,7 @@ from accord.analysis.browser.scenes import named
 from .visitor import Visitor, browsing, serving
 
 PICTURES = {  # by file name: the page, and the title of the only view to show, if any
-    "browser-price-ledger": (str(named("true-and-false-price").side.address.at(8)), ""),
+    "browser-price-ledger": (str(named("true-and-false-price").side.address.at(3)), ""),
     "browser-averaging": (str(named("one-stubborn-family").side.address.at(50)), ""),
     "browser-market": (str(named("broken-deals").side.address.at(named("broken-deals").step)), ""),
     "browser-generals": (str(named("three-generals").side.address.at(6)), ""),
@@ -22,7 +22,7 @@ def main(folder: Path, names: list[str]) -> None:
     with serving() as (address, _), browsing() as browser:
         for name in names or PICTURES:
             path, view = PICTURES[name]
-            visitor = Visitor(browser, address, (1280, 720), color_scheme="light")
+            visitor = Visitor(browser, address, (1366, 768), color_scheme="light")
             visitor.open(path)
             visitor.page.mouse.move(0, 0)
             visitor.page.evaluate("() => document.fonts.ready")

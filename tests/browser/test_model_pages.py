@@ -35,6 +35,7 @@ OTHERS = {
     "Proposals",
     "Rounds",
     "Shards",
+    "Shares of entries",
     "Spreading prices",
     "Votes",
 }
@@ -52,7 +53,7 @@ def test_a_model_is_drawn(visitor: Visitor, model: str) -> None:
     assert visitor.verdicts
     assert visitor.charts
     if model == "swarm":  # this run does not test validity
-        assert visitor.page.inner_text("[data-property=validity] i") == "–"
+        assert visitor.page.text_content("[data-property=validity] i") == "–"
     if model in ("averaging", "negotiation"):  # the others are stepped in tests/contracts/test_views.py
         reached = visitor.step
         visitor.press("Back")

@@ -35,6 +35,7 @@ def test_an_earlier_step_is_repeated_exactly(visitor: Visitor) -> None:
 
 def test_a_click_on_a_property_goes_to_its_step(visitor: Visitor) -> None:
     visitor.switch_to(f"{RUN}&step=6")
+    visitor.page.locator(".accord-properties summary").click()
     with visitor.next_frame():
         visitor.page.locator(".accord-property", has_text="violated at step 1").click()
     assert visitor.step == 1

@@ -77,5 +77,5 @@ def test_the_first_scene_offers_its_three_settings_without_a_menu(visitor: Visit
         visitor.page.get_by_role("button", name=text, exact=True, pressed=True).wait_for()
     visitor.wait_until_past(2)  # the changed run plays at once
     assert "mechanism=merkle&network=barabasi-albert(n=36,%20m=2)&traitors=3&" in visitor.page.url
-    assert "0 % false" in visitor.charts["Spreading prices"]
+    assert "0 % false" in visitor.charts["Shares of entries"]
     assert visitor.button("Settings").get_attribute("aria-expanded") == "false"

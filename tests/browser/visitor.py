@@ -276,7 +276,7 @@ class Visitor:
     @property
     def verdicts(self) -> list[str]:
         """The text for each property in the verdict, and the results of the deals."""
-        return list(self.page.locator(".accord-property, .accord-deals b").all_inner_texts())
+        return list(self.page.locator(".accord-property, .accord-deals b").all_text_contents())
 
     @property
     def charts(self) -> dict[str, Any]:

@@ -30,7 +30,8 @@ def _view_of(diagram: Diagram) -> View:
     from ..plots import plots_to_chart
 
     def draw(playback: "Playback") -> Chart:
-        return plots_to_chart(diagram.plots(playback.model))
+        plots = diagram.plots(playback.model)
+        return plots_to_chart(plots[:1] if plots[0].fills_view else plots)
 
     for name in ("__module__", "__name__", "__doc__"):  # the signature differs
         setattr(draw, name, getattr(diagram, name))

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from math import isnan
 from textwrap import wrap
 from typing import TYPE_CHECKING, Any
 
@@ -10,11 +11,12 @@ import numpy as np
 from ....experiments.user_code.model_types import has_network
 from ....models.agreement import AgreementModel
 from ....models.declarations import Feature, features
+from ....models.mesa_model.society_state import SpreadLedger
 from ...labels import axis_label
 from ...run_plots.diagrams import is_model
 from ...run_plots.diagrams.plane import first_opinions
 from ...styles.label_places import Label
-from ...styles.style import GREY, PURPLE
+from ...styles.style import BLUE, GREY, ORANGE, PURPLE, VERMILION
 from ...subjects.held_values import held, quantity
 from ...subjects.mesa_model import is_society, trait_name, traits
 from ...subjects.model_types import has_opinions, has_simulation
@@ -47,6 +49,13 @@ _BEYOND = "outside the initial range"
 _NAME = 16  # letters in each line of the name above the colour scale
 _ABOVE, _LINE = HEIGHT // 2 - 96, 13  # pixels from the top to the end of this name, and the height of a line
 _HELD = 3  # the column of the data that determines the colour
+_ENTRY_COLOURS = {
+    "witness": "#56B4E9",
+    "true price": BLUE,
+    "false price": ORANGE,
+    "no price": GREY,
+    "liar": VERMILION,
+}
 
 Holdings = Sequence[float | str | None]
 
@@ -69,7 +78,19 @@ def _fits(model: AgreementModel) -> bool:
     return not (is_open and Feature.DEALS in has and Feature.MESSAGES not in has)
 
 
-@view("Network", fits=_fits, place=1)
+def _get_ledger(model: AgreementModel) -> SpreadLedger | None:
+    """Return the result of the latest call of `spread`, if the model is a society that has made one."""
+    return model.mesa_model._ledger_of_accord if is_society(model) else None
+
+
+def _write_heading(model: AgreementModel) -> str:
+    ledger = _get_ledger(model)
+    return (
+        "Network" if ledger is None else f"Network: the latest ledger, whose true price is {ledger.price:.6g}"
+    )
+
+
+@view("Network", fits=_fits, place=1, heading=_write_heading)
 def network(playback: Playback) -> Chart:
     """Colours show opinions, decisions or holdings. Traitors have red borders."""
     model = playback.model
@@ -154,6 +175,8 @@ def _ever_beyond(playback: Playback, scale: dict[str, Any]) -> bool:
 def _colour_holdings(playback: Playback, number: int) -> tuple[Holdings, dict[str, Any]]:
     """Return the holdings of the parties, and their colour scale."""
     model = playback.model
+    if ledger := _get_ledger(model):
+        return _colour_ledger(ledger)
     if is_society(model):
         society = model.mesa_model
         return build_colour_scale(
@@ -180,6 +203,26 @@ def _colour_holdings(playback: Playback, number: int) -> tuple[Holdings, dict[st
         return numbers, _gradient(*opening, rounding(*opening))
     low, high = playback.trail.hull or (0.0, 1.0)
     return numbers, _gradient(min([low, *known]), max([high, *known]))
+
+
+def _colour_ledger(ledger: SpreadLedger) -> tuple[Holdings, dict[str, Any]]:
+    """Return whether each entry is true. If the witnesses themselves disagree, return the prices instead."""
+    liars = set(ledger.liars)
+    if ledger.limit is None:
+        prices = [None if node in liars else entry for node, entry in enumerate(ledger.entries)]
+        return build_colour_scale(prices, dimension=_HELD)
+
+    states = []
+    for node, entry in enumerate(ledger.entries):
+        if node in liars:
+            states.append("liar")
+        elif node in ledger.witnesses:
+            states.append("witness")
+        elif isnan(entry):
+            states.append("no price")
+        else:
+            states.append("true price" if abs(entry - ledger.price) <= ledger.limit else "false price")
+    return states, categories(_ENTRY_COLOURS, dimension=_HELD)
 
 
 def _decisions(model: "MessageModel", values: Any) -> tuple[Holdings, dict[str, Any]] | None:
@@ -209,7 +252,9 @@ def _scale_name(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, 
     """Return the name of the values above a continuous colour scale."""
     if "min" not in scale:
         return []
-    if is_society(model):
+    if _get_ledger(model):
+        name = "recorded price"
+    elif is_society(model):
         name = trait_name(model.mesa_model, model.mesa_model.at)
     elif Feature.STORE in features(model):
         name = "entries of a server, answers of a client"
@@ -238,6 +283,8 @@ def _states(model: AgreementModel, number: int) -> tuple[list[str], list[tuple[s
         reported = {trait_name(model.mesa_model, agents): traits(model.mesa_model, agents)}
         shown = {"neighbours": [len(agent.neighbours) for agent in agents], "gain": model.gains().tolist()}
         shown |= {"conduct": [agent.conduct for agent in agents]} | reported
+        if ledger := _get_ledger(model):
+            shown["recorded price"] = ledger.entries
         return [*shown], list(zip(*(map(_text, values) for values in shown.values()), strict=True))
     known = {"neighbours": [str(len(model.neighbours(node))) for node in range(number)]}
     values = held(model)

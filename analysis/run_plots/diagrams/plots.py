@@ -53,6 +53,8 @@ class Mark(NamedTuple):
     """The velocity of each dot as a share of the greatest speed, (k, 2)."""
     is_raised: bool = False
     """Whether the symbols stand at the upper edge of their bars, so that they cover no numbers."""
+    is_transient: bool = False
+    """Whether the lines change at each step. Labels do not avoid them, and so keep their places."""
 
     @property
     def xy(self) -> Any:
@@ -96,6 +98,8 @@ class Plot(NamedTuple):
     """Whether a figure gives both axes the same scale."""
     nodes: Any = None
     """The position of each node of the network, (n, 2). In the browser, users can click these nodes."""
+    fills_view: bool = False
+    """Whether the browser leaves out the other panel of the diagram, because this has its own view."""
 
     def labels(self, radius: float) -> tuple[list[Label], Any]:
         """Return the labels of a network whose nodes of size 1 have this radius, and its links, (k, 2, 2)."""
@@ -105,7 +109,8 @@ class Plot(NamedTuple):
             if mark.side in ("around", "on")
             for point, text in zip(mark.xy.tolist(), mark.texts, strict=False)
         ]
-        lines = [mark.xy for mark in self.marks if labels and mark.kind in ("line", "dashed", "dotted")]
+        lasting = [mark for mark in self.marks if not mark.is_transient]
+        lines = [mark.xy for mark in lasting if labels and mark.kind in ("line", "dashed", "dotted")]
         links = np.reshape([ends for line in lines for ends in pairwise(line.tolist())], (-1, 2, 2))
         return labels, links[np.isfinite(links).all(axis=(1, 2))]
 

@@ -12,17 +12,20 @@ from ....models.networks.topologies.watts_strogatz import WattsStrogatz
 from ...labels import plural, shortened
 from ...styles.node_link import layout
 from ...styles.style import BLUE, GREY, ORANGE, PURPLE, VERMILION
-from ...subjects.ledger_reasons import Reasons
+from ...subjects.ledger_reasons import Reasons, Vote
 from . import diagram
-from .plots import NAMED, Axis, Kind, Mark, Plot, ways
-from .shares import by_step
+from .entry_shares import MAX_DRAWN_SERVERS, entry_shares
+from .plots import Axis, Kind, Mark, Plot, ways
 
 if TYPE_CHECKING:
     from ....models.catalogue.price_ledger import PriceLedger
 
 __all__ = ["price_spread"]
 
-_NODES, _LINKS = 2_000, 5_000  # largest numbers that are drawn
+_LINKS = 5_000  # largest number that is drawn
+_MAX_LABELLED_SERVERS = 64
+_MAX_LINKS_WITH_VOTES = 250
+_UNDER_WAY = 0.6  # a vote that has not yet arrived ends at this share of its link
 _NEAR = 0.1  # while servers average, false prices with at most this relative error have smaller marks
 _STUB = 0.45  # length of each end of a link that wraps around a torus, in rows
 _STOP, _BAR = (
@@ -39,30 +42,35 @@ _LOOKS: dict[str, tuple[Kind, str, float]] = {  # the shapes differ too, for a p
     _NONE: ("dot", _PALE, 0.6),
     _TRAITOR: ("cross", VERMILION, 0.75),
 }
-_SHARES: dict[str, tuple[Kind, str]] = {
-    "true": ("line", BLUE),
-    "false": ("dashed", ORANGE),
-    "missing": ("dotted", GREY),
-}
 
 
 @diagram("Spreading prices", model="price-ledger", place=0, main=True)
 def price_spread(model: "PriceLedger") -> list[Plot]:
-    """Each mark shows a server's worst entry. The shares count only honest servers that are not witnesses."""
-    return [_network(model), _shares(model)] if model.network.n <= _NODES else [_shares(model)]
+    """Each mark shows a server's worst entry.
+
+    In small networks, dashed arrows are the prices that arrive in the next step. Solid arrows are the votes that a
+    server has counted under `quorum`, or the proof that it has accepted under `merkle`.
+    """
+    shares = entry_shares(model)
+    return [_network(model), shares] if model.network.n <= MAX_DRAWN_SERVERS else [shares]
 
 
 def _network(model: "PriceLedger") -> Plot:
     network, states = model.network, _states(model)
     where, links = _drawing(model)
     size = float(np.clip(9 / np.sqrt(network.n), 0.25, 1.5))
-    has_names = network.n <= NAMED and not all(str(label).isdigit() for label in network.node_labels)
+    has_names = network.n <= _MAX_LABELLED_SERVERS and not all(
+        str(label).isdigit() for label in network.node_labels
+    )
     reasons = Reasons(model)
 
     marks = [Mark("line", "", _PALE, links, size=0.35 * min(size, 1.2))]
     if model.prices and network.m <= _LINKS:
         marks += _mark_failed_claims(model, reasons, where, size)
-    if has_names:
+    if network.m <= _MAX_LINKS_WITH_VOTES:
+        marks += _mark_votes(model, reasons.find_counted_votes(), where, size, are_counted=True)
+        marks += _mark_votes(model, reasons.find_arriving_votes(), where, size, are_counted=False)
+    if network.n <= _MAX_LABELLED_SERVERS:
         names = [shortened(model.label(node), 16) for node in range(network.n)]
         marks.append(Mark("text", "", "", where, names, size, "around"))
     for state, (shape, colour, factor) in _LOOKS.items():
@@ -85,9 +93,35 @@ def _network(model: "PriceLedger") -> Plot:
         title += "\nToo many messages to show failed claims"
     elif reasons.unsigned:
         title += f"\n{plural(len(reasons.unsigned), 'traitor')} cannot sign a claim"
-    room = 0.16 if has_names else 0.1
+    room = 0.1 if isinstance(model.scenario.topology, Torus) else 0.08  # a torus has links beyond its border
+    if has_names:
+        room = 0.16
     x, y = (Axis.around("", coordinate, room, room) for coordinate in where.T)
-    return Plot(title, x, y, marks, scale=(1.0, 1.3), nodes=where)
+    return Plot(title, x, y, marks, scale=(1.0, 1.3), nodes=where, fills_view=True)
+
+
+def _mark_votes(
+    model: "PriceLedger", votes: list[Vote], where: NDArray[np.float64], size: float, *, are_counted: bool
+) -> list[Mark]:
+    """Return arrows for true and false votes. Those of counted votes touch their listeners."""
+    noun = "opinion" if model.scenario.mechanism.converges else "vote"
+    marks = []
+    for is_true, word, colour in ((True, "True", BLUE), (False, "False", ORANGE)):
+        links = [(vote.sender, vote.listener) for vote in votes if vote.is_true == is_true]
+        if not links:
+            continue
+        starts, ends = where[np.transpose(links)]
+        if isinstance(model.scenario.topology, Torus):
+            wraps = np.abs(ends - starts).max(axis=1) > 1
+            starts[wraps] = ends[wraps] + _STUB * np.sign(ends - starts)[wraps]
+
+        if are_counted:
+            mark = Mark("line", f"{word} {noun}, counted", colour, ways(starts, ends), arrows_to=1.4 * size)
+        else:
+            stops = starts + _UNDER_WAY * (ends - starts)
+            mark = Mark("dashed", f"{word} {noun}, under way", colour, ways(starts, stops), arrows_to=0.1)
+        marks.append(mark._replace(size=0.7 * size, is_transient=True))
+    return marks
 
 
 def _mark_failed_claims(
@@ -113,7 +147,7 @@ def _mark_failed_claims(
         angles = np.arctan2(along[:, 1], along[:, 0])
         across = half_bar * np.column_stack([-np.sin(angles), np.cos(angles)])
         points = np.concatenate([ways(starts, stops), ways(stops - across, stops + across)])
-        marks.append(Mark("line", name, colour, points, size=0.7 * min(size, 1.2)))
+        marks.append(Mark("line", name, colour, points, size=0.7 * min(size, 1.2), is_transient=True))
     return marks
 
 
@@ -155,15 +189,3 @@ def _drawing(model: "PriceLedger") -> tuple[NDArray[np.float64], NDArray[np.floa
     outwards = _STUB * np.sign(ends - starts)[wraps]
     stubs = ways(starts[wraps], starts[wraps] - outwards), ways(ends[wraps], ends[wraps] + outwards)
     return where, np.concatenate([ways(starts[~wraps], ends[~wraps]), *stubs])
-
-
-def _shares(model: "PriceLedger") -> Plot:
-    columns = model.step_columns()
-    percents = {kind: 100 * columns[f"{kind}_share"] for kind in _SHARES}
-    marks = [
-        Mark(line, f"{kind.capitalize()} entries", colour, by_step(percents[kind]))
-        for kind, (line, colour) in _SHARES.items()
-    ]
-    now = [f"{share[-1]:.0f} % {kind}" for kind, share in percents.items() if np.isfinite(share[-1])]
-    steps = Axis("Step", 0, 1.03 * max(model.clock, 10), counts=True)
-    return Plot(", ".join(now) or "No entries to learn", steps, Axis("Share of entries (%)", -3, 105), marks)

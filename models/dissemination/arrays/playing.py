@@ -82,6 +82,7 @@ def _play_records(task: Task, servers: Servers, truth: Truth, claims: Claims) ->
     rows, is_at_rest = tally_spread(truth, spread, servers.first_round, servers.max_rounds)
     tallies = list(map(Tally._make, rows))
     history = _write_history(task, claims, spread.entries, tallies, int(spread.messages.sum()), is_at_rest)
+    history.recorded_at = spread.recorded_at.take(truth.learners, axis=1).T
 
     if not history.is_tested:  # unless a false price has reached a learner
         is_heard = task.is_learner[task.network.rows]

@@ -4,7 +4,7 @@ The judge needs the servers' entries and the clients' results. If servers can li
 are judged.
 """
 
-from collections.abc import Collection, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from math import ceil
 
@@ -76,6 +76,10 @@ class Account:
         The entries of each server, by node: time, position and command, in order of time.
     ledgers
         The ledgers that are judged, by node: the commands in the order of their positions.
+    faulty
+        The servers that can fail, and may thus have lost entries that they had made.
+    name_client
+        A function that returns the name of the client at a node.
     """
 
     answers: stores.Account
@@ -84,6 +88,8 @@ class Account:
     liars: Container[int]
     entered: Sequence[Collection[tuple[float, int, Command | None]]]
     ledgers: Mapping[int, Sequence[Command | None]]
+    faulty: Container[int] = ()
+    name_client: Callable[[int], str] = "node {}".format
 
     @property
     def idle(self) -> bool:
@@ -113,12 +119,32 @@ def _agreement(account: Account) -> Judgement:
     made = [
         next(time for time, index, _ in account.entered[node] if index == place) for node in found.witnesses
     ]
-    return replace(found, step=ceil(max(made)))
+    step = ceil(max(made))
+
+    holders = tuple(_find_reliable_holder(account, node, place, step) for node in found.witnesses)
+    clauses = []
+    for node in holders:
+        verb = "had committed" if node in account.faulty else "has"
+        entry = stores.describe_entry(account.ledgers[node][place], account.name_client)
+        clauses.append(f"server {node} {verb} {entry}")
+    return replace(found, step=step, reason=f"entry {place} differs: {', but '.join(clauses)}", named=holders)
+
+
+def _find_reliable_holder(account: Account, node: int, place: int, step: int) -> int:
+    """Return a server that had made the same entry as `node` by a step, and cannot have lost it; or else `node`."""
+    entry = account.ledgers[node][place]
+    for other in (node, *account.ledgers):
+        ledger = account.ledgers[other]
+        if other in account.faulty or len(ledger) <= place or ledger[place] != entry:
+            continue
+        if any(index == place and time <= step for time, index, _ in account.entered[other]):
+            return other
+    return node
 
 
 def _validity(account: Account) -> Judgement:
     invented = (
-        (time, node, f"no client asked for {stores.describe_entry(command)}")
+        (time, node, f"no client asked for {stores.describe_entry(command, account.name_client)}")
         for node in account.ledgers
         for time, _, command in account.entered[node]
         if command is not None and command not in account.asked and command.client not in account.liars
@@ -141,8 +167,9 @@ def _wrong_places(account: Account) -> Iterator[tuple[float, int, str]]:
                 entries.append(command)
                 continue
             elif entries[place] != command:
-                old = stores.describe_entry(entries[place])
-                reason = f"entry {place} was {old}, and was replaced by {stores.describe_entry(command)}"
+                old = stores.describe_entry(entries[place], account.name_client)
+                new = stores.describe_entry(command, account.name_client)
+                reason = f"entry {place} was {old}, and was replaced by {new}"
             else:
                 continue
             yield time, node, reason
@@ -161,7 +188,7 @@ def _durability(account: Account) -> Judgement:
     if not lost:
         return Judgement(Status.HELD, vacuous=not answered)
     clients = tuple(dict.fromkeys(command.client for command in lost))
-    commands = ", ".join(map(stores.describe_entry, lost))
+    commands = ", ".join(stores.describe_entry(command, account.name_client) for command in lost)
     return Judgement(
         Status.VIOLATED,
         step=ceil(min(answered[command][0] for command in lost)),

@@ -536,7 +536,7 @@ QUANTITIES = {
         r["hashes_max"] - c["hashes_max"],
         r.s.keys / c.s.keys,
     ],
-    "patience-pays": lambda r, c: [r["utility"], c["utility"]],
+    "patience-pays": lambda r, c: [c["utility"]],
     "stubborn-pair": lambda r, c: [*r.model.gains(), *c.model.gains()],
     "two-bluffers": lambda r, c: [
         r["traitor_gain"],
@@ -569,7 +569,7 @@ QUANTITIES = {
         c["partner_share"],
     ],
     "stingy-proposers": lambda r, c: [r["round"], 1 - r.s.generosity],
-    "random-traders": lambda r, c: [r["efficiency"], c["efficiency"]],
+    "random-traders": lambda r, c: [c["efficiency"]],
     "broken-deals": lambda r, c: [
         r["efficiency"],
         c["efficiency"],

@@ -3,6 +3,7 @@ from typing import Any
 
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.scenes import named
 from accord.analysis.browser.verdict_panel import VerdictPanel
 from accord.models.catalogue import models
 
@@ -34,16 +35,16 @@ def test_violations_name_their_witnesses(rendered: Callable[..., Any]) -> None:
     )
     every = rendered(VerdictPanel(playback, 0, lambda step: None))()
     judgement = playback.model.verdict["agreement"]
-    named = " and ".join(playback.model.label(node) for node in judgement.witnesses[:5])
+    parties = " and ".join(playback.model.label(node) for node in judgement.witnesses[:5])
     assert any(
-        f"violated at step {judgement.step}: {judgement.reason} (see parties {named})"
+        f"violated at step {judgement.step}: {judgement.reason} (see parties {parties})"
         in each.unsafe_innerHTML
         for each in every
         if hasattr(each, "unsafe_innerHTML")
     )
 
 
-def test_with_deals_only_violations_are_unfolded(rendered: Callable[..., Any]) -> None:
+def test_all_tiles_are_folded_below_the_names_of_the_violations(rendered: Callable[..., Any]) -> None:
     def names(widget: Any) -> list[str]:
         name = (getattr(widget, "attributes", None) or {}).get("data-property")
         return (
@@ -54,5 +55,13 @@ def test_with_deals_only_violations_are_unfolded(rendered: Callable[..., Any]) -
     playback = Playback(models["settlement"], Address("settlement", settings, seed=1, step=5))
     every = rendered(VerdictPanel(playback, 0, lambda step: None))()
     (folded,) = (names(widget) for widget in every if getattr(widget, "tag", "") == "details")
-    assert folded == ["agreement", "conservation", "soundness", "termination"]
-    assert names(every[0]) == ["validity", "balance", *folded]
+    assert sorted(folded) == ["agreement", "balance", "conservation", "soundness", "termination", "validity"]
+    assert names(every[0]) == folded
+    assert ["Verdict: validity, balance violated"] in [getattr(widget, "children", None) for widget in every]
+
+
+def test_the_verdict_names_the_server_that_has_kept_its_disk() -> None:
+    verdict = Playback(models["servers"], named("lost-disk").side.address.at(53)).model.verdict
+    assert (
+        "server 1 has a write of 1 to key 0 (command 0 from client 0) (see servers 2 and 1)" in verdict.text
+    )

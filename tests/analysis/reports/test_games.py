@@ -33,3 +33,17 @@ def test_theory_says_if_no_deal_was_possible() -> None:
     words, _ = played(Reply(Answer.LEAVE), "pie(reservation=0.6)")
     assert words[0].startswith("No deal: a party left")
     assert words[1].startswith("Theory: no deal was possible")
+
+
+def test_an_accepted_offer_has_the_same_round_in_the_question_and_in_the_result() -> None:
+    questions = []
+
+    def answer_turn(turn: Turn) -> str:
+        questions.append(decision(turn))
+        return turn.answer(Reply(Answer.ACCEPT if len(questions) == 3 else 99))
+
+    with played_by(answer_turn):
+        model = Negotiation(domain="pie", deadline=10, tactic="person").run()
+    assert questions[-1].startswith("Round 4 of 10. Accepting")
+    assert "A counter-offer would open round 5." in questions[-1]
+    assert conclusion(model)[0].startswith("Deal in round 4:")

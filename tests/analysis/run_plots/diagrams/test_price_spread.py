@@ -1,6 +1,7 @@
 """The diagram of a price ledger marks each server by what it has recorded."""
 
 import numpy as np
+import pytest
 from accord.analysis.run_plots.diagrams import diagrams
 from accord.models import PriceLedger
 
@@ -9,7 +10,7 @@ ENDS = {"witnesses": [0], "traitors": 1, "placement": "last", "rng": 1}
 
 
 def marked(model):
-    servers = [mark for mark in plots(model)[0].marks if mark.texts]
+    servers = [mark for mark in plots(model)[0].marks if mark.texts and mark.name]
     return {mark.name: [text.split()[1] for text in mark.texts] for mark in servers}
 
 
@@ -71,3 +72,38 @@ def test_the_title_says_when_failed_claims_are_omitted(monkeypatch):
     monkeypatch.setattr("accord.analysis.subjects.ledger_reasons._MAX_REPEATED_MESSAGES", 0)
     assert "Too many messages" in write_title("merkle")
     assert "Too many messages" not in write_title("quorum")
+
+
+def open_first_scene():
+    return PriceLedger(network="grid(rows=6, columns=6)", traitors=6, rng=138)
+
+
+def test_arrows_show_how_server_13_is_deceived():
+    def list_senders(name, reach):
+        network, _ = plots(model)
+        (mark,) = (mark for mark in network.marks if mark.name == name)
+        starts, stops, _ = mark.xy.reshape(-1, 3, 2).transpose(1, 0, 2)
+        leads_there = np.isclose(starts + (stops - starts) / reach, network.nodes[13]).all(axis=1)
+        return sorted(network.nodes.tolist().index(start) for start in starts[leads_there].tolist())
+
+    model = open_first_scene()
+    model.run_for(2)
+    assert list_senders("False vote, counted", 1) == [7]
+    assert list_senders("False vote, under way", 0.6) == [14]
+    assert list_senders("True vote, under way", 0.6) == [12]
+    model.step()
+    assert list_senders("False vote, counted", 1) == [7, 14]
+    assert list_senders("True vote, counted", 1) == [12]
+    assert [label.text for label in plots(model)[0].labels(7)[0]] == [str(node) for node in range(36)]
+
+
+@pytest.mark.parametrize("uses_arrays", [False, True])
+def test_the_verdict_names_the_victim_that_the_picture_shows_at_its_step(monkeypatch, uses_arrays):
+    monkeypatch.setattr("accord.models.catalogue.price_ledger.are_arrays_worthwhile", lambda *_: uses_arrays)
+    early = open_first_scene()
+    early.run_for(2)
+    assert marked(early)["False price"] == ["14"]
+
+    model = open_first_scene().run()
+    assert model.verdict.text.count("at step 2:") == model.verdict.text.count("(see server 14)") == 2
+    assert model.recorded().run["affected"] == "agreement: 13; validity: 13"
