@@ -88,7 +88,7 @@ class _Bench:
     set_sweep: Callable[[SmallSweep | None], None]
     scene: Scene | None
     habits: Habits
-    load_edits: Callable[[], None]
+    load_edits: Callable[[], None] = lambda: None
 
 
 @solara.component
