@@ -34,14 +34,14 @@ class BoundedConfidence(Rule):
 
     @field_validator("epsilon", mode="wrap")
     @classmethod
-    def _for_each_party(cls, given: Any, usual: Any) -> Any:
+    def _parse_bounds(cls, given: Any, usual: Any) -> Any:
         numbers = numbers_in(given)
         if numbers is not None and not is_of_accord(cls):  # `facing` would replace the user's rule
             raise InputError("a derived rule cannot have a bound for each party; give one number")
         return numbers or usual(given)
 
     @field_serializer("epsilon", mode="wrap")
-    def _plain(self, value: Any, usual: Any) -> Any:
+    def _serialise_bounds(self, value: Any, usual: Any) -> Any:
         return serialised(value, usual)
 
     @property

@@ -40,7 +40,7 @@ def _run_copy(playback: Playback, cancelled: Event) -> int | None:
     end = thread_time() + _EFFORT
     if isinstance(playback.model, Averaging) and (batch := playback.model.leaping_copy()):
         while thread_time() < end and not cancelled.wait(_PART):
-            batch.advance(batch.stride())
+            batch.advance(batch.choose_stride())
             if not batch.running:
                 return batch.steps(0)
     else:

@@ -213,6 +213,8 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Batch.judgements": Wrapper(
             "opinions:judgements", "accord.models.opinions.judge.judge(batch.build_account_for_judge(run))"
         ),
+        "Batch.stride": Alias("choose_stride"),
+        "Batch.thresholds": Alias("compute_thresholds"),
         "Batch.violations": Wrapper(
             "opinions:violations", "accord.models.opinions.judge.judge(batch.build_account_for_judge(run))"
         ),
@@ -220,7 +222,12 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "models.opinions.engine": {
         "Opinions.hull": Wrapper("opinions:hull", "Opinions.low and Opinions.high before the first step"),
-        "Opinions.move": Wrapper("opinions:move", "Opinions.moves"),
+        "Opinions.keep": Alias("keep_runs"),
+        "Opinions.lies": Alias("measure_lies"),
+        "Opinions.move": Wrapper("opinions:move", "Opinions.measure_moves"),
+        "Opinions.moves": Alias("measure_moves"),
+        "Opinions.quiet": Alias("are_absorbed"),
+        "Opinions.state": Alias("get_opinions_after"),
     },
     "models.opinions.judge": {
         "Account": Arguments(
@@ -231,10 +238,14 @@ NAMES: dict[str, dict[str, Entry]] = {
         ),
     },
     "models.opinions.layout": {"Layout.joined": Keywords({"matrices": "weights"})},
+    "models.opinions.meetings": {"together": Alias("group_independent_meetings")},
+    "models.opinions.random_contacts": {"RandomContacts.quiet": Alias("are_absorbed")},
     "models.opinions.setup": {
+        "OpinionScenario": Alias("models.catalogue.averaging:AveragingScenario"),
         "initial_settings": Alias("draw_initial_settings"),
         "same_in_all_runs": Alias("build_fixed_network_and_weights"),
     },
+    "models.opinions.stepped": {"WeightedModel": Alias("models.catalogue.averaging:Averaging")},
     "models.parties.joining": {
         "innermost": Alias("models.networks.topologies._base:find_innermost_topology")
     },

@@ -28,7 +28,7 @@ disagreement_vector = property(lambda model: model.opinions - model._batch.opini
 
 def _move(self: Opinions) -> Values:
     runs = np.arange(len(self.mean))
-    return self.moves(np.full_like(runs, self.measures.shape[1] - 1), runs)
+    return self.measure_moves(np.full_like(runs, self.measures.shape[1] - 1), runs)
 
 
 move = property(_move)

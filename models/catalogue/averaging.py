@@ -50,7 +50,7 @@ from ..opinions.equal_weights import EqualWeights
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, build_fixed_network_and_weights, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
-from ..opinions.stepped import SteppedRun, WeightedModel, initialise_agents_and_read_opinions
+from ..opinions.stepped import SteppedRun, initialise_agents_and_read_opinions
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
@@ -314,37 +314,42 @@ class Averaging(AgreementModel[AveragingScenario]):
     outcomes = OUTCOMES
     step_outcomes = STEP_OUTCOMES
     party_outcomes = PARTY_OUTCOMES
-    stage: Stage[WeightedModel] | None = None
+    stage: Stage["Averaging"] | None = None
     """The acting agents, if the rule or the conduct is a class of agents."""
 
     def setup(self) -> None:
         """Build the network, place the traitors and draw the initial opinions."""
         scenario = self.scenario
-        candidates = draw_initial_settings(scenario, self.seed)
         has_acting_agents = bool(find_parts_with_agents(scenario, scenario.rule))
-        if len(candidates) > 1 and has_acting_agents:  # agents cannot share a batch
-            places = [candidate.traitors for candidate in candidates]
-            worst = find_worst_placement(
-                self, candidates[0].network, places, lambda run: _measure_harm(run._batch, 0)
-            )
-            candidates = [candidates[worst]]
-        elif len(candidates) > 1:
-            trial = _build_batch(scenario, candidates, frozenset())
-            trial.run()
-            worst = _find_worst_run(trial, range(len(candidates)))
-            candidates = [draw_initial_settings(scenario, self.seed)[worst]]
-
-        (setting,) = candidates
+        setting = self._choose_setting(has_acting_agents=has_acting_agents)
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
 
         if has_acting_agents:
             names = ReservedNames(("heard", "weights"), ("settles",), warns=self.issues_warnings)
             self.stage = Stage(self, scenario.rule, scenario.traitors, names)
-            setting = replace(
-                setting, opinions=initialise_agents_and_read_opinions(self.stage, setting.opinions)
-            )
+            opinions = initialise_agents_and_read_opinions(self.stage, setting.opinions)
+            setting = replace(setting, opinions=opinions)
         self._setting = setting
+
+    def _choose_setting(self, *, has_acting_agents: bool) -> Setting:
+        """Return the initial state of the run, with the most harmful candidate placement of the traitors."""
+        candidates = draw_initial_settings(self.scenario, self.seed)
+        if len(candidates) == 1:
+            return candidates[0]
+
+        if has_acting_agents:  # agents cannot share a batch
+            places = [candidate.traitors for candidate in candidates]
+            worst = find_worst_placement(
+                self, candidates[0].network, places, lambda run: _measure_harm(run._batch, 0)
+            )
+            return candidates[worst]
+
+        trial = _build_batch(self.scenario, candidates, frozenset())
+        trial.run()
+        worst = _find_worst_run(trial, range(len(candidates)))
+        # the trial has used the candidates' generators, so the run needs new ones
+        return draw_initial_settings(self.scenario, self.seed)[worst]
 
     def advance(self) -> None:
         """Make one synchronous step."""
@@ -419,10 +424,10 @@ class Averaging(AgreementModel[AveragingScenario]):
                 model.step()
                 batch = model._batch
             else:
-                batch.advance(batch.stride(most - before))
+                batch.advance(batch.choose_stride(most - before))
             quotes = model.mean_quotes[self.traitors]
             for step in range(batch.steps(0) - before):
-                states.append(batch.opinions.state(step, 0).copy())
+                states.append(batch.opinions.get_opinions_after(step, 0).copy())
                 states[-1][self.traitors] = quotes
         return np.stack(states)
 
@@ -521,7 +526,7 @@ def _build_batch(
     scenario: AveragingScenario,
     settings: Sequence[Setting],
     record: frozenset[Detail],
-    stage: Stage[WeightedModel] | None = None,
+    stage: Stage[Averaging] | None = None,
 ) -> Batch:
     """Return one simulation of several runs, at its start."""
     conserves = None if settings[0].network.directed else scenario.weights.conserves_average

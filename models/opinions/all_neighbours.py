@@ -18,10 +18,11 @@ Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
 
 _NOTHING: Mapping[str, Values] = {}
-_CROWD = 500  # number of neighbours from which numpy sorts their opinions faster than the compiled loop
-_PADDING = (
-    5_000  # number of opinions that take less time than another search for vectors, such as geometric medians
+_MAX_DEGREE_IN_LOOP = (
+    500  # number of neighbours from which numpy sorts their opinions faster than the compiled loop
 )
+# Number of opinions that take less time than another search for vectors, such as geometric medians
+_CHEAP_PADDING = 5_000
 
 
 class AllNeighbours:
@@ -40,16 +41,19 @@ class AllNeighbours:
         complete: Sequence[int],
         joined: bool,
     ) -> None:
-        self._rule, self._layout, self._complete = rule, layout, complete
+        self._rule = rule
+        self._layout = layout
+        self._complete = complete
         self._orders: dict[int, Indices] = {}  # the parties of complete runs in the order of their opinions
         # a rule for vectors sees numbers as vectors with one coordinate
         self._adds_axis = rule.coordinates is Coordinates.TOGETHER and not joined
+
         self._neighbourhoods: Neighbourhoods | Crowd | None = None
         if len(complete) < layout.runs:
             matrix = layout.joined(matrices)
             columns = layout.runs if layout.is_shared else 1
             listener, column = np.divmod(replaced.said_to, columns)
-            cheap = _PADDING if rule.coordinates is Coordinates.TOGETHER else 0
+            cheap = _CHEAP_PADDING if rule.coordinates is Coordinates.TOGETHER else 0
             lies = listener, replaced.links, column
             self._neighbourhoods = (
                 Crowd(layout.n, matrix.other, columns, *lies)
@@ -77,15 +81,21 @@ class AllNeighbours:
             after: Values = states[1]
         else:
             after = before.copy()
-            self._collect(before, after, said, extras)
+            self._apply_rule_to_buckets(before, after, said, extras)
+
         for run in self._complete:
-            opinions = self._layout.by_run(before)[:, run]
-            ranked = opinions[self._orders[run]] if run in self._orders else opinions
-            if run not in self._orders or (ranked[1:] < ranked[:-1]).any():
-                self._orders[run] = np.argsort(opinions, kind="stable")  # a step rarely changes the order
-                ranked = opinions[self._orders[run]]
-            self._layout.by_run(after)[self._orders[run], run] = self._rule.on_complete_network(ranked)
+            self._update_complete_run(before, after, run)
         return after
+
+    def _update_complete_run(self, before: Values, after: Values, run: int) -> None:
+        """Apply the rule's fast form for complete networks, which needs the opinions in ascending order."""
+        opinions = self._layout.by_run(before)[:, run]
+        ranked = opinions[self._orders[run]] if run in self._orders else opinions
+        if run not in self._orders or (ranked[1:] < ranked[:-1]).any():
+            self._orders[run] = np.argsort(opinions, kind="stable")  # a step rarely changes the order
+            ranked = opinions[self._orders[run]]
+
+        self._layout.by_run(after)[self._orders[run], run] = self._rule.on_complete_network(ranked)
 
     @cached_property
     def has_loop(self) -> bool:
@@ -98,9 +108,10 @@ class AllNeighbours:
             return False
         if not self._rule.ranks_opinions:
             return True
+
         # the loop sorts by insertion, so its time for a party grows with the square of the number of neighbours
         degrees = np.diff(self._neighbourhoods.indptr).astype(np.float64)
-        return bool(degrees @ degrees <= _CROWD * degrees.sum())
+        return bool(degrees @ degrees <= _MAX_DEGREE_IN_LOOP * degrees.sum())
 
     def fill(self, states: Values, said: Values) -> None:
         """Compute all states after the first one with a compiled loop."""
@@ -110,14 +121,18 @@ class AllNeighbours:
         assert isinstance(links, Neighbourhoods)
         updates(*form(self._rule), self._layout.n, *links.short, links.weights, links.said_at, said, states)
 
-    def _collect(self, before: Values, after: Values, said: Values, extras: Mapping[str, Values]) -> None:
+    def _apply_rule_to_buckets(
+        self, before: Values, after: Values, said: Values, extras: Mapping[str, Values]
+    ) -> None:
         """Apply the rule to arrays of the opinions that the parties hear."""
         if self._neighbourhoods is None:
             return
+
         for bucket in self._neighbourhoods.buckets:
-            heard = before[bucket.neighbours]
+            heard = before[bucket.neighbours]  # (neighbours, listeners, columns)
             heard[bucket.silent] = np.nan
             heard[bucket.places] = said[bucket.lies]
+
             own = before[bucket.hearers]
             more = {name: values[bucket.hearers] for name, values in extras.items()}
             if self._adds_axis:

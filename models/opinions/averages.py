@@ -31,6 +31,8 @@ class Averages:
             after: Values = (self._matrix @ before[:, 0])[:, None]
         else:
             after = self._matrix @ before
+
+        # the product has used true opinions everywhere, so correct it on the links that carry something else
         if len(said):
             flat = before.reshape(-1)
             # a listener that hears nothing gives the speaker's weight to its own opinion
@@ -48,7 +50,8 @@ class Averages:
         from .loops import averages
 
         assert not isinstance(self._matrix, EqualWeights)
-        indptr, indices = (each.astype(np.intp) for each in (self._matrix.indptr, self._matrix.indices))
+        indptr = self._matrix.indptr.astype(np.intp)
+        indices = self._matrix.indices.astype(np.intp)
         replaced = self._said_by, self._said_to, self._weights, said
         averages(indptr, indices, self._matrix.data, *replaced, states)
 

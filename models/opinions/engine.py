@@ -1,19 +1,32 @@
 """The array engine: it updates the opinions of many runs at once, with one rule and one conduct of traitors.
 
-The opinions of all runs are one array, whose arrangement `Layout` explains. All runs make a step together. `Averages`
-updates the opinions under linear rules, and `AllNeighbours` under other rules in which parties hear all their
-neighbours. If parties hear random neighbours, `RandomContacts` updates the opinions.
+**State.** The opinions of all parties in all runs are one array, whose arrangement `Layout` explains. A traitor's entry
+is its true opinion. Its lies are kept apart as quotes, with one quote for each honest listener.
+
+**One step.** All runs make a step together:
+
+1. If the network is dynamic, its links change.
+2. The conduct chooses the traitors' quotes. NaN means silence.
+3. `Replacements` lists what listeners hear instead of a current opinion: a quote, or an old opinion on a link with a
+   delay. These numbers are called `said`.
+4. The rule computes the next state. If parties hear all their neighbours, `Averages` applies a linear rule, and
+   `AllNeighbours` any other. If they hear random neighbours, `RandomContacts` applies it.
+5. `Statistics` measures the honest opinions. `Batch` uses the results to decide which runs are over.
 
 If the next opinions depend only on the current ones, `leap` makes several steps at once, and computes the statistics of
 all of them together. Long runs of few parties are then much faster. With numba, compiled loops make these steps.
 
-The results of a run are the same to the last bit, no matter which other runs are in the array. To ensure this, sums
-over neighbours and nodes use a fixed order that does not depend on the width of the array.
+**Invariants.** The results of a run are the same to the last bit, whichever other runs are in the array. To ensure
+this, each run has its own random numbers, and sums use an order that does not depend on the width of the array.
+
+A new rule is one file in `agents/opinions/rules`, and needs no change here. A new way to meet belongs in `Meetings`.
+
+In the shapes of arrays, n counts the nodes of a run, R the runs, and s the steps of the latest `step` or `leap`.
 """
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -32,12 +45,23 @@ from .replacements import Replacements
 from .setup import Setting
 from .statistics import Statistics
 
-__all__ = ["Opinions", "Setting"]
+__all__ = ["Lies", "Opinions", "Setting"]
 
 Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
 
-_CALLS = 300  # microseconds for numpy's calls in a step, in addition to about one for each party
+_STEP_OVERHEAD = 300  # microseconds for numpy's calls in a step, in addition to about one for each party
+
+
+class Lies(NamedTuple):
+    """How the traitors' quotes differed from their own opinions in the last steps."""
+
+    lied: NDArray[np.bool_]
+    """Whether a traitor stayed silent or quoted another opinion than its own, (s, R)."""
+    sizes: Values
+    """The greatest difference between a quote and the traitor's own opinion, (s, R)."""
+    silent: NDArray[np.int64]
+    """Number of listeners that heard nothing in each of these steps, (R,)."""
 
 
 class Opinions:
@@ -65,67 +89,75 @@ class Opinions:
         self, settings: Sequence[Setting], rule: Rule, conduct: Conduct, *, joined: bool = False
     ) -> None:
         self._settings = list(settings)
-        self._rule, self._conduct, self._joined = rule, conduct, joined
-        if conduct.needs_briefing:
-            self._conduct = conduct.under(str(rule))
+        self._rule = rule
+        self._conduct = conduct.under(str(rule)) if conduct.needs_briefing else conduct
+        self._joined = joined
         self._needs = rule.needs()
-        self._openings = np.stack([each.opinions for each in settings], axis=1)
-        networks = [each.network for each in settings]
-        self.is_changing = any(each.changes is not None for each in networks)
-        self.longest_delay = max(
-            0 if each.delays is None else int(each.delays.max(initial=0)) for each in networks
-        )
-        # the opinions before the current ones, oldest first
-        self._past = [self._openings] * self.longest_delay
-        self._is_fast = False  # whether to use compiled loops
-        self._place(self._openings.copy())
+
+        networks = [setting.network for setting in settings]
+        delays = [int(network.delays.max(initial=0)) for network in networks if network.delays is not None]
+        self.longest_delay = max(delays, default=0)
+        self.is_changing = any(network.changes is not None for network in networks)
+
+        self._openings = np.stack([setting.opinions for setting in settings], axis=1)
+        self._past = [self._openings] * self.longest_delay  # earlier opinions, oldest first
+        self._is_compiled = False  # whether to use compiled loops
+        self._arrange_runs(self._openings.copy())
         self._before = self._state  # the state before the last step
         self._states: Values | None = None  # all states from the first to the last step of `leap`
+
         self.quotes = self.honest_quotes = np.full(len(self.runs), np.nan)
         self.restless = np.zeros((1, len(settings)), dtype=bool)
-        self._measure()
-        self._hull_low, self._hull_high = self.low, self.high
+        self._update_statistics()
+        self._hull_low, self._hull_high = self.low, self.high  # the range of the initial honest opinions
 
-    def _place(self, now: Values, mass: Values | None = None) -> None:
+    def _arrange_runs(self, now: Values, mass: Values | None = None) -> None:
         """Arrange the runs in the state, and prepare the updates of their opinions.
 
         `mass` is the mass of each party, (n, R), for rules with the contact "push".
         """
-        settings, rule = self._settings, self._rule
-        networks, matrices = [each.network for each in settings], [each.matrix for each in settings]
-        self._layout = layout = Layout(networks)
-        self._state = layout.state(now)
-        self.honest = np.ones(now.shape, dtype=np.bool_)
-        for run, each in enumerate(settings):
-            self.honest[each.traitors, run] = False
-        self._statistics = Statistics(layout, self.honest)
-        self._replaced = replaced = Replacements(
-            layout,
-            [setting.traitors for setting in settings],
-            self.honest,
-            has_chains=rule.contact is Contact.CHAIN,
-        )
-        self.runs, self.speakers, self.listeners = replaced.runs, replaced.speakers, replaced.listeners
-        lies = np.bincount(self.runs, minlength=layout.runs)
-        self._luck = [(each.luck, int(number)) for each, number in zip(settings, lies, strict=True)]
+        settings = self._settings
+        self._layout = Layout([setting.network for setting in settings])
+        self._state = self._layout.state(now)
 
+        self.honest = np.ones(now.shape, dtype=np.bool_)
+        for run, setting in enumerate(settings):
+            self.honest[setting.traitors, run] = False
+        self._statistics = Statistics(self._layout, self.honest)
+
+        traitors = [setting.traitors for setting in settings]
+        has_chains = self._rule.contact is Contact.CHAIN
+        self._replaced = Replacements(self._layout, traitors, self.honest, has_chains=has_chains)
+        self.runs = self._replaced.runs
+        self.speakers = self._replaced.speakers
+        self.listeners = self._replaced.listeners
+        self._quotes_per_run: list[int] = np.bincount(self.runs, minlength=len(settings)).tolist()
+
+        self._prepare_updates(mass)
+
+    def _prepare_updates(self, mass: Values | None) -> None:
+        """Create the objects that apply the rule to the state."""
+        settings, rule, layout, replaced = self._settings, self._rule, self._layout, self._replaced
         self._complete: list[int] = []  # the runs with a fast form of the rule
         has_fast_form = type(rule).on_complete_network is not Rule.on_complete_network
         if has_fast_form and self.honest.all() and not self.longest_delay:
-            self._complete = [run for run, each in enumerate(networks) if is_complete(each)]
+            self._complete = [run for run, setting in enumerate(settings) if is_complete(setting.network)]
+
         self._averages: Averages | None = None
         self._neighbours: AllNeighbours | None = None
-        self._contacts: RandomContacts | None = None
+        matrices = [setting.matrix for setting in settings]
         if rule.contact is Contact.ALL and rule.is_linear:
             self._averages = Averages(layout, matrices, replaced)
         elif rule.contact is Contact.ALL:
             self._neighbours = AllNeighbours(rule, layout, matrices, replaced, self._complete, self._joined)
+
+        # a random rule that hears all neighbours needs the contacts too, but only for `are_absorbed`
+        self._contacts: RandomContacts | None = None
         if rule.is_random():
             honest = layout.state(self.honest).ravel()
             mass = None if mass is None else layout.state(mass).ravel()
-            odds = (
-                Odds.of(settings, layout) if rule.uses_weights and rule.contact is not Contact.ALL else None
-            )
+            has_odds = rule.uses_weights and rule.contact is not Contact.ALL
+            odds = Odds.of(settings, layout) if has_odds else None
             self._contacts = RandomContacts(
                 rule, layout, honest, replaced.said_by, replaced.said_to, mass, odds
             )
@@ -146,34 +178,39 @@ class Opinions:
         """Make one step. `clock` is the number of the step, counted from 1."""
         if self.is_changing:
             self._change_links()
-        self._quote(clock)
+        self._update_quotes(clock)
         said = self._replaced.opinions(self.quotes, self._past)
+
         before = self._state
-        self._is_fast = is_worthwhile(before.size + _CALLS, Loops.OPINIONS)
-        self._state = self._next(before, said, self._before)
-        self._before, self._states = before, None
+        self._is_compiled = is_worthwhile(before.size + _STEP_OVERHEAD, Loops.OPINIONS)
+        self._state = self._compute_next_state(before, said, self._before)
+        self._before = before
+        self._states = None
+
         if self._past:
             self._past = [*self._past[1:], self._layout.by_run(before).copy()]
-        self._measure()
+        self._update_statistics()
 
-    def _next(self, before: Values, said: Values, earlier: Values) -> Values:
+    def _compute_next_state(self, before: Values, said: Values, earlier: Values) -> Values:
         """Return the next state, given the present one, the replaced opinions, and the state one step earlier."""
         if self._averages is not None:
             return self._averages.step(before, said)
+
         if self._neighbours is not None:
-            extras = self._extras(earlier) | self._drawn()
-            return self._neighbours.step(before, said, extras, is_compiled=self._is_fast)
+            extras = self._collect_extras(earlier) | self._draw_luck()
+            return self._neighbours.step(before, said, extras, is_compiled=self._is_compiled)
+
         assert self._contacts is not None
-        extras = {name: values.reshape(-1) for name, values in self._extras(earlier).items()}
+        extras = {name: values.reshape(-1) for name, values in self._collect_extras(earlier).items()}
         after = self._contacts.step(
-            before.reshape(-1), self._chances, said, extras, is_compiled=self._is_fast
+            before.reshape(-1), self._generators, said, extras, is_compiled=self._is_compiled
         )
         return after.reshape(before.shape)
 
     @property
     def memory(self) -> int:
         """Number of earlier states that the next opinions depend on, in addition to the current one."""
-        return self.longest_delay + ("previous" in self._needs)
+        return self.longest_delay + 1 if "previous" in self._needs else self.longest_delay
 
     @property
     def can_leap(self) -> bool:
@@ -186,47 +223,59 @@ class Opinions:
 
     def leap(self, clock: int, steps: int) -> None:
         """Make several steps, with the same results as `step`. `clock` is the number of the first one."""
-        self._quote(clock)
+        self._update_quotes(clock)
         self.restless = np.concatenate([self.restless, np.zeros((steps - 1, self._layout.runs), dtype=bool)])
+
         states = np.empty((steps + 1, *self._state.shape))
         states[0] = self._state
-        self._is_fast = is_worthwhile(steps * (self._state.size + _CALLS), Loops.OPINIONS)
+        self._is_compiled = is_worthwhile(steps * (self._state.size + _STEP_OVERHEAD), Loops.OPINIONS)
         with np.errstate(over="ignore", invalid="ignore"):  # some runs diverge before the last step
-            self._continue(states)
-            self._states, self._before, self._state = states, states[-2], states[-1]
+            self._fill_states(states)
+            self._states = states
+            self._before = states[-2]
+            self._state = states[-1]
             self.honest_quotes = states[-2].reshape(-1)[self._replaced.said_by]
-            self._measure()
+            self._update_statistics()
 
-    def _continue(self, states: Values) -> None:
+    def _fill_states(self, states: Values) -> None:
         """Compute the states after the first one. Runs often end in a cycle of one or two states."""
         updates, said = self._averages or self._neighbours, self.quotes
         assert updates is not None
-        if self._is_fast and updates.has_loop:
+        if self._is_compiled and updates.has_loop:
             updates.fill(states, said)
             return
+
         for step in range(1, len(states)):
             if step > 2 and np.array_equal(states[step - 1], states[step - 3]):
-                states[step:] = states[step - 2 : step][np.arange(len(states) - step) % 2]
+                cycle = states[step - 2 : step]
+                states[step:] = cycle[np.arange(len(states) - step) % 2]
                 break
             states[step] = updates.step(states[step - 1], said)
 
-    def _quote(self, clock: int) -> None:
-        """Let the traitors quote opinions."""
+    def _update_quotes(self, clock: int) -> None:
+        """Let the traitors quote opinions, and note the runs in which a quote has changed."""
         self.restless = np.zeros((1, self._layout.runs), dtype=bool)
-        if len(self.runs):
-            view = self._view(clock)
-            before_quotes, self.honest_quotes = self.quotes, view.own
-            self.quotes = self._quotes(view)
-            silent = np.isnan(before_quotes) & np.isnan(self.quotes)
-            changed = (self.quotes != before_quotes) & ~silent
-            self.restless[0] = np.bincount(self.runs, weights=changed, minlength=self._layout.runs) > 0
+        if not len(self.runs):
+            return
 
-    def _quotes(self, view: View) -> Values:
+        view = self._build_view(clock)
+        previous = self.quotes
+        self.honest_quotes = view.own
+        self.quotes = self._ask_for_quotes(view)
+
+        stays_silent = np.isnan(previous) & np.isnan(self.quotes)  # NaN differs from itself
+        has_changed = (self.quotes != previous) & ~stays_silent
+        self.restless[0] = np.bincount(self.runs, weights=has_changed, minlength=self._layout.runs) > 0
+
+    def _ask_for_quotes(self, view: View) -> Values:
         return self._conduct.quote_by(self.speakers, view)
 
     def _change_links(self) -> None:
         """Let the links of each run change, and compute their weights."""
-        now, before, mass = self.now.copy(), self._layout.by_run(self._before), self.mass
+        now = self.now.copy()
+        before = self._layout.by_run(self._before)
+        mass = self.mass
+
         for run, setting in enumerate(self._settings):
             if setting.network.changes is None or setting.links is None or setting.scheme is None:
                 continue
@@ -236,11 +285,13 @@ class Opinions:
                 network = setting.network.advanced(setting.links, now[:, run])
                 matrix = setting.scheme.matrix(network)
             self._settings[run] = replace(setting, network=network, matrix=matrix)
-        self._place(now, mass)
-        self._before, self._states = self._layout.state(before), None
+
+        self._arrange_runs(now, mass)
+        self._before = self._layout.state(before)
+        self._states = None
         self.quotes = self.honest_quotes = np.full(len(self.runs), np.nan)
 
-    def _extras(self, earlier: Values) -> dict[str, Values]:
+    def _collect_extras(self, earlier: Values) -> dict[str, Values]:
         """Return the earlier opinions and the node ids that the rule needs, arranged like the state."""
         extras: dict[str, Any] = {}
         if "first" in self._needs:
@@ -248,28 +299,30 @@ class Opinions:
         if "previous" in self._needs:
             extras["previous"] = earlier
         if "node" in self._needs:
-            extras["node"] = self._layout.state(
-                np.tile(np.arange(self._layout.n)[:, None], self._layout.runs)
-            )
+            nodes = np.tile(np.arange(self._layout.n)[:, None], self._layout.runs)
+            extras["node"] = self._layout.state(nodes)
         return extras
 
-    def _drawn(self) -> dict[str, Values]:
+    def _draw_luck(self) -> dict[str, Values]:
         """Return the random numbers that the rule needs, arranged like the state."""
         if "luck" not in self._needs:
             return {}
-        return {
-            "luck": self._layout.state(
-                np.stack([each.random(self._layout.n) for each in self._chances], axis=1)
-            )
-        }
+        luck = np.stack([generator.random(self._layout.n) for generator in self._generators], axis=1)
+        return {"luck": self._layout.state(luck)}
 
     @property
-    def _chances(self) -> list[np.random.Generator]:
+    def _generators(self) -> list[np.random.Generator]:
         """The generators of random numbers for the rule."""
-        return [each.chance for each in self._settings if each.chance is not None]
+        return [setting.chance for setting in self._settings if setting.chance is not None]
 
-    def _view(self, clock: int) -> View:
-        luck = [source.random(n) for source, n in self._luck] if self._conduct.needs_luck else []
+    def _build_view(self, clock: int) -> View:
+        """Return what the traitors know when they choose their quotes, with one entry for each quote."""
+        luck = []
+        if self._conduct.needs_luck:
+            for setting, quotes in zip(self._settings, self._quotes_per_run, strict=True):
+                luck.append(setting.luck.random(quotes))
+
+        # the quotes come first among the replacements, before the delayed opinions
         flat, runs = self._state.reshape(-1), self.runs
         return View(
             step=clock,
@@ -287,20 +340,20 @@ class Opinions:
 
     # Statistics -----------------------------------------------------------------------------------
 
-    def _measure(self) -> None:
+    def _update_statistics(self) -> None:
         """Compute the statistics of the last steps."""
         states = self._state[None] if self._states is None else self._states[1:]
-        self.measures = self._statistics.of(states, is_compiled=self._is_fast)
+        self.measures = self._statistics.of(states, is_compiled=self._is_compiled)
         self.low, self.high, self.mean, self.disagreement = self.measures[:, -1]
 
-    def moves(self, steps: Indices, runs: Indices) -> Values:
+    def measure_moves(self, steps: Indices, runs: Indices) -> Values:
         """Return the greatest change of an honest opinion in each of the given steps and runs, (k,).
 
         `steps` are indices of the last steps, as in `measures`.
         """
         if self._states is None:
             changes = self._layout.by_run(self._state - self._before)[:, runs]
-        elif self._is_fast:
+        elif self._is_compiled:
             from .loops import greatest_changes
 
             found = np.empty(len(steps))
@@ -311,38 +364,30 @@ class Opinions:
             changes = (states[steps + 1, :, runs] - states[steps, :, runs]).T
         return self._statistics.greatest(changes, runs)
 
-    def state(self, step: int, run: int) -> Values:
+    def get_opinions_after(self, step: int, run: int) -> Values:
         """Return the opinions in a run after one of the last steps, (n,)."""
-        return (
-            self.now[:, run]
-            if self._states is None
-            else self._layout.each_by_run(self._states)[step + 1, :, run]
-        )
-
-    def lies(self) -> tuple[NDArray[np.bool_], Values, NDArray[np.int64]]:
-        """Compare the traitors' quotes with their own opinions.
-
-        Returns
-        -------
-        lied : (s, R)
-            Whether a traitor quoted another opinion than its own in each of the last steps.
-        sizes : (s, R)
-            The greatest difference between the two.
-        silent : (R,)
-            Number of listeners that hear nothing in each of these steps.
-        """
-        steps = self.measures.shape[1]
-        if not len(self.runs):
-            nothing = np.zeros((steps, self._layout.runs))
-            return nothing.astype(np.bool_), nothing, np.zeros(self._layout.runs, dtype=np.int64)
-        silent = self._silent
         if self._states is None:
-            return *self._statistics.lies(self.quotes, self.honest_quotes[None], self.runs), silent
+            return self.now[:, run]
+        return self._layout.each_by_run(self._states)[step + 1, :, run]
+
+    def measure_lies(self) -> Lies:
+        """Compare the traitors' quotes in the last steps with their own opinions."""
+        _, steps, runs = self.measures.shape
+        if not len(self.runs):
+            sizes = np.zeros((steps, runs))
+            return Lies(sizes.astype(np.bool_), sizes, np.zeros(runs, dtype=np.int64))
+
+        if self._states is None:
+            lied, sizes = self._statistics.lies(self.quotes, self.honest_quotes[None], self.runs)
+            return Lies(lied, sizes, self._silent)
+
+        # during a leap the quotes are constant, but the traitors' own opinions move
         speakers, quotes = self._replaced.said_by[: len(self.runs)], self.quotes
         is_new = np.ones(len(quotes), dtype=np.bool_)  # a traitor usually says the same to all listeners
         is_new[1:] = (speakers[1:] != speakers[:-1]) | (quotes[1:] != quotes[:-1])
         own = self._states[:-1].reshape(steps, -1)[:, speakers[is_new]]
-        return *self._statistics.lies(quotes[is_new], own, self.runs[is_new]), silent
+        lied, sizes = self._statistics.lies(quotes[is_new], own, self.runs[is_new])
+        return Lies(lied, sizes, self._silent)
 
     @property
     def _silent(self) -> NDArray[np.int64]:
@@ -360,7 +405,7 @@ class Opinions:
             return self._contacts.sent
         if not self.is_changing:
             return np.zeros(self._layout.runs, dtype=np.int64)
-        return np.array([each.links_of_honest for each in self._settings]) - self._silent
+        return np.array([setting.links_of_honest for setting in self._settings]) - self._silent
 
     @property
     def mass(self) -> Values | None:
@@ -368,25 +413,32 @@ class Opinions:
         mass = None if self._contacts is None else self._contacts.mass
         return None if mass is None else self._layout.by_run(mass.reshape(self._state.shape))
 
-    def quiet(self, runs: Indices, limit: float) -> NDArray[np.bool_]:
+    def are_absorbed(self, runs: Indices, limit: float) -> NDArray[np.bool_]:
         """Return for each of the given runs whether no random contact can change an opinion by more than `limit`."""
         if self._contacts is None:
             return np.ones(len(runs), dtype=np.bool_)
-        extras = {name: values.reshape(-1) for name, values in self._extras(self._before).items()}
+        extras = {name: values.reshape(-1) for name, values in self._collect_extras(self._before).items()}
         said = self._replaced.opinions(self.quotes, self._past)
-        return self._contacts.quiet(self._state.reshape(-1), runs, limit, said, extras)
+        return self._contacts.are_absorbed(self._state.reshape(-1), runs, limit, said, extras)
 
-    def keep(self, runs: Indices) -> None:
+    def keep_runs(self, runs: Indices) -> None:
         """Remove all runs except the given ones."""
-        now, before = self.now[:, runs], self._layout.by_run(self._before)[:, runs]
+        now = self.now[:, runs]
+        before = self._layout.by_run(self._before)[:, runs]
         mass = None if self.mass is None else self.mass[:, runs]
-        kept = np.isin(self.runs, runs)
-        self.quotes, self.honest_quotes = self.quotes[kept], self.honest_quotes[kept]
+
+        is_kept = np.isin(self.runs, runs)
+        self.quotes = self.quotes[is_kept]
+        self.honest_quotes = self.honest_quotes[is_kept]
         self.restless = self.restless[-1:, runs]
+
         self._settings = [self._settings[run] for run in runs]
-        self._past = [each[:, runs] for each in self._past]
+        self._past = [opinions[:, runs] for opinions in self._past]
         self._openings = self._openings[:, runs]
-        self._hull_low, self._hull_high = self._hull_low[runs], self._hull_high[runs]
-        self._place(now, mass)
-        self._before, self._states = self._layout.state(before), None
-        self._measure()
+        self._hull_low = self._hull_low[runs]
+        self._hull_high = self._hull_high[runs]
+
+        self._arrange_runs(now, mass)
+        self._before = self._layout.state(before)
+        self._states = None
+        self._update_statistics()

@@ -121,43 +121,51 @@ class Account:
 
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
-    return [_agreement(account), _validity(account), _average(account), _termination(account)]
+    return [
+        _judge_agreement(account),
+        _judge_validity(account),
+        _judge_average(account),
+        _judge_termination(account),
+    ]
 
 
-def _agreement(account: Account) -> Judgement:
+def _judge_agreement(account: Account) -> Judgement:
     step = account.rested or account.steps
     if account.last_range <= account.tolerance:
         is_tested = account.lied or account.first_range > account.tolerance
         return Judgement(Status.HELD, step, vacuous=not is_tested)
+
     text = f"the opinions differ by {account.last_range:.3g}"
     if account.unfinished:
         return Judgement(Status.INCONCLUSIVE, reason=f"{account.unfinished}; {text}")
     return Judgement(Status.VIOLATED, step, account.extremes, text)
 
 
-def _validity(account: Account) -> Judgement:
+def _judge_validity(account: Account) -> Judgement:
     if account.outside is None:
         return Judgement(Status.HELD, vacuous=account.idle)
     step, node = account.outside
     return Judgement(Status.VIOLATED, step, (node,))
 
 
-def _average(account: Account) -> Judgement:
+def _judge_average(account: Account) -> Judgement:
     if not account.conserves:
         seen = "kept its value" if account.shifted is None else "moved"
         reason = f"this rule and these weights are not known to conserve the mean; it {seen} in this run"
         return Judgement(Status.INCONCLUSIVE, reason=reason)
+
     if account.shifted is None:
         return Judgement(Status.HELD, vacuous=account.idle)
     step, distance = account.shifted
     return Judgement(Status.VIOLATED, step, reason=f"the mean moved by {distance:.3g}")
 
 
-def _termination(account: Account) -> Judgement:
+def _judge_termination(account: Account) -> Judgement:
     if account.end == "settled":
         return Judgement(Status.HELD, account.rested or account.steps, vacuous=not account.moved)
     if account.end == "diverged":
         return Judgement(Status.VIOLATED, account.steps, account.extremes, "opinions diverged")
+
     reason = account.unfinished
     if account.expected_steps < inf:
         unit = 10 ** max(int(log10(account.expected_steps)) - 1, 0)  # round up to two digits

@@ -61,7 +61,7 @@ class Layout:
 
     def __init__(self, networks: Sequence[Network]) -> None:
         self.n, self.runs = networks[0].n, len(networks)
-        self.is_shared = all(each is networks[0] for each in networks)
+        self.is_shared = all(network is networks[0] for network in networks)
         self._networks = networks[:1] if self.is_shared else networks
         self.is_unlisted = self.is_shared and is_unlisted(networks[0])
 
@@ -94,11 +94,11 @@ class Layout:
     def heard(self) -> tuple[Indices, Indices]:
         """The rows that each row hears, ascending, as the arrays `indptr` and `indices` of a sparse matrix."""
         networks = self._networks
-        starts = np.cumsum([0, *(len(each.indices) for each in networks)])
-        indptr = [each.indptr[:-1] + start for each, start in zip(networks, starts, strict=False)]
-        indices = [each.indices + run * self.n for run, each in enumerate(networks)]
-        whole = np.concatenate([*indptr, starts[-1:]]), np.concatenate(indices)
-        return whole[0].astype(np.intp), whole[1].astype(np.intp)
+        starts = np.cumsum([0, *(len(network.indices) for network in networks)])
+        indptr = [network.indptr[:-1] + start for network, start in zip(networks, starts, strict=False)]
+        indices = [network.indices + run * self.n for run, network in enumerate(networks)]
+        indptr.append(starts[-1:])
+        return np.concatenate(indptr).astype(np.intp), np.concatenate(indices).astype(np.intp)
 
     @cached_property
     def links(self) -> Links:
@@ -108,8 +108,9 @@ class Layout:
     @cached_property
     def hearers(self) -> Links:
         """The rows that hear each row, ascending, in the same form."""
-        if not any(each.directed for each in self._networks):
+        if not any(network.directed for network in self._networks):
             return self.links
+
         indptr, indices = self.heard
         order = np.argsort(indices, kind="stable")  # the hearers of each row stay ascending
         first = np.concatenate([[0], np.cumsum(np.bincount(indices, minlength=self.rows))]).astype(np.intp)
@@ -118,12 +119,12 @@ class Layout:
     @cached_property
     def delays(self) -> Indices | None:
         """The delay of each link in steps, in the order of `heard`; None if no network has delays."""
-        if all(each.delays is None for each in self._networks):
+        if all(network.delays is None for network in self._networks):
             return None
         return np.concatenate(
             [
-                np.zeros(len(each.indices), dtype=np.intp) if each.delays is None else each.delays
-                for each in self._networks
+                np.zeros(len(network.indices), dtype=np.intp) if network.delays is None else network.delays
+                for network in self._networks
             ]
         )
 
@@ -139,6 +140,7 @@ class Layout:
             return np.where(speaker == listener, -1, speaker - (speaker > listener))
         if not len(self._arcs):
             return np.full(len(listener), -1)
+
         arc = listener * self.rows + speaker
         place = np.searchsorted(self._arcs, arc)
         listed = self._arcs[np.minimum(place, len(self._arcs) - 1)] == arc
@@ -148,11 +150,12 @@ class Layout:
         """Return the matrix that multiplies the state, given the matrix of each run."""
         if self.is_shared:
             return weights[0]
+
         matrices = cast("Sequence[csr_array]", weights)  # runs with equal weights share their network
-        starts = np.cumsum([0, *(each.nnz for each in matrices)])
-        indptr = [each.indptr[:-1] + start for each, start in zip(matrices, starts, strict=False)]
-        indices = [each.indices + run * self.n for run, each in enumerate(matrices)]
-        entries = np.concatenate([each.data for each in matrices])
+        starts = np.cumsum([0, *(matrix.nnz for matrix in matrices)])
+        indptr = [matrix.indptr[:-1] + start for matrix, start in zip(matrices, starts, strict=False)]
+        indices = [matrix.indices + run * self.n for run, matrix in enumerate(matrices)]
+        entries = np.concatenate([matrix.data for matrix in matrices])
         joined = entries, np.concatenate(indices), np.concatenate([*indptr, starts[-1:]])
         return csr_array(joined, shape=(self.rows, self.rows))
 

@@ -64,41 +64,45 @@ def updates(
         The first entry is the current state. The loop computes the others.
     """
     steps, rows, columns = states.shape
-    most = 1
-    for i in range(rows):
-        most = max(most, indptr[i + 1] - indptr[i])
-    heard, their = np.empty(most), np.empty(most)
-    opinions, shares, parameters = heard.ctypes, their.ctypes, numbers.ctypes
+    max_degree = 1
+    for row in range(rows):
+        max_degree = max(max_degree, indptr[row + 1] - indptr[row])
+    heard, heard_weights = np.empty(max_degree), np.empty(max_degree)
+    opinions, shares, parameters = heard.ctypes, heard_weights.ctypes, numbers.ctypes
+
     for run in range(rows // n * columns):
         first, column = run // columns * n, run % columns
         for step in range(1, steps):
             before, after = states[step - 1], states[step]
             repeats = step > 1
-            for i in range(first, first + n):
+            for row in range(first, first + n):
                 count = silent = 0
-                for link in range(indptr[i], indptr[i + 1]):
+                for link in range(indptr[row], indptr[row + 1]):
                     opinion, weight = before[indices[link], column], weights[link]
                     if len(said_at) and said_at[link, column] >= 0:
                         opinion = said[said_at[link, column]]
                     if np.isnan(opinion):
                         silent += weight != 0
                         continue
+
                     place = count
-                    # equal opinions keep their order
+                    # insertion sort, in which equal opinions keep their order
                     while is_ranked and place > 0 and heard[place - 1] > opinion:
-                        heard[place], their[place] = heard[place - 1], their[place - 1]
+                        heard[place], heard_weights[place] = heard[place - 1], heard_weights[place - 1]
                         place -= 1
-                    heard[place], their[place] = opinion, weight
+                    heard[place], heard_weights[place] = opinion, weight
                     count += 1
-                own = before[i, column]
-                if indptr[i + 1] > indptr[i]:
+
+                own = before[row, column]
+                if indptr[row + 1] > indptr[row]:
                     own = rule(own, opinions, shares, count, silent, parameters)
-                after[i, column] = own
-                repeats = repeats and own == states[step - 2, i, column]
+                after[row, column] = own
+                repeats = repeats and own == states[step - 2, row, column]
+
             if repeats:  # all later states are known
                 for later in range(step + 1, steps):
-                    for i in range(first, first + n):
-                        states[later, i, column] = states[later - 2, i, column]
+                    for row in range(first, first + n):
+                        states[later, row, column] = states[later - 2, row, column]
                 break
 
 
@@ -127,6 +131,7 @@ def averages(
                 j, weight = indices[entry], data[entry]
                 for column in range(columns):
                     after[i, column] += weight * before[j, column]
+
         for k in range(len(said)):
             speaker, listener = said_by[k], said_to[k]
             own = before[listener // columns, listener % columns]
@@ -157,7 +162,7 @@ def meetings(
     is_pair
         Whether both parties update their opinions.
     n, is_shared, indptr, indices
-        See `Links`. Empty arrays stand for the complete network.
+        See `Layout`. Empty arrays stand for the complete network.
     drawn : (2, meetings * runs)
         Random numbers that choose a party and its neighbour. The meetings of the runs take turns.
     opinions : (n * runs,)
@@ -168,6 +173,7 @@ def meetings(
     runs, total = len(sent), drawn.shape[1]
     heard, weight = np.empty(1), np.full(1, 0.5)
     opinion, share, parameters = heard.ctypes, weight.ctypes, numbers.ctypes
+
     # parties are drawn before their opinions change, because a processor can look up many of them at a time
     pairs = np.empty((_DRAWN, 2), np.intp)
     run, updates = 0, 1 + is_pair
@@ -187,6 +193,7 @@ def meetings(
             pairs[k, 0] = row * runs + run if is_shared else row
             pairs[k, 1] = other * runs + run if is_shared else other
             run = run + 1 if run + 1 < runs else 0
+
         for k in range(count):
             party, other = pairs[k, 0], pairs[k, 1]
             if party == other:
@@ -218,11 +225,12 @@ def statistics(states: Any, honest: Any, n: int, found: Any) -> None:
     lanes = LANES if n >= 2 * LANES else n  # `over_nodes` first adds every LANES-th entry of long columns
     whole = n - n % lanes
     sums = np.empty(lanes + n - whole)
+
     for step in range(steps):
         for run in range(honest.shape[1]):
             first, column = run // columns * n, run % columns
             low, high, mean, count, is_known = np.inf, -np.inf, 0.0, 0, True
-            for power in (1, 2):
+            for power in (1, 2):  # first sum the opinions, and then their squared deviations
                 for start in range(0, n, lanes):
                     lane = 0 if start < whole else lanes
                     for i in range(start, min(start + lanes, n)):
@@ -237,11 +245,13 @@ def statistics(states: Any, honest: Any, n: int, found: Any) -> None:
                                 value = (value - mean) * (value - mean)
                         sums[lane] = value if start == 0 or start == whole else sums[lane] + value
                         lane += 1
+
                 total = sums[0]
                 for place in range(1, len(sums)):
                     total += sums[place]
                 if power == 1:
                     mean = total / count
+
             found[0, step, run] = low if is_known else np.nan
             found[1, step, run] = high if is_known else np.nan
             found[2, step, run], found[3, step, run] = mean, np.sqrt(total)

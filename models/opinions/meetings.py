@@ -4,12 +4,13 @@ The parties of all runs are numbered together, so that one array operation serve
 number of random numbers in each step from its own generator. Its meetings are therefore the same in every batch.
 
 Some rules let parties meet one after another, and a party can meet several times in a step. Meetings without common
-parties have the same result in any order, so they can take place together. `together` finds such groups. The results
-are exactly those of a loop over all meetings.
+parties have the same result in any order, so they can take place together. `group_independent_meetings` finds such
+groups. The results are exactly those of a loop over all meetings.
 """
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 import numpy as np
 from numpy.typing import NDArray
@@ -18,14 +19,15 @@ from ...agents.opinions.rules import Contact, Rule
 from .layout import Layout, Links
 from .odds import Odds
 
-__all__ = ["Meetings", "together"]
+__all__ = ["Meetings", "group_independent_meetings"]
 
 Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
 
 # Groups are searched among this number of meetings for each party, because most parties then meet only once. With few
 # parties, the search takes longer than the repeated meetings.
-_SHARE, _LEAST = 0.25, 1000
+_WINDOW_PER_PARTY = 0.25
+_MIN_WINDOW = 1000
 
 
 @dataclass(frozen=True, eq=False)
@@ -61,62 +63,66 @@ class Meetings:
         `odds` has the probabilities of the neighbours; None if all neighbours are equally likely.
         """
         contact, partners = rule.contact, rule.partners
-        everybody = contact in (Contact.SAMPLE, Contact.PUSH)
-        count = layout.n if everybody else getattr(rule, "meetings", None) or layout.n
-        updates = 2 if contact is Contact.PAIR else 1
-        lots = updates if "luck" in rule.needs() else 0
+        is_synchronous = contact in (Contact.SAMPLE, Contact.PUSH)
+        count = layout.n if is_synchronous else getattr(rule, "meetings", None) or layout.n
+        listeners_per_meeting = 2 if contact is Contact.PAIR else 1
+        rule_draws = listeners_per_meeting if "luck" in rule.needs() else 0
+
         # the first meetings of all runs come first, because meetings in different runs can take place together
-        drawn = np.stack([each.random((1 + partners + lots, count)) for each in chances], axis=2)
-        drawn = drawn.reshape(len(drawn), -1)
+        shape = (1 + partners + rule_draws, count)
+        drawn = np.stack([generator.random(shape) for generator in chances], axis=2)
+        drawn = drawn.reshape(len(drawn), -1)  # (purposes, meetings)
+        party_draws = drawn[0]
+        partner_draws = drawn[1 : 1 + partners]
+        luck = drawn[1 + partners :].T if rule_draws else np.zeros((len(party_draws), listeners_per_meeting))
+        if rule.has_groups:
+            return cls._form_groups(layout, party_draws.reshape(count, -1), 1 + partners, luck)
+
+        # the party that begins each meeting
         run = np.tile(np.arange(layout.runs), count)
-        node = (
-            np.repeat(np.arange(count), layout.runs) if everybody else (drawn[0] * layout.n).astype(np.intp)
-        )
+        position = np.repeat(np.arange(count), layout.runs) if is_synchronous else party_draws * layout.n
+        node = position.astype(np.intp, copy=False)
         row = layout.row(node, run)
         party = layout.party(row, run)
-        luck = drawn[1 + partners :].T if lots else np.zeros((len(party), updates))
-        if rule.has_groups:
-            return cls._in_groups(layout, drawn[0].reshape(count, -1), 1 + partners, luck)
+
         if contact is Contact.BROADCAST:
-            return cls._broadcast(layout, row, run, party, luck)
+            return cls._form_broadcasts(layout, row, run, party, luck)
         if contact is Contact.PUSH:
-            target, alone = _pick(layout.hearers, row, drawn[1], also_itself=True)
-            listeners = np.where(alone, party, layout.party(target, run))[:, None]
+            target, is_alone = _pick_neighbours(layout.hearers, row, partner_draws[0], also_itself=True)
+            listeners = np.where(is_alone, party, layout.party(target, run))[:, None]
             return cls(listeners, party[:, None, None], listeners[:, :, None], luck)
-        picked = [
-            _pick(layout.links, row, each) if odds is None else odds.pick(row, each)
-            for each in drawn[1 : 1 + partners]
-        ]
-        speakers = np.stack([layout.party(each, run) for each, _ in picked], axis=1)
-        told = np.broadcast_to(party[:, None], speakers.shape)
-        missing = [none for _, none in picked]
-        if odds is not None:  # the first random number also decides whether the party hears anybody
-            missing.append((drawn[0] if everybody else drawn[0] * layout.n % 1) < odds.keeps[row])
-        if contact is Contact.CHAIN:
-            middle = picked[0][0]
-            place = layout.place(middle, row)
-            other, none = (
-                _pick(layout.links, middle, drawn[2], but=place)
-                if odds is None
-                else odds.pick(middle, drawn[2], but=place)
-            )
-            speakers[:, 1] = layout.party(other, run)
-            told = np.stack([party, speakers[:, 0]], axis=1)
-            missing.append(none)
-        if contact is Contact.PAIR:
-            both = np.stack([party, speakers[:, 0]], axis=1)
-            made = cls(both, both[:, ::-1, None], both[:, :, None], luck, is_complete=True)
-        else:
-            made = cls(party[:, None], speakers[:, None], told[:, None], luck, is_complete=True)
-        impossible = np.any(missing, axis=0)
-        return made._only(np.flatnonzero(~impossible)) if impossible.any() else made
+
+        speaker_rows, is_cancelled = _pick_speakers(contact, layout, odds, row, partner_draws)
+        speakers = layout.party(speaker_rows, run[:, None])
+        if odds is not None:  # the unused digits of its random number decide whether the party hears anybody
+            remainder = party_draws if is_synchronous else party_draws * layout.n % 1
+            is_cancelled |= remainder < odds.keeps[row]
+
+        meetings = cls._assign_roles(contact, party, speakers, luck)
+        return meetings._select_meetings(np.flatnonzero(~is_cancelled)) if is_cancelled.any() else meetings
 
     @classmethod
-    def _in_groups(cls, layout: Layout, drawn: Values, size: int, luck: Values) -> "Meetings":
+    def _assign_roles(cls, contact: Contact, party: Indices, speakers: Indices, luck: Values) -> "Meetings":
+        """Return the meetings of parties, (m,), with the speakers that they have picked, (m, k)."""
+        if contact is Contact.PAIR:  # both listen, and each hears the other
+            both = np.stack([party, speakers[:, 0]], axis=1)
+            return cls(both, both[:, ::-1, None], both[:, :, None], luck, is_complete=True)
+
+        if contact is Contact.CHAIN:  # the second speaker addresses the first
+            told = np.stack([party, speakers[:, 0]], axis=1)
+        else:
+            told = np.broadcast_to(party[:, None], speakers.shape)
+        return cls(party[:, None], speakers[:, None], told[:, None], luck, is_complete=True)
+
+    @classmethod
+    def _form_groups(cls, layout: Layout, drawn: Values, size: int, luck: Values) -> "Meetings":
         """Divide the parties of each run into random groups of one size. A group has the luck of its first member."""
-        left = layout.n - layout.n % size
-        node, run = np.argsort(drawn, axis=0)[:left], np.arange(layout.runs)
-        groups = np.moveaxis(layout.party(layout.row(node, run), run).reshape(-1, size, layout.runs), 1, 2)
+        members = layout.n - layout.n % size  # the remaining parties meet nobody
+        node = np.argsort(drawn, axis=0)[:members]  # a random permutation in each run
+        run = np.arange(layout.runs)
+        parties = layout.party(layout.row(node, run), run)
+        groups = np.moveaxis(parties.reshape(-1, size, layout.runs), 1, 2)  # (groups, runs, members)
+
         others = np.array([np.delete(np.arange(size), member) for member in range(size)])
         listeners = groups.reshape(-1, 1)
         speakers = groups[..., others].reshape(-1, 1, size - 1)
@@ -125,24 +131,45 @@ class Meetings:
         return cls(listeners, speakers, told, luck[np.repeat(first, size)])
 
     @classmethod
-    def _broadcast(
+    def _form_broadcasts(
         cls, layout: Layout, row: Indices, run: Indices, party: Indices, luck: Values
     ) -> "Meetings":
+        """Return one meeting for each party that hears one of the given speakers."""
         first, hearers = layout.hearers
-        number = first[row + 1] - first[row]
-        place = np.arange(number.sum()) - np.repeat(np.cumsum(number) - number, number)
-        heard_by = layout.party(hearers[np.repeat(first[row], number) + place], np.repeat(run, number))[
-            :, None
-        ]
-        speakers = np.repeat(party, number)[:, None, None]
-        return cls(heard_by, speakers, heard_by[:, :, None], np.repeat(luck, number, axis=0))
+        degrees = first[row + 1] - first[row]
+        # count from 0 among the hearers of each speaker
+        slots = np.arange(degrees.sum()) - np.repeat(np.cumsum(degrees) - degrees, degrees)
+        links = np.repeat(first[row], degrees) + slots
 
-    def _only(self, places: Indices) -> "Meetings":
+        listeners = layout.party(hearers[links], np.repeat(run, degrees))[:, None]
+        speakers = np.repeat(party, degrees)[:, None, None]
+        return cls(listeners, speakers, listeners[:, :, None], np.repeat(luck, degrees, axis=0))
+
+    def _select_meetings(self, places: Indices) -> "Meetings":
         """Return some of the meetings."""
         return Meetings(self.listeners[places], self.speakers[places], self.told[places], self.luck[places])
 
 
-def _pick(
+def _pick_speakers(
+    contact: Contact, layout: Layout, odds: Odds | None, row: Indices, draws: Values
+) -> tuple[Indices, NDArray[np.bool_]]:
+    """Return the rows that each row hears, (m, k), and whether one is missing, (m,). `draws` has the shape (k, m)."""
+    pick = partial(_pick_neighbours, layout.links) if odds is None else odds.pick
+    speakers = []
+    is_missing = np.zeros(len(row), dtype=np.bool_)
+    for luck in draws:
+        speaker, is_alone = pick(row, luck)
+        speakers.append(speaker)
+        is_missing |= is_alone
+
+    if contact is Contact.CHAIN:  # the second speaker is a neighbour of the first, but not the listener
+        middle = speakers[0]
+        speakers[1], is_alone = pick(middle, draws[1], but=layout.place(middle, row))
+        is_missing |= is_alone
+    return np.stack(speakers, axis=1), is_missing
+
+
+def _pick_neighbours(
     lists: Links,
     row: Indices,
     luck: Values,
@@ -157,23 +184,25 @@ def _pick(
     """
     first, neighbours = lists
     start = first[row]
-    number = first[row + 1] - start
+    degree = first[row + 1] - start
+
     if but is None:
-        slot = (luck * (number + also_itself)).astype(np.intp)
+        slot = (luck * (degree + also_itself)).astype(np.intp)
     else:
         excluded = but >= 0
-        number = number - excluded
-        slot = (luck * number).astype(np.intp)
-        slot += excluded & (slot >= but)
-        number = number + excluded
-    none = slot >= number
+        degree = degree - excluded
+        slot = (luck * degree).astype(np.intp)
+        slot += excluded & (slot >= but)  # step over the excluded neighbour
+        degree = degree + excluded
+
+    is_alone = slot >= degree
     if not len(neighbours):
-        return row, none
+        return row, is_alone
     place = start + slot
-    return neighbours[np.where(none, 0, place) if none.any() else place], none
+    return neighbours[np.where(is_alone, 0, place) if is_alone.any() else place], is_alone
 
 
-def together(listeners: Indices, speakers: Indices, parties: int) -> Iterator[Indices]:
+def group_independent_meetings(listeners: Indices, speakers: Indices, parties: int) -> Iterator[Indices]:
     """Yield groups of meetings that can take place together, with the same results as one after another.
 
     A meeting can take place if no earlier meeting that is still waiting changes the opinion of a party in it, or hears
@@ -193,30 +222,34 @@ def together(listeners: Indices, speakers: Indices, parties: int) -> Iterator[In
     The second meeting waits for the first one, because both involve party 1.
 
     >>> pairs = np.array([[0, 1], [1, 2], [3, 4]])
-    >>> [group.tolist() for group in together(pairs, pairs[:, :0], 5)]
+    >>> [group.tolist() for group in group_independent_meetings(pairs, pairs[:, :0], 5)]
     [[0, 2], [1]]
     """
-    changed, involved = np.empty(parties, dtype=np.intp), np.empty(parties, dtype=np.intp)
-    size = max(int(_SHARE * parties), _LEAST)
+    # for each party: the first waiting meeting in which it listens, and the first in which it takes part
+    changed = np.empty(parties, dtype=np.intp)
+    involved = np.empty(parties, dtype=np.intp)
+
+    size = max(int(_WINDOW_PER_PARTY * parties), _MIN_WINDOW)
     for start in range(0, len(listeners), size):
         waiting = np.arange(start, min(start + size, len(listeners)))
         while len(waiting):
-            ours, theirs = listeners[waiting], speakers[waiting]
+            listening, speaking = listeners[waiting], speakers[waiting]
             order = np.arange(len(waiting))
-            changed[theirs] = len(waiting)
-            _note_first(changed, ours)
-            if theirs.shape[1]:
-                _note_first(involved, np.concatenate([ours, theirs], axis=1))
-            ready = np.ones(len(waiting), dtype=bool)
-            for party in ours.T:
-                ready &= (involved if theirs.shape[1] else changed)[party] == order
-            for party in theirs.T:
-                ready &= changed[party] >= order
-            yield waiting[ready]
-            waiting = waiting[~ready]
+            changed[speaking] = len(waiting)  # later than all meetings, unless the speaker also listens
+            _note_first_rows(changed, listening)
+            if speaking.shape[1]:
+                _note_first_rows(involved, np.concatenate([listening, speaking], axis=1))
+
+            is_ready = np.ones(len(waiting), dtype=bool)
+            for party in listening.T:
+                is_ready &= (involved if speaking.shape[1] else changed)[party] == order
+            for party in speaking.T:
+                is_ready &= changed[party] >= order
+            yield waiting[is_ready]
+            waiting = waiting[~is_ready]
 
 
-def _note_first(first: Indices, parties: Indices) -> None:
+def _note_first_rows(first: Indices, parties: Indices) -> None:
     """Store for each party the first row in which it occurs."""
     rows, width = parties.shape
     # the rows are in reverse order, because the last of several assignments to one place counts

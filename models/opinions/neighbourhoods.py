@@ -82,6 +82,7 @@ class Neighbourhoods:
         width = np.minimum(4**power, degree.max())
         if degree.max() * len(degree) * self.columns <= self.cheap_padding:
             width[degree > 0] = degree.max()
+
         buckets = []
         for size in sorted(set(width[degree > 0].tolist())):
             nodes = np.flatnonzero((width == size) & (degree > 0))
@@ -90,6 +91,7 @@ class Neighbourhoods:
             edge = np.where(silent, 0, indptr[nodes] + slot)
             heard_here = np.flatnonzero(width[listener] == size)
             row = np.searchsorted(nodes, listener[heard_here])
+
             hearers = nodes
             if len(nodes) == 1:  # numpy sums a single column in a different order, so add a copy of it
                 hearers, silent, edge = nodes.repeat(2), silent.repeat(2, axis=1), edge.repeat(2, axis=1)
@@ -132,9 +134,10 @@ class Crowd:
         """Consecutive nodes. A bucket has at least two, because numpy sums a single column in a different order."""
         degree = self.n - 1
         slot = np.arange(degree)[:, None]
-        for nodes in np.array_split(
-            np.arange(self.n), self.n // max(_AT_ONCE // (degree * self.columns), 2) or 1
-        ):
+        bucket_size = max(_AT_ONCE // (degree * self.columns), 2)
+        bucket_count = max(self.n // bucket_size, 1)
+
+        for nodes in np.array_split(np.arange(self.n), bucket_count):
             heard_here = np.flatnonzero((self.listener >= nodes[0]) & (self.listener <= nodes[-1]))
             yield Bucket(
                 nodes=nodes,

@@ -49,14 +49,15 @@ class Odds:
         """Return the odds for the settings of several runs; None if all neighbours are equally likely."""
         chosen = settings[:1] if layout.is_shared else settings
         if isinstance(chosen[0].scheme, Trust):
-            matrix = layout.joined([each.matrix for each in chosen])
+            matrix = layout.joined([setting.matrix for setting in chosen])
             assert not isinstance(matrix, EqualWeights)
             return cls(layout.heard, layout.link_weights(matrix), matrix.diagonal())
-        if all(each.network.edge_weights is None for each in chosen):
+
+        if all(setting.network.edge_weights is None for setting in chosen):
             return None
-        weights = np.concatenate([each.network.heard.data for each in chosen])
-        own = np.concatenate([own_weights(each.network) for each in chosen])
-        total = np.concatenate([strengths(each.network) for each in chosen]) + own
+        weights = np.concatenate([setting.network.heard.data for setting in chosen])
+        own = np.concatenate([own_weights(setting.network) for setting in chosen])
+        total = np.concatenate([strengths(setting.network) for setting in chosen]) + own
         return cls(layout.heard, weights, np.divide(own, total, out=np.zeros_like(own), where=total > 0))
 
     @property
@@ -73,12 +74,18 @@ class Odds:
         `but` has the place of a neighbour that is not picked, or -1.
         """
         start, end = self._ends[self._first[row]], self._ends[self._first[row + 1]]
-        without = np.zeros(len(row))
+        excluded_weight = np.zeros(len(row))
         place = self._first[row] if but is None else self._first[row] + np.maximum(but, 0)
         if but is not None:
-            without = np.where(but >= 0, self._weights[np.minimum(place, len(self._weights) - 1)], 0.0)
-        at = start + luck * (end - start - without)
-        at += np.where(at >= self._ends[place], without, 0.0)  # step over the neighbour that is not picked
-        none = end - start - without <= _ROUNDING * (end - start)
-        picked = np.searchsorted(self._ends, np.minimum(at, np.nextafter(end, -np.inf)), side="right") - 1
-        return np.where(none, row, self._neighbours[np.where(none, 0, picked)]), none
+            excluded_weight = np.where(
+                but >= 0, self._weights[np.minimum(place, len(self._weights) - 1)], 0.0
+            )
+
+        point = start + luck * (end - start - excluded_weight)
+        point += np.where(
+            point >= self._ends[place], excluded_weight, 0.0
+        )  # step over the neighbour that is not picked
+
+        is_alone = end - start - excluded_weight <= _ROUNDING * (end - start)
+        picked = np.searchsorted(self._ends, np.minimum(point, np.nextafter(end, -np.inf)), side="right") - 1
+        return np.where(is_alone, row, self._neighbours[np.where(is_alone, 0, picked)]), is_alone

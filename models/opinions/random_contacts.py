@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Contact, Rule
 from .layout import Layout
-from .meetings import Meetings, together
+from .meetings import Meetings, group_independent_meetings
 from .odds import Odds
 
 __all__ = ["RandomContacts"]
@@ -16,7 +16,7 @@ __all__ = ["RandomContacts"]
 Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
 
-_AT_ONCE = 1_000_000  # `quiet` compares at most this number of opinions at once, to limit the memory
+_AT_ONCE = 1_000_000  # `are_absorbed` compares at most this number of opinions at once, to limit the memory
 
 
 class RandomContacts:
@@ -50,11 +50,17 @@ class RandomContacts:
         odds: Odds | None = None,
     ) -> None:
         self._odds = odds
-        self._rule, self._layout, self._honest, self.mass = rule, layout, honest, mass
+        self._rule = rule
+        self._layout = layout
+        self._honest = honest
+        self.mass = mass
         self._needs_luck = "luck" in rule.needs()
+
+        # one sorted key for each pair of a listener and a speaker, so that bisection finds their quote
         keys = said_to * layout.rows + layout.row_of(said_by)
         self._order = np.argsort(keys)
         self._keys = keys[self._order]
+
         self.sent = np.zeros(layout.runs, dtype=np.int64)
         self._drawn = np.empty((2, 0, layout.runs))  # the random numbers of a step; the memory is used again
         # for each run, the link that changed an opinion most when all links were last checked; a listener if the links
@@ -76,33 +82,49 @@ class RandomContacts:
         a compiled loop over the meetings is used if there is one for this rule and these parties.
         """
         if is_compiled and self._has_loop:
-            return self._looped(before, chances)
+            return self._meet_in_compiled_loop(before, chances)
+
         meetings = Meetings.draw(self._rule, self._layout, chances, self._odds)
-        lies = self._lies(meetings.speakers, self._find_addressees(meetings))
-        self.sent = self._count(meetings, lies, quotes)
+        lies = self._find_quotes(meetings.speakers, self._find_addressees(meetings))
+        self.sent = self._count_messages(meetings, lies, quotes)
+
         contact = self._rule.contact
         if contact is Contact.PUSH:
-            return self._pushed(before, meetings, lies, quotes)
-        after, listeners, speakers = before.copy(), meetings.listeners, meetings.speakers
+            return self._push_mass(before, meetings, lies, quotes)
+
+        after = before.copy()
         if contact is Contact.SAMPLE:
-            heard = self._heard(after, speakers, lies, quotes)
-            after[listeners] = self._apply(after[listeners], heard, listeners, meetings.luck, extras)
-            return after
-        is_plain = contact is Contact.PAIR and lies is None  # both parties hear each other's true opinion
-        others = (
-            speakers[:, 0] if speakers.shape[1] == 1 else speakers[:, 0, :0]
-        )  # in a pair, both are listeners
-        for group in together(listeners, others, len(before)):
-            parties = listeners[group]
-            own = after[parties]
-            heard = (
-                own[:, ::-1, None]
-                if is_plain
-                else self._heard(after, speakers[group], None if lies is None else lies[group], quotes)
-            )
-            luck = meetings.luck[group] if self._needs_luck else meetings.luck
-            after[parties] = self._apply(own, heard, parties, luck, extras)
+            listeners = meetings.listeners
+            heard = self._hear_speakers(after, meetings.speakers, lies, quotes)
+            after[listeners] = self._apply_rule(after[listeners], heard, listeners, meetings.luck, extras)
+        else:
+            self._meet_in_order(after, meetings, lies, quotes, extras)
         return after
+
+    def _meet_in_order(
+        self,
+        state: Values,
+        meetings: Meetings,
+        lies: Indices | None,
+        quotes: Values,
+        extras: Mapping[str, Values],
+    ) -> None:
+        """Update the state in place, so that each meeting sees the results of those before it."""
+        listeners, speakers = meetings.listeners, meetings.speakers
+        is_truthful_pair = self._rule.contact is Contact.PAIR and lies is None
+        # the parties that only speak; a pair has none
+        others = speakers[:, 0] if speakers.shape[1] == 1 else speakers[:, 0, :0]
+
+        for group in group_independent_meetings(listeners, others, len(state)):
+            parties = listeners[group]
+            own = state[parties]
+            if is_truthful_pair:
+                heard = own[:, ::-1, None]
+            else:
+                group_lies = None if lies is None else lies[group]
+                heard = self._hear_speakers(state, speakers[group], group_lies, quotes)
+            luck = meetings.luck[group] if self._needs_luck else meetings.luck
+            state[parties] = self._apply_rule(own, heard, parties, luck, extras)
 
     @property
     def _has_loop(self) -> bool:
@@ -119,14 +141,14 @@ class RandomContacts:
         )
 
     @cached_property
-    def _short(self) -> tuple[NDArray[np.int32], NDArray[np.int32]]:
+    def _short_links(self) -> tuple[NDArray[np.int32], NDArray[np.int32]]:
         """The links as short integers, of which more fit in a processor's cache."""
         if self._layout.is_unlisted:
             return np.zeros(0, dtype=np.int32), np.zeros(0, dtype=np.int32)
         first, heard = self._layout.heard
         return first.astype(np.int32), heard.astype(np.int32)
 
-    def _looped(self, before: Values, chances: Sequence[np.random.Generator]) -> Values:
+    def _meet_in_compiled_loop(self, before: Values, chances: Sequence[np.random.Generator]) -> Values:
         """Let all parties meet one after another in a compiled loop."""
         from .loops import form, meetings
 
@@ -137,16 +159,19 @@ class RandomContacts:
         if layout.runs == 1:  # without a copy
             chances[0].random(out=self._drawn[:, :, 0])
         else:
-            for run, each in enumerate(chances):
-                self._drawn[:, :, run] = each.random((2, count))
+            for run, generator in enumerate(chances):
+                self._drawn[:, :, run] = generator.random((2, count))
+
         drawn = self._drawn.reshape(2, -1)
         rule, numbers, _ = form(self._rule)
         is_pair = self._rule.contact is Contact.PAIR
         self.sent = np.zeros(layout.runs, dtype=np.int64)
-        meetings(rule, numbers, is_pair, layout.n, layout.is_shared, *self._short, drawn, after, self.sent)
+        meetings(
+            rule, numbers, is_pair, layout.n, layout.is_shared, *self._short_links, drawn, after, self.sent
+        )
         return after
 
-    def _apply(
+    def _apply_rule(
         self, own: Values, heard: Values, parties: Indices, luck: Values, extras: Mapping[str, Values]
     ) -> Values:
         """Apply the rule to the opinions (m, a) of parties, which hear the opinions (m, a, k)."""
@@ -155,27 +180,31 @@ class RandomContacts:
         more = {name: values[parties].reshape(-1) for name, values in extras.items()}
         if self._needs_luck:
             more["luck"] = luck.reshape(-1)
+
         if size == 1:  # numpy sums a single column in a different order, so add a copy of it
             mine, others = mine.repeat(2), others.repeat(2, axis=1)
             more = {name: values.repeat(2) for name, values in more.items()}
         weights = np.full((partners, 1), 1 / (1 + partners))
         return self._rule(mine, others, weights, **more)[:size].reshape(own.shape)
 
-    def _pushed(self, before: Values, meetings: Meetings, lies: Indices | None, quotes: Values) -> Values:
+    def _push_mass(self, before: Values, meetings: Meetings, lies: Indices | None, quotes: Values) -> Values:
         """Return the opinions after all parties sent half of their mass to themselves and half to another party."""
         mass = np.ones_like(before) if self.mass is None else self.mass
         speakers, listeners = meetings.speakers.ravel(), meetings.listeners.ravel()
-        heard = self._heard(before, meetings.speakers, lies, quotes).ravel()
+        heard = self._hear_speakers(before, meetings.speakers, lies, quotes).ravel()
         is_silent = np.isnan(heard)
         sent = np.where(is_silent, 0.0, mass[speakers] / 2)
         difference = np.where(is_silent, 0.0, heard - before[listeners])
+
         self.mass = mass / 2 + np.bincount(listeners, sent, minlength=before.size)
         moved = np.bincount(listeners, sent * difference, minlength=before.size)
         return before + np.divide(moved, self.mass, out=np.zeros_like(moved), where=self.mass > 0)
 
     # Traitors and messages ------------------------------------------------------------------------
 
-    def _heard(self, state: Values, speakers: Indices, lies: Indices | None, quotes: Values) -> Values:
+    def _hear_speakers(
+        self, state: Values, speakers: Indices, lies: Indices | None, quotes: Values
+    ) -> Values:
         """Return the opinions that listeners hear, in the shape of `speakers`."""
         heard = state[speakers]
         return heard if lies is None else np.where(lies >= 0, quotes[lies], heard)
@@ -191,7 +220,7 @@ class RandomContacts:
         is_between_traitors = ~self._honest[meetings.speakers] & ~self._honest[meetings.told]
         return np.where(is_between_traitors & self._honest[listeners], listeners, meetings.told)
 
-    def _lies(self, speakers: Indices, told: Indices) -> Indices | None:
+    def _find_quotes(self, speakers: Indices, told: Indices) -> Indices | None:
         """Return for each opinion that is heard the index of a traitor's quote, or -1; None without traitors."""
         if not len(self._keys):
             return None
@@ -199,11 +228,12 @@ class RandomContacts:
         place = np.minimum(np.searchsorted(self._keys, keys), len(self._keys) - 1)
         return np.where(self._keys[place] == keys, self._order[place], -1)
 
-    def _count(self, meetings: Meetings, lies: Indices | None, quotes: Values) -> NDArray[np.int64]:
+    def _count_messages(self, meetings: Meetings, lies: Indices | None, quotes: Values) -> NDArray[np.int64]:
         """Return the number of opinions that honest parties sent or received in each run."""
         runs, speakers = self._layout.runs, meetings.speakers
         if meetings.is_complete and lies is None and self._honest.all():
             return np.full(runs, speakers.size // runs)
+
         counted = (meetings.told != speakers) & (self._honest[meetings.told] | self._honest[speakers])
         if lies is not None:
             counted &= ~((lies >= 0) & np.isnan(quotes[lies]))
@@ -211,7 +241,7 @@ class RandomContacts:
 
     # Rest -----------------------------------------------------------------------------------------
 
-    def quiet(
+    def are_absorbed(
         self, state: Values, runs: Indices, limit: float, quotes: Values, extras: Mapping[str, Values]
     ) -> NDArray[np.bool_]:
         """Return for each of the given runs whether no contact can change an opinion by more than `limit`.
@@ -222,57 +252,63 @@ class RandomContacts:
         layout = self._layout
         if layout.is_unlisted and self._odds is None:
             return np.array(
-                [self._all_quiet(state, run, limit, quotes, extras) for run in runs], dtype=np.bool_
+                [self._is_crowd_absorbed(state, run, limit, quotes, extras) for run in runs], dtype=np.bool_
             )
+
         first, heard = layout.heard
         row = np.repeat(np.arange(layout.rows), np.diff(first))
         if self._odds is not None:  # a neighbour without weight is never heard
             row, heard = self._odds.links
         if not layout.is_shared:
-            moving = self._change(state, row, heard, quotes, extras) > limit
+            moving = self._measure_influence(state, row, heard, quotes, extras) > limit
             return np.equal(np.bincount(layout.run_of(row), weights=moving, minlength=layout.runs)[runs], 0)
         if not len(row):
             return np.ones(len(runs), dtype=np.bool_)
+
+        # the link that moved an opinion most last time probably still does, which saves the test of all links
         suspects = self._suspects[runs]
-        one, other = (layout.party(each[suspects], runs) for each in (row, heard))
-        quiet = self._change(state, one, other, quotes, extras) <= limit
-        left = np.flatnonzero(quiet)
+        listeners = layout.party(row[suspects], runs)
+        speakers = layout.party(heard[suspects], runs)
+        is_absorbed = self._measure_influence(state, listeners, speakers, quotes, extras) <= limit
+
+        left = np.flatnonzero(is_absorbed)
         for part in np.array_split(left, max(len(left) * len(row) // _AT_ONCE, 1)):
-            listeners, speakers = (layout.party(each[:, None], runs[part]) for each in (row, heard))
-            change = self._change(state, listeners.ravel(), speakers.ravel(), quotes, extras)
+            listeners = layout.party(row[:, None], runs[part])
+            speakers = layout.party(heard[:, None], runs[part])
+            change = self._measure_influence(state, listeners.ravel(), speakers.ravel(), quotes, extras)
             change = change.reshape(listeners.shape)
             self._suspects[runs[part]] = change.argmax(axis=0)
-            quiet[part] = change.max(axis=0) <= limit
-        return quiet
+            is_absorbed[part] = change.max(axis=0) <= limit
+        return is_absorbed
 
-    def _all_quiet(
+    def _is_crowd_absorbed(
         self, state: Values, run: int, limit: float, quotes: Values, extras: Mapping[str, Values]
     ) -> bool:
-        """Return the result of `quiet` for one run on a large complete network. It checks a few listeners at a time."""
+        """Return whether one run on a large complete network is absorbed. It checks a few listeners at a time."""
         layout = self._layout
         parties = np.arange(layout.n) * layout.runs + run
         honest = self._honest[parties]
+
         # A listener cannot tell honest speakers with the same opinion apart. Of these, it needs to hear only one other
         # party than itself, which is the first or the last one.
-        firsts = np.unique(state[parties[honest]], return_index=True)[1]
-        lasts = np.unique(state[parties[honest]][::-1], return_index=True)[1]
-        speakers = np.unique(
-            np.concatenate([parties[honest][firsts], parties[honest][::-1][lasts], parties[~honest]])
-        )
+        forwards = parties[honest]
+        backwards = forwards[::-1]
+        _, firsts = np.unique(state[forwards], return_index=True)
+        _, lasts = np.unique(state[backwards], return_index=True)
+        speakers = np.unique(np.concatenate([forwards[firsts], backwards[lasts], parties[~honest]]))
+
         size = max(_AT_ONCE // len(speakers), 1)
         starts = np.arange(0, layout.n, size)
         for start in np.roll(starts, -(self._suspects[run] // size)):
-            one, other = (
-                each.ravel() for each in np.meshgrid(parties[start : start + size], speakers, indexing="ij")
-            )
-            if not (
-                self._change(state, one[one != other], other[one != other], quotes, extras) <= limit
-            ).all():
+            listener, speaker = np.meshgrid(parties[start : start + size], speakers, indexing="ij")
+            is_link = listener != speaker
+            change = self._measure_influence(state, listener[is_link], speaker[is_link], quotes, extras)
+            if not (change <= limit).all():
                 self._suspects[run] = start
                 return False
         return True
 
-    def _change(
+    def _measure_influence(
         self,
         state: Values,
         listeners: Indices,
@@ -282,11 +318,13 @@ class RandomContacts:
     ) -> Values:
         """Return how much each listener can change its opinion if it hears only the given speaker."""
         own, partners = state[listeners], self._rule.partners
-        heard = self._heard(state, speakers, self._lies(speakers, listeners), quotes)
+        heard = self._hear_speakers(state, speakers, self._find_quotes(speakers, listeners), quotes)
         copies = np.repeat(heard[:, None, None], partners, axis=2)
+
         change = np.zeros(len(own))
-        for luck in (0.0, np.nextafter(1.0, 0.0)) if self._needs_luck else (0.0,):
+        extremes_of_luck = (0.0, np.nextafter(1.0, 0.0)) if self._needs_luck else (0.0,)
+        for luck in extremes_of_luck:
             drawn = np.full((len(own), 1), luck)
-            after = self._apply(own[:, None], copies, listeners[:, None], drawn, extras)[:, 0]
+            after = self._apply_rule(own[:, None], copies, listeners[:, None], drawn, extras)[:, 0]
             change = np.maximum(change, np.abs(after - own))
         return change

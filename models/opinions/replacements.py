@@ -4,6 +4,7 @@ Honest neighbours of a traitor hear its quotes. On links with a delay, parties h
 """
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,6 +15,15 @@ __all__ = ["Replacements"]
 
 Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
+
+
+class _DelayedLinks(NamedTuple):
+    """The links on which a true opinion arrives late. Speakers and listeners are rows of the layout."""
+
+    run: Indices
+    speaker: Indices
+    listener: Indices
+    delay: Indices
 
 
 class Replacements:
@@ -45,12 +55,14 @@ class Replacements:
         run, speaker, listener, self.turn = _list_traitor_links(
             layout, traitors, honest, has_chains=has_chains
         )
-        self.runs, self.speakers, self.listeners = run, speaker % layout.n, listener % layout.n
-        self._late = _late(layout, honest)
-        run, speaker, listener = (
-            np.concatenate(each) for each in zip((run, speaker, listener), self._late[:3], strict=True)
-        )
-        self.said_by, self.said_to = layout.party(speaker, run), layout.party(listener, run)
+        self.runs = run
+        self.speakers = speaker % layout.n
+        self.listeners = listener % layout.n
+
+        self._delayed = _list_delayed_links(layout, honest)
+        run = np.concatenate([run, self._delayed.run])
+        self.said_by = layout.party(np.concatenate([speaker, self._delayed.speaker]), run)
+        self.said_to = layout.party(np.concatenate([listener, self._delayed.listener]), run)
 
     def __len__(self) -> int:
         return len(self.said_to)
@@ -69,21 +81,24 @@ class Replacements:
 
         `quotes` has the shape (q,). `past` has the earlier opinions, each (n, R), with the oldest ones first.
         """
-        run, speaker, _, delay = self._late
-        if not len(delay):
+        links = self._delayed
+        if not len(links.delay):
             return quotes
-        return np.concatenate([quotes, np.stack(past)[len(past) - delay, speaker % self._layout.n, run]])
+
+        history = np.stack(past)  # (steps, nodes, runs)
+        delayed = history[len(past) - links.delay, links.speaker % self._layout.n, links.run]
+        return np.concatenate([quotes, delayed])
 
 
 def _list_traitor_links(
     layout: Layout, traitors: Sequence[Indices], honest: NDArray[np.bool_], *, has_chains: bool
 ) -> tuple[Indices, Indices, Indices, Values]:
     """Return run, speaker, listener and `turn` of each link from a traitor to an honest neighbour."""
-    if not any(len(each) for each in traitors):  # listing the links is slow for large networks
+    if not any(len(nodes) for nodes in traitors):  # listing the links is slow for large networks
         nobody = np.zeros(0, dtype=np.intp)
         return nobody, nobody, nobody, np.zeros(0)
 
-    run = np.repeat(np.arange(layout.runs), [len(each) for each in traitors])
+    run = np.repeat(np.arange(layout.runs), [len(nodes) for nodes in traitors])
     speaker = layout.row(np.concatenate(traitors).astype(np.intp), run)
     traitor, listener = _list_hearers(layout, speaker)
     if has_chains:
@@ -127,11 +142,12 @@ def _add_chains(
     return reached.row.astype(np.intp), reached.col.astype(np.intp)
 
 
-def _late(layout: Layout, honest: NDArray[np.bool_]) -> tuple[Indices, Indices, Indices, Indices]:
+def _list_delayed_links(layout: Layout, honest: NDArray[np.bool_]) -> _DelayedLinks:
     """Return run, speaker, listener and delay of each link on which a true opinion arrives late."""
     if layout.delays is None:
         nobody = np.zeros(0, dtype=np.intp)
-        return nobody, nobody, nobody, nobody
+        return _DelayedLinks(nobody, nobody, nobody, nobody)
+
     indptr, indices = layout.heard
     late = np.flatnonzero(layout.delays)
     rows = np.repeat(np.arange(layout.rows), np.diff(indptr))
@@ -139,6 +155,8 @@ def _late(layout: Layout, honest: NDArray[np.bool_]) -> tuple[Indices, Indices, 
     run = listener // layout.n
     if layout.is_shared:
         run = np.repeat(np.arange(layout.runs), len(late))
-        listener, speaker, delay = (np.tile(each, layout.runs) for each in (listener, speaker, delay))
+        listener, speaker, delay = (np.tile(values, layout.runs) for values in (listener, speaker, delay))
+
+    # on a link from a traitor to an honest party, the quote replaces the opinion
     is_true = honest[speaker % layout.n, run] | ~honest[listener % layout.n, run]
-    return run[is_true], speaker[is_true], listener[is_true], delay[is_true]
+    return _DelayedLinks(run[is_true], speaker[is_true], listener[is_true], delay[is_true])

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,10 +16,7 @@ from ..seeds import UNUSED, Purpose, Seed, seed_global_numbers
 from .equal_weights import Weights, weights_of
 
 if TYPE_CHECKING:
-    from ...agents.conducts import Conduct
-    from ...agents.opinions.rules import Rule
-    from ..openings import Opening
-    from ..placements import Placement
+    from ..catalogue.averaging import AveragingScenario
 
 __all__ = ["Setting", "build_fixed_network_and_weights", "draw_initial_settings"]
 
@@ -59,81 +56,48 @@ class Setting:
     @property
     def links_of_honest(self) -> int:
         """Number of links with at least one honest end. Each direction counts separately."""
-        network, traitor = self.network, np.zeros(self.network.n, dtype=bool)
+        network = self.network
         if len(self.traitors) < 2:
             return int(network.indptr[-1])
         if is_complete(network):
             return int(network.indptr[-1]) - len(self.traitors) * (len(self.traitors) - 1)
-        traitor[self.traitors] = True
-        return int(np.count_nonzero(~(traitor[network.rows] & traitor[network.indices])))
+
+        is_traitor = np.zeros(network.n, dtype=bool)
+        is_traitor[self.traitors] = True
+        return int(np.count_nonzero(~(is_traitor[network.rows] & is_traitor[network.indices])))
 
 
-class OpinionScenario(Protocol):
-    """The parameters that decide how a run with opinions starts."""
-
-    @property
-    def network(self) -> Topology:
-        """The kind of network, as the user gave it."""
-
-    @property
-    def topology(self) -> Topology:
-        """The kind of network that the runs use."""
-
-    @property
-    def weights(self) -> Scheme:
-        """The scheme by which parties weight each other's opinions."""
-
-    @property
-    def initial(self) -> "Opening":
-        """The source of the initial opinions."""
-
-    @property
-    def rule(self) -> "Rule":
-        """The rule by which honest parties update their opinions."""
-
-    @property
-    def traitors(self) -> int:
-        """The number of traitors."""
-
-    @property
-    def conduct(self) -> "Conduct":
-        """The behaviour of the traitors."""
-
-    @property
-    def placement(self) -> "Placement":
-        """The rule that chooses the nodes of the traitors."""
-
-
-def draw_initial_settings(scenario: OpinionScenario, seed: Seed) -> list[Setting]:
+def draw_initial_settings(scenario: "AveragingScenario", seed: Seed) -> list[Setting]:
     """Return the initial state of a run, once for each candidate placement of the traitors."""
 
-    def stream(purpose: Purpose, is_used: object) -> np.random.Generator:
+    def open_stream(purpose: Purpose, is_used: object) -> np.random.Generator:
         return seed.stream(purpose) if is_used else UNUSED
 
     matrix: Weights
     if scenario.network.is_random:
-        network = scenario.weights.suited(
-            build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
-        )
+        network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
+        network = scenario.weights.suited(network)
         check_enough_honest_parties(scenario.traitors, network.name, network.n)
         matrix = scenario.weights.matrix(network)
     else:
         network, matrix = build_fixed_network_and_weights(scenario.topology, scenario.weights)
     scenario.rule.check(network.n)
+
     opinions = scenario.initial.opinions(network, seed.stream(Purpose.INITIAL))
     candidates = scenario.placement.candidates(
-        network, scenario.traitors, stream(Purpose.PLACEMENT, scenario.traitors)
+        network, scenario.traitors, open_stream(Purpose.PLACEMENT, scenario.traitors)
     )
+
     return [
         Setting(
             network,
             matrix,
             opinions,
             traitors,
-            stream(Purpose.CONDUCT, scenario.traitors and scenario.conduct.needs_luck),
-            stream(Purpose.RULE, scenario.rule.is_random()),
-            stream(Purpose.LINKS, network.changes),
-            scenario.weights,
+            luck=open_stream(Purpose.CONDUCT, scenario.traitors and scenario.conduct.needs_luck),
+            chance=open_stream(Purpose.RULE, scenario.rule.is_random()),
+            links=open_stream(Purpose.LINKS, network.changes),
+            scheme=scenario.weights,
         )
         for traitors in candidates
     ]

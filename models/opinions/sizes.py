@@ -16,13 +16,15 @@ def estimate_run_sizes(topology: Any, rule: Rule, traitors: int, copies: int) ->
     degree, liars = 2 * edges / max(nodes, 1), min(traitors, nodes)
     sizes: Sizes = {
         OPINIONS: nodes * copies,
-        PAST: nodes * copies * _longest_delay(topology),
+        PAST: nodes * copies * _find_longest_delay(topology),
         QUOTES: liars * degree * (1 - liars / max(nodes, 1)) * copies,
     }
+
     if rule.contact is not Contact.ALL:
         meetings = getattr(rule, "meetings", None) or int(nodes)
         heard = round(degree) if rule.contact is Contact.BROADCAST else rule.partners
         return {**sizes, MET: meetings * heard * copies}
+
     has_fast_form = type(rule).on_complete_network is not Rule.on_complete_network and not traitors
     heard_all = SEARCHED if rule.coordinates is Coordinates.TOGETHER else HEARD
     is_complete = degree >= nodes - 1
@@ -33,7 +35,7 @@ def estimate_run_sizes(topology: Any, rule: Rule, traitors: int, copies: int) ->
     }
 
 
-def _longest_delay(topology: Any) -> int:
+def _find_longest_delay(topology: Any) -> int:
     if isinstance(topology, Delayed):
         return topology.high
-    return _longest_delay(topology.of) if hasattr(topology, "of") else 0
+    return _find_longest_delay(topology.of) if hasattr(topology, "of") else 0

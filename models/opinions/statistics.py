@@ -18,7 +18,7 @@ class Statistics:
     def __init__(self, layout: Layout, honest: NDArray[np.bool_]) -> None:
         self._layout, self._honest = layout, honest
         self._all_honest = bool(honest.all())
-        self._count = honest.sum(axis=0)
+        self._honest_counts = honest.sum(axis=0)
 
     def of(self, states: Values, *, is_compiled: bool) -> Values:
         """Return minimum, maximum, mean and disagreement in each state, (4, s, R).
@@ -33,20 +33,23 @@ class Statistics:
             found = np.empty((4, steps, layout.runs))
             statistics(states, self._honest, layout.n, found)
             return found
+
         if steps == 1:  # the same as below, but faster
-            now, count = layout.by_run(states[0]), self._count
+            now, count = layout.by_run(states[0]), self._honest_counts
         else:
             now = layout.each_by_run(states).swapaxes(0, 1).reshape(layout.n, -1)
-            count = np.tile(self._count, steps)
-        low = over_nodes(np.minimum, self._of_honest(now, np.inf))
-        high = over_nodes(np.maximum, self._of_honest(now, -np.inf))
-        mean = over_nodes(np.add, self._of_honest(now, 0.0)) / count
-        deviation = self._of_honest(from_each_node(now, mean), 0.0)
+            count = np.tile(self._honest_counts, steps)
+
+        low = over_nodes(np.minimum, self._mask_traitors(now, np.inf))
+        high = over_nodes(np.maximum, self._mask_traitors(now, -np.inf))
+        mean = over_nodes(np.add, self._mask_traitors(now, 0.0)) / count
+
+        deviation = self._mask_traitors(from_each_node(now, mean), 0.0)
         np.multiply(deviation, deviation, out=deviation)
         disagreement = np.sqrt(over_nodes(np.add, deviation))
         return np.stack([low, high, mean, disagreement]).reshape(4, steps, layout.runs)
 
-    def _of_honest(self, values: Values, otherwise: float) -> Values:
+    def _mask_traitors(self, values: Values, otherwise: float) -> Values:
         """Replace the values of traitors. The columns are the runs in one state after another."""
         if self._all_honest:
             return values
@@ -83,7 +86,8 @@ class Statistics:
         """
         lied = np.zeros((len(own), self._layout.runs), dtype=np.bool_)
         sizes = np.zeros(lied.shape)
-        first = np.flatnonzero(np.diff(runs, prepend=-1))
+
+        first = np.flatnonzero(np.diff(runs, prepend=-1))  # the first quote of each run that has any
         difference = np.abs(quotes - own)
         lied[:, runs[first]] = np.logical_or.reduceat(quotes != own, first, axis=1)
         finite = np.where(np.isfinite(difference), difference, 0.0)

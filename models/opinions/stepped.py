@@ -9,7 +9,7 @@ and before anybody reads its state, so the results are those of single steps.
 
 from collections.abc import Iterable, Sequence
 from operator import itemgetter, sub
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -17,7 +17,6 @@ from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct, View
 from ...agents.opinions.rules import Rule
-from ...agents.party.model_types import StageModel
 from ...agents.party.parts import Agents
 from ...agents.party.stage import Stage
 from ...core.errors import InputError
@@ -26,22 +25,14 @@ from .batch import Batch
 from .engine import Opinions
 from .setup import Setting
 
-__all__ = ["SteppedRun", "WeightedModel", "initialise_agents_and_read_opinions"]
+if TYPE_CHECKING:
+    from ..catalogue.averaging import Averaging
+
+__all__ = ["SteppedRun", "initialise_agents_and_read_opinions"]
 
 Values = NDArray[np.float64]
 
-_AHEAD = 100_000  # largest number of opinions that wait for their statistics
-
-
-class WeightedModel(StageModel, Protocol):
-    """A model with weighted links, which can change during a run."""
-
-    @property
-    def matrix(self) -> csr_array:
-        """The current weight matrix."""
-
-    def refresh_network_and_matrix(self) -> None:
-        """Bring the network and the weight matrix up to date."""
+_MAX_OPINIONS_AHEAD = 100_000  # largest number of opinions that wait for their statistics
 
 
 def initialise_agents_and_read_opinions(stage: Stage, opinions: Values) -> Values:
@@ -52,12 +43,15 @@ def initialise_agents_and_read_opinions(stage: Stage, opinions: Values) -> Value
         empty: dict[str, Any] = {"heard": {}, "weights": {}}
         own.update(empty, _opinion_of_accord=float(opinions[node]))
         stage.initialise_agent(agent)
+
         for name, given in empty.items():
             if given or own.get(name) is not given:
                 stage.names.clash(type(agent), name)
+
         is_own = agent.defines("step") or agent._opinion_of_accord != opinions[node]
         stage.lies.are_opinions |= is_own and agent is stage.liars.get(node)
         opinions[node] = agent._opinion_of_accord
+
     if not np.isfinite(opinions).all():
         raise InputError("an agent has set an initial opinion that is not finite; correct its __init__")
     return opinions
@@ -67,7 +61,7 @@ class _Engine(Opinions):
     """The engine of one run, in which the followers of a stage update their own opinions."""
 
     def __init__(
-        self, stage: Stage[WeightedModel], settings: Sequence[Setting], rule: Rule, conduct: Conduct
+        self, stage: Stage["Averaging"], settings: Sequence[Setting], rule: Rule, conduct: Conduct
     ) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
@@ -76,12 +70,13 @@ class _Engine(Opinions):
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         super().__init__(settings, rule, conduct)
 
-    def _place(self, now: Values, mass: Values | None = None) -> None:
-        super()._place(now, mass)
+    def _arrange_runs(self, now: Values, mass: Values | None = None) -> None:
+        super()._arrange_runs(now, mass)
         network, matrix = self._settings[0].network, self._settings[0].matrix
         matrix = matrix if isinstance(matrix, csr_array) else self._stage.model.matrix
         weights = matrix[network.rows, network.indices].tolist() if len(network.indices) else []
         heard, ends = network.indices.tolist(), network.indptr.tolist()
+
         self.check_weights()
         self._turns = []
         for node, agent in self._stage.followers.items():
@@ -99,20 +94,21 @@ class _Engine(Opinions):
         for node, weights in self._weights.items():
             self._stage.names.check(self._stage.followers[node], weights=weights)
 
-    def _quotes(self, view: View) -> Values:
+    def _ask_for_quotes(self, view: View) -> Values:
         stage = self._stage
         if not stage.liars:
-            return super()._quotes(view)
-        others = view.own if isinstance(self._conduct, Agents) else super()._quotes(view)
+            return super()._ask_for_quotes(view)
+
+        others = view.own if isinstance(self._conduct, Agents) else super()._ask_for_quotes(view)
         links = zip(self.speakers.tolist(), self.listeners.tolist(), view.own.tolist(), strict=True)
         quotes = [
-            stage.quote(*link) if link[0] in stage.liars else other
-            for link, other in zip(links, others.tolist(), strict=True)
+            stage.quote(speaker, listener, truth) if speaker in stage.liars else other
+            for (speaker, listener, truth), other in zip(links, others.tolist(), strict=True)
         ]
         return np.array(quotes, dtype=np.float64)  # None becomes NaN
 
-    def _quote(self, clock: int) -> None:
-        super()._quote(clock)
+    def _update_quotes(self, clock: int) -> None:
+        super()._update_quotes(clock)
         self.restless |= not self.settles
 
     def leap(self, clock: int, steps: int) -> None:
@@ -128,29 +124,35 @@ class _Engine(Opinions):
         """Whether the agents need nothing but their opinions, and quotes that are already known."""
         return isinstance(self._rule, Agents) and super().can_leap
 
-    def _next(self, before: Values, said: Values, earlier: Values) -> Values:
+    def _compute_next_state(self, before: Values, said: Values, earlier: Values) -> Values:
         links = self._replaced
-        self._said: list[list[tuple[int, float]]] = [
-            [] for _ in before
-        ]  # what each party hears in place of opinions
+        # for each listener: the speakers whose opinions it does not hear, and what it hears instead
+        self._said: list[list[tuple[int, float]]] = [[] for _ in before]
         for listener, speaker, quote in zip(
             links.said_to.tolist(), links.said_by.tolist(), said.tolist(), strict=True
         ):
             self._said[listener].append((speaker, quote))
-        moved = self.stepped(before[:, 0].tolist())
-        after = before.copy() if isinstance(self._rule, Agents) else super()._next(before, said, earlier)
+
+        moved = self.step_followers(before[:, 0].tolist())
+        after = (
+            before.copy()
+            if isinstance(self._rule, Agents)
+            else super()._compute_next_state(before, said, earlier)
+        )
         after[list(self._stage.followers), 0] = moved
         return after
 
-    def stepped(self, now: list[float]) -> list[float]:
+    def step_followers(self, now: list[float]) -> list[float]:
         """Call the `step` of all followers, and return their opinions."""
-        stage, said, moved = self._stage, self._said, []
+        stage, said = self._stage, self._said
+        moved = []
         try:
             for node, agent, step, neighbours in self._turns:
                 own = agent.__dict__
                 own["heard"] = heard = {}
                 for other in neighbours:  # a comprehension would take longer, because it is a call
                     heard[other] = now[other]
+
                 if said[node]:
                     for speaker, quote in said[node]:
                         if quote == quote:
@@ -159,6 +161,7 @@ class _Engine(Opinions):
                             del heard[speaker]
                     if stage.lies.are_missing and not stage.lies.were_read:
                         stage.lies.watch(agent, "heard")
+
                 agent._opinion_of_accord = now[node]
                 stage.turn = agent
                 step(agent)
@@ -170,6 +173,7 @@ class _Engine(Opinions):
             raise
         finally:
             stage.turn = None
+
         try:
             return [*map(float, moved)]
         except (TypeError, ValueError) as error:
@@ -177,8 +181,10 @@ class _Engine(Opinions):
                 f"an agent has set an opinion that is not a number ({error}); correct its step"
             ) from None
 
-    def _continue(self, states: Values) -> None:
-        states[1:, :, 0], self.ahead = self.ahead, []
+    def _fill_states(self, states: Values) -> None:
+        """Take the states that the agents have already computed."""
+        states[1:, :, 0] = self.ahead
+        self.ahead = []
 
 
 class SteppedRun(Batch):
@@ -188,7 +194,7 @@ class SteppedRun(Batch):
 
     def __init__(
         self,
-        stage: Stage[WeightedModel],
+        stage: Stage["Averaging"],
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
@@ -196,12 +202,14 @@ class SteppedRun(Batch):
     ) -> None:
         super().__init__(settings, rule, conduct, engine=_Engine(stage, settings, rule, conduct), **options)
         self._stage = stage
+
         # a traitor with a clock, memory or chance can wait for its moment, so the run waits for its first lie
         waits = any(liar.defines("quote") and not liar.settles for liar in stage.liars.values())
         self.earliest = self.limit if waits or stage.has_fixed_steps else 0
-        self._thresholds = self.thresholds(0)
+
+        self._thresholds = self.compute_thresholds(0)
         honest = np.flatnonzero(self.opinions.honest[:, 0]).tolist()
-        self._honest = itemgetter(honest[0], *honest)  # with one index, it would return no tuple
+        self._select_honest = itemgetter(honest[0], *honest)  # with one index, it would return no tuple
         self._goes_ahead = self.opinions.can_go_ahead
         self._is_reported = Detail.TRAJECTORIES in self._record
         self._reports = [stage.read_reporters()]
@@ -214,19 +222,28 @@ class SteppedRun(Batch):
                 self.earliest = 0
         else:
             before = engine.ahead[-1] if engine.ahead else engine.now[:, 0].tolist()
-            engine.ahead.append(after := engine.stepped(before))
-            is_full = len(engine.ahead) * len(after) > _AHEAD or self.clock + len(engine.ahead) >= self.limit
-            if is_full or self._may_end(self._honest(before), self._honest(after)):
+            after = engine.step_followers(before)
+            engine.ahead.append(after)
+            waiting = len(engine.ahead)
+            is_full = waiting * len(after) > _MAX_OPINIONS_AHEAD or self.clock + waiting >= self.limit
+            if is_full or self._may_end(self._select_honest(before), self._select_honest(after)):
                 self.update_step_statistics()
+
         if self._is_reported:
             self._reports.append(self._stage.read_reporters())
         if not self.running:
-            engine.check_weights()
-            self._stage.check_names()
-            lies = self._stage.lies
-            is_read = lies.were_read or not isinstance(self._rule, Agents)
-            if self._silences[0] or (is_read and (self._lied[0] or lies.are_opinions)):
-                lies.are_missing = False
+            self._check_agents_after_run()
+
+    def _check_agents_after_run(self) -> None:
+        """Warn if agents have overwritten reserved attributes, and note whether a lie reached anybody."""
+        self.opinions.check_weights()
+        self._stage.check_names()
+
+        lies = self._stage.lies
+        is_read = lies.were_read or not isinstance(self._rule, Agents)
+        has_lied = self._lied[0] or lies.are_opinions
+        if self._silences[0] or (is_read and has_lied):
+            lies.are_missing = False
 
     def _may_end(self, before: Sequence[float], after: Sequence[float]) -> bool:
         """Return False if the run surely goes on after a step that changed the honest opinions in this way."""
@@ -236,6 +253,7 @@ class SteppedRun(Batch):
             return True
         if self.earliest or not (self.opinions.settles or width <= self._tolerance):
             return False
+
         move: float = max(map(abs, map(sub, after, before)))
         return move <= (arrived if width <= self._tolerance else at_rest)
 
@@ -249,5 +267,6 @@ class SteppedRun(Batch):
     def update_step_statistics(self) -> None:
         """Compute the statistics of the steps that the agents have made."""
         if self.opinions.ahead:
-            self.opinions.leap(self.clock + 1, steps := len(self.opinions.ahead))
-            self._count(steps)
+            steps = len(self.opinions.ahead)
+            self.opinions.leap(self.clock + 1, steps)
+            self._account_for_steps(steps)

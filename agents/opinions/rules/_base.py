@@ -159,7 +159,7 @@ class Rule(Parameters, ABC):
 
         If a derived class changes `__call__` but not `for_one_party`, the two differ, so it has no such form.
         """
-        own = next(vars(each) for each in cls.__mro__ if "__call__" in vars(each))
+        own = next(vars(base) for base in cls.__mro__ if "__call__" in vars(base))
         return cls.for_one_party if "for_one_party" in own else None
 
     @property

@@ -91,13 +91,14 @@ class FriedkinJohnsen(Rule):
     ) -> NDArray[np.float64]:
         """Return the weighted means of the averaged opinions and the first opinions."""
         averaged = Linear()(own, heard, weights)
+
         given: Any = self.susceptibility if self.stubbornness is None else self.stubbornness
         if given is None:
             given = np.sum(weights, axis=0)
         elif isinstance(given, tuple | PerParty):
-            given = np.take(
-                given if isinstance(given, tuple) else given.array, np.asarray(node, dtype=np.intp)
-            )
+            by_node = given if isinstance(given, tuple) else given.array
+            given = np.take(by_node, np.asarray(node, dtype=np.intp))
+
         open_to_others = given if self.stubbornness is None else 1 - given
         attached: NDArray[np.float64] = averaged + (1 - open_to_others) * (np.asarray(first) - averaged)
         return attached

@@ -72,6 +72,7 @@ class Galam(Rule):
         # NaN sorts last
         opinions = np.sort(np.concatenate([own[None], np.asarray(heard, dtype=float)]), axis=0)
         count = np.sum(~np.isnan(opinions), axis=0)
+
         # with two opinions, the majority is the median; an even group without a majority has two different middles
         low = np.take_along_axis(opinions, ((count - 1) // 2)[None], axis=0)[0]
         high = np.take_along_axis(opinions, (count // 2)[None], axis=0)[0]

@@ -57,10 +57,12 @@ class GeometricMedian(Rule):
         points = np.concatenate([own[None], np.asarray(heard, dtype=float)]).clip(-_LARGEST, _LARGEST)
         parties = points.reshape(len(points), -1, own.shape[-1]).swapaxes(0, 1)
         spoken = ~np.isnan(parties).any(axis=2)
-        medians, some = parties[:, 0].copy(), np.flatnonzero(spoken.any(axis=1))
+
+        medians = parties[:, 0].copy()
+        some = np.flatnonzero(spoken.any(axis=1))
         some = some[np.argsort(spoken[some].sum(axis=1), kind="stable")]
         if len(some):
-            medians[some] = _medians(_Sets.of(parties[some], spoken[some]))
+            medians[some] = _find_medians(_Sets.of(parties[some], spoken[some]))
         return medians.reshape(own.shape)
 
 
@@ -122,7 +124,7 @@ def _by_set(values: Values) -> Values:
     return np.ascontiguousarray(values.T if values.ndim == 2 else values.transpose(2, 0, 1))
 
 
-def _lengths(vectors: Values) -> Values:
+def _measure_lengths(vectors: Values) -> Values:
     """Return the lengths of vectors, (..., k, m)."""
     squares = np.square(vectors)
     # numpy adds fewer than 8 numbers one after another; for more, the order depends on their places in the memory
@@ -132,7 +134,7 @@ def _lengths(vectors: Values) -> Values:
     return lengths
 
 
-def _medians(sets: _Sets) -> Values:
+def _find_medians(sets: _Sets) -> Values:
     """Return the geometric medians of m sets of points, (m, k).
 
     If points lie on a line, their geometric median is the median of each coordinate. Otherwise, the function moves on
@@ -140,7 +142,10 @@ def _medians(sets: _Sets) -> Values:
     """
     points = np.where(sets.is_point[:, None], sets.points, np.nan)
     view = _View.of(sets, Median()(points[0], points[1:], ()))
-    medians, before, left = view.places.copy(), np.full_like(view.places, np.nan), np.arange(len(sets.counts))
+    medians = view.places.copy()
+    before = np.full_like(view.places, np.nan)
+    left = np.arange(len(sets.counts))  # the sets whose search goes on
+
     for _ in range(_STEPS):
         medians[:, left] = view.places
         goes_on = ~view.are_optimal(sets) & (view.places != before).any(axis=0)
@@ -149,6 +154,7 @@ def _medians(sets: _Sets) -> Values:
         if not goes_on.all():
             left, sets = left[goes_on], sets.only(goes_on)
             view = view.only(goes_on, len(sets.points))
+
         before = view.places
         view = _move_downhill(sets, view)
         # steps towards one of the points become ever smaller, and never arrive
@@ -184,14 +190,14 @@ class _View(NamedTuple):
         differences = np.subtract(sets.points, places, order="C")
         sizes = np.maximum.reduce(np.abs(differences), axis=1)
         differences /= np.where(sizes > 0, sizes, 1.0)[:, None]
-        lengths = _lengths(differences)  # 0, or at least 1
+        lengths = _measure_lengths(differences)  # 0, or at least 1
         differences /= np.where(sets.is_point, np.maximum(lengths, 1.0), np.inf)[:, None]
         return cls(places, differences, sizes * lengths)
 
     def only(self, kept: NDArray[np.bool_], size: int) -> Self:
         """Return the views from some of the places, whose sets have at most the given size."""
         arrays = self.places, self.directions[:size], self.distances[:size]
-        return type(self)(*(each.compress(kept, axis=-1) for each in arrays))
+        return type(self)(*(array.compress(kept, axis=-1) for array in arrays))
 
     def where(self, chosen: NDArray[np.bool_], other: Self) -> Self:
         """Return these views where they are chosen, and other views elsewhere."""
@@ -209,7 +215,7 @@ class _View(NamedTuple):
         sizes = np.abs(self.places).max(axis=0)
         errors = sizes / np.where(here, np.inf, np.maximum(self.distances, _ROUNDING * sizes))
         held = (here & sets.is_point).sum(axis=0)
-        pulls = _lengths(self.directions.sum(axis=0))
+        pulls = _measure_lengths(self.directions.sum(axis=0))
         optimal: NDArray[np.bool_] = pulls <= held + _ROUNDING * sets.sums(1 + errors)
         return optimal
 
@@ -227,7 +233,7 @@ class _View(NamedTuple):
 
 def _move_downhill(sets: _Sets, view: _View) -> _View:
     """Return the views from places with a smaller sum of distances."""
-    ways = _ways(sets, view.directions, view.distances)
+    ways = _compute_descent_steps(sets, view.directions, view.distances)
     while True:
         after = _View.of(sets, view.places + ways)
         too_long = ~view.are_worse(after) & (after.places != view.places).any(axis=0)
@@ -236,7 +242,7 @@ def _move_downhill(sets: _Sets, view: _View) -> _View:
         ways /= np.where(too_long, 2.0, 1.0)
 
 
-def _ways(sets: _Sets, directions: Values, distances: Values) -> Values:
+def _compute_descent_steps(sets: _Sets, directions: Values, distances: Values) -> Values:
     """Return the ways from places that are not optimal towards the geometric medians, (k, m).
 
     Away from all points, this is the step of Newton's method. At a point, the sum of distances has no derivative, and
@@ -247,12 +253,14 @@ def _ways(sets: _Sets, directions: Values, distances: Values) -> Values:
     nearest = others.min(axis=0)
     closeness = nearest / others
     total = sets.sums(closeness)
+
     # a little more than the curvature, which can be singular if the points are almost on a line
     curvatures = (1 + 10 * _ROUNDING) * total[:, None, None] * np.eye(len(pulls))
     curvatures -= sets.products(directions * closeness[:, None], directions)
     ways = nearest * np.linalg.solve(curvatures, pulls.T[..., None])[..., 0].T
+
     held = (here & sets.is_point).sum(axis=0)
     if held.any():
-        free = 1 - held / _lengths(pulls)
+        free = 1 - held / _measure_lengths(pulls)
         ways = np.where(held > 0, nearest * pulls * (free / total), ways)
     return np.asarray(ways)

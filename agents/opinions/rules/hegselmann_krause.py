@@ -67,7 +67,8 @@ class HegselmannKrause(BoundedConfidence):
         middle = opinions[len(opinions) // 2]  # sums of small numbers have smaller rounding errors
         reach = within(self.epsilon)
         if is_worthwhile(len(opinions) / 10, Loops.BOUNDED_CONFIDENCE):
-            return _compiled_means()(np.ascontiguousarray(opinions), reach, middle)
+            return _compile_averaging()(np.ascontiguousarray(opinions), reach, middle)
+
         last = np.searchsorted(opinions, opinions + reach, side="right")
         # party j is above the reach of all parties i with last[i] <= j
         first = np.cumsum(np.bincount(last, minlength=len(opinions) + 1))[:-1]
@@ -107,11 +108,13 @@ class _OwnBounds(HegselmannKrause):
 
 
 @cache
-def _compiled_means() -> Callable[[NDArray[np.float64], float, float], NDArray[np.float64]]:
-    return compiled(_means)
+def _compile_averaging() -> Callable[[NDArray[np.float64], float, float], NDArray[np.float64]]:
+    return compiled(_average_close_opinions)
 
 
-def _means(opinions: NDArray[np.float64], reach: float, middle: float) -> NDArray[np.float64]:
+def _average_close_opinions(
+    opinions: NDArray[np.float64], reach: float, middle: float
+) -> NDArray[np.float64]:
     """Return the mean of all close opinions for each party. The opinions are in ascending order.
 
     The first and the last close opinion of a party never lie before those of the party before it.
@@ -120,6 +123,7 @@ def _means(opinions: NDArray[np.float64], reach: float, middle: float) -> NDArra
     sums, means = np.zeros(n + 1), np.empty(n)
     for i in range(n):
         sums[i + 1] = sums[i] + (opinions[i] - middle)
+
     first = last = 0
     for i in range(n):
         while opinions[first] + reach < opinions[i]:

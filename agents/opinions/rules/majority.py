@@ -43,8 +43,10 @@ class Majority(Rule):
         # NaN sorts last
         opinions = np.sort(np.concatenate([own[None], np.asarray(heard, dtype=float)]), axis=0)
         votes = np.zeros(opinions.shape, dtype=np.int64)
-        for each in opinions:
-            votes += opinions == each
+        for opinion in opinions:
+            votes += opinions == opinion
+
         most = votes.max(axis=0)
         winner = np.take_along_axis(opinions, votes.argmax(axis=0)[None], axis=0)[0]
-        return np.where(np.any((opinions == own) & (votes == most), axis=0), own, winner)
+        is_own_among_winners = np.any((opinions == own) & (votes == most), axis=0)
+        return np.where(is_own_among_winners, own, winner)

@@ -42,6 +42,7 @@ class Median(Rule):
         own = np.asarray(own, dtype=float)
         opinions = np.sort(np.concatenate([own[None], np.asarray(heard, dtype=float)]), axis=0)
         count = np.sum(~np.isnan(opinions), axis=0)  # NaN sorts last
+
         low = np.take_along_axis(opinions, ((count - 1) // 2)[None], axis=0)[0]
         high = np.take_along_axis(opinions, (count // 2)[None], axis=0)[0]
         middle: NDArray[np.float64] = low + (high - low) / 2
@@ -55,7 +56,8 @@ class Median(Rule):
         low = high = own
         for k in (count // 2, (count + 1) // 2):
             # entry k of the ascending list of all opinions, including the party's own
-            low, high = high, heard[k] if k < count and heard[k] <= own else own
+            low = high
+            high = heard[k] if k < count and heard[k] <= own else own
             if k > 0 and heard[k - 1] > own:
                 high = heard[k - 1]
         return low + (high - low) / 2

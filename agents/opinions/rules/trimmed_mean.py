@@ -48,6 +48,7 @@ class TrimmedMean(ResilientRule):
         f = speaking_traitors(self.f or 0, heard, weights)
         opinions = np.sort(np.concatenate([own[None], heard]), axis=0)
         count = np.sum(~np.isnan(opinions), axis=0)  # NaN sorts last
+
         rank = np.arange(len(opinions)).reshape(-1, *[1] * own.ndim)
         kept = (rank >= f) & (rank < count - f)
         left = count - 2 * f
@@ -61,6 +62,7 @@ class TrimmedMean(ResilientRule):
         """Return the trimmed mean for one party."""
         f, total = max(int(parameters[0]) - silent, 0), 0.0
         left = count + 1 - 2 * f
+
         for k in range(f, f + left):
             # entry k of the ascending list of all opinions, including the party's own
             if k < count and heard[k] <= own:

@@ -55,10 +55,12 @@ class WMSR(ResilientRule):
         """Return the weighted mean of the party's own opinion and the remaining neighbours' opinions."""
         own, heard = np.asarray(own, dtype=float), np.asarray(heard, dtype=float)
         f = speaking_traitors(self.f or 0, heard, weights)
+
         # a stable sort keeps the order of neighbours with equal opinions, so padding changes nothing; NaN sorts last
         order = np.argsort(heard, axis=0, kind="stable")
         heard = np.take_along_axis(heard, order, axis=0)
         weights = np.take_along_axis(np.broadcast_to(weights, heard.shape), order, axis=0)
+
         rank = np.arange(len(heard)).reshape(-1, *[1] * own.ndim)
         count = np.sum(~np.isnan(heard), axis=0)
         below = (heard < own) & (rank < f)

@@ -273,7 +273,7 @@ def test_the_number_of_steps_at_once_changes_nothing(
     scenario = Averaging.Scenario(**{"network": "karate", "max_steps": 1500, **settings})
     seeds, record = [Seed(1, replicate) for replicate in range(4)], ("steps", "trajectories")
     many = Averaging.run_many(scenario, seeds, record)
-    monkeypatch.setattr("accord.models.opinions.batch.Batch.stride", lambda _: 1)
+    monkeypatch.setattr("accord.models.opinions.batch.Batch.choose_stride", lambda _: 1)
     assert many == Averaging.run_many(scenario, seeds, record)
 
 

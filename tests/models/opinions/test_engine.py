@@ -82,7 +82,7 @@ def finals(starts: Sequence[Setting], rule: Rule, conduct: str, steps: int = 12)
     for clock in range(1, steps + 1):
         engine.step(clock)
         if clock == 6 and len(starts) > 2:  # some runs are over
-            engine.keep(np.arange(0, len(starts), 2))
+            engine.keep_runs(np.arange(0, len(starts), 2))
     return [
         np.concatenate([engine.now[:, run], [engine.mean[run], engine.disagreement[run]]])
         for run in range(engine.now.shape[1])
@@ -191,16 +191,18 @@ def test_several_steps_at_once_are_the_same_to_the_last_bit(
     runs, found = np.arange(4), []
     for clock in range(1, 41):  # some runs end in a cycle
         slow.step(clock)
-        moves = slow.moves(np.zeros(4, dtype=int), runs)
-        found.append([*slow.measures[:, 0], moves, slow.restless[0], *(each[0] for each in slow.lies()[:2])])
+        moves = slow.measure_moves(np.zeros(4, dtype=int), runs)
+        found.append(
+            [*slow.measures[:, 0], moves, slow.restless[0], *(each[0] for each in slow.measure_lies()[:2])]
+        )
     use_loops(monkeypatch, loops)
     fast.leap(1, 40)
     steps, columns = (each.ravel() for each in np.indices((40, 4)))
-    moves = fast.moves(steps, columns).reshape(40, 4)
-    expected = np.stack([*fast.measures, moves, fast.restless, *fast.lies()[:2]], axis=1)
+    moves = fast.measure_moves(steps, columns).reshape(40, 4)
+    expected = np.stack([*fast.measures, moves, fast.restless, *fast.measure_lies()[:2]], axis=1)
     assert np.array_equal(np.array(found, dtype=float), expected)
     assert np.array_equal(slow.now, fast.now)
-    assert np.array_equal(slow.lies()[2], fast.lies()[2])
+    assert np.array_equal(slow.measure_lies()[2], fast.measure_lies()[2])
     assert np.array_equal(slow.honest_quotes, fast.honest_quotes)
 
 

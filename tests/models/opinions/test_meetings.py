@@ -13,7 +13,7 @@ from accord.models.networks.network import Network
 from accord.models.networks.schemes import schemes
 from accord.models.opinions.engine import Opinions
 from accord.models.opinions.layout import Layout
-from accord.models.opinions.meetings import Meetings, together
+from accord.models.opinions.meetings import Meetings, group_independent_meetings
 from accord.models.opinions.setup import Setting
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -73,7 +73,7 @@ def test_groups_respect_the_order_of_meetings(data: st.DataObject) -> None:
     for i, j in pairs:
         one[i] = 7 * one[i] + 3 * one[j]
     order = []
-    for group in together(listeners, speakers, parties):
+    for group in group_independent_meetings(listeners, speakers, parties):
         i, j = pairs[group].T
         assert len(set(i)) == len(i)
         other[i] = 7 * other[i] + 3 * other[j]

@@ -30,13 +30,13 @@ def test_a_run_is_quiet_if_no_neighbour_can_change_an_opinion(
     rule: str, opinions: list[float], quiet: bool
 ) -> None:
     state = np.array(opinions, dtype=float)
-    found = contacts(rule).quiet(state, np.array([0]), 1e-9, np.zeros(0), {})
+    found = contacts(rule).are_absorbed(state, np.array([0]), 1e-9, np.zeros(0), {})
     assert found.tolist() == [quiet]
 
 
 def test_each_run_is_quiet_or_not() -> None:
     state = np.array([[1.0, 0.0, 2.0]] * 3 + [[1.0, 5.0, 2.0]])  # by party and run
-    found = contacts("voter", runs=3).quiet(state.ravel(), np.arange(3), 1e-9, np.zeros(0), {})
+    found = contacts("voter", runs=3).are_absorbed(state.ravel(), np.arange(3), 1e-9, np.zeros(0), {})
     assert found.tolist() == [True, False, True]
 
 

@@ -1,0 +1,148 @@
+"""Endings: find the step at which a run settles or diverges.
+
+A run settles when its honest opinions are at rest, whether they agree or not. One step without movement does not always
+show this, because a new lie, a new link, another random contact or a delayed opinion can move the parties again.
+"""
+
+from typing import NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.opinions.rules import Rule
+from .columns import HIGH, LOW
+from .engine import Opinions
+from .stretch import Stretch
+
+__all__ = ["Ending", "Endings", "Thresholds"]
+
+Indices = NDArray[np.intp]
+Flags = NDArray[np.bool_]
+
+# Rounding changes even an opinion at rest. A change below this share of the tolerance counts as rest.
+_AT_REST = 1e-6
+# Parties that agree can still follow a traitor. In runs with traitors, parties that agree are therefore at rest only if
+# their opinions change by at most this share of the tolerance.
+_ARRIVED = 1e-3
+# A run has diverged if its range is more than this factor times the largest of three values: the initial range, the
+# tolerance and the size of the greatest lie.
+_DIVERGED = 1e12
+
+
+class Ending(NamedTuple):
+    """The end of a run: the index of its last step in a stretch, and "settled" or "diverged"."""
+
+    step: int
+    reason: str
+
+
+class Thresholds(NamedTuple):
+    """The greatest moves that count as rest, and the range below which a run has not diverged."""
+
+    move_with_agreement: float
+    move_without_agreement: float
+    diverged_range: float
+
+
+class Endings:
+    """The tests for the end of each run. They must be created before the engine's first step."""
+
+    def __init__(self, engine: Opinions, rule: Rule, tolerance: float) -> None:
+        self._engine = engine
+        self._rule = rule
+        self._tolerance = tolerance
+        self._has_traitors: Flags = np.count_nonzero(~engine.honest, axis=0) > 0
+        self._initial_scales = np.maximum(engine.high - engine.low, tolerance)
+
+        self._steps_at_rest = np.zeros(len(engine.low), dtype=np.int64)
+        # the latest period of rest, in a single run that must wait for a later step; 0 if there was none
+        self._first_resting_step = 0
+        self._last_resting_step = 0
+
+    def compute_thresholds(self, run: int) -> Thresholds:
+        """Return the thresholds for rest and for divergence in a run."""
+        share = _ARRIVED if self._has_traitors[run] else 1.0
+        return Thresholds(
+            move_with_agreement=share * self._tolerance,
+            move_without_agreement=_AT_REST * self._tolerance,
+            diverged_range=_DIVERGED * float(self._initial_scales[run]),
+        )
+
+    def get_start_of_rest(self, step: int) -> int:
+        """Return the step since which a waiting run has been at rest; 0 if it is not at rest in this step."""
+        return self._first_resting_step if self._last_resting_step == step else 0
+
+    def find_in_stretch(self, stretch: Stretch, earliest: int) -> dict[int, Ending]:
+        """Return the endings in the next stretch, by place. No run settles before the step `earliest`."""
+        ranges = stretch.after[HIGH] - stretch.after[LOW]  # (steps, places), like the flags below
+        with np.errstate(invalid="ignore"):
+            scales = np.maximum(self._initial_scales[stretch.runs], stretch.greatest_lies)
+            has_diverged = ~(ranges <= _DIVERGED * scales)  # the negation includes NaN
+            # a cheap test first: if an end of the range moves, some opinion moves at least as far
+            range_moves = np.abs(stretch.after - stretch.before)[[LOW, HIGH]].max(axis=0)
+            is_range_still = range_moves <= _AT_REST * self._tolerance
+        has_agreed = ranges <= self._tolerance
+
+        is_over = has_diverged.copy()
+        steps, places = np.nonzero((has_agreed | is_range_still) & ~has_diverged)
+        if len(places):
+            is_at_rest = self._test_rest(stretch, steps, places, has_agreed[steps, places])
+            if earliest:
+                step_numbers = stretch.first_step + steps
+                self._note_resting_steps(step_numbers[is_at_rest].tolist())
+                is_at_rest &= step_numbers >= earliest
+            is_over[steps[is_at_rest], places[is_at_rest]] = True
+        else:
+            self._steps_at_rest[:] = 0
+
+        endings = {}
+        for place in np.flatnonzero(is_over.any(axis=0)).tolist():
+            step = int(is_over[:, place].argmax())
+            endings[place] = Ending(step, "diverged" if has_diverged[step, place] else "settled")
+        return endings
+
+    def _test_rest(self, stretch: Stretch, steps: Indices, places: Indices, has_agreed: Flags) -> Flags:
+        """Return for each pair of a step and a place whether the honest opinions are at rest."""
+        engine, runs, columns = self._engine, stretch.runs[places], stretch.columns[places]
+        moves = engine.measure_moves(steps, columns)
+        has_traitors = self._has_traitors[runs]
+        has_new_quotes = engine.restless[steps, columns]
+
+        # parties that agree may still follow a traitor, and parties at rest may hear a new lie in the next step
+        share_with_agreement = np.where(has_traitors, _ARRIVED, 1.0)
+        share = np.where(has_agreed, share_with_agreement, _AT_REST)
+        is_at_rest: Flags = (moves <= share * self._tolerance) & (has_agreed | ~has_new_quotes)
+
+        if engine.is_changing:  # the next links can bring new opinions
+            is_at_rest &= has_agreed & ~has_traitors
+        elif self._rule.is_random():  # parties that did not move may meet others in the next step
+            is_at_rest = has_agreed & ~has_traitors
+            # parties that influence each other, directly or through others, then differ by at most the tolerance
+            limit = self._tolerance / (2 * len(engine.honest))
+            unsure = np.flatnonzero((moves <= limit) & ~has_new_quotes & ~is_at_rest)
+            if len(unsure) and self._is_time_to_test_contacts(stretch.first_step):
+                is_at_rest[unsure] = engine.are_absorbed(columns[unsure], limit)
+
+        if engine.memory:  # an earlier state can still move the parties
+            self._count_steps_at_rest(runs[is_at_rest])
+            is_at_rest &= self._steps_at_rest[runs] > engine.memory
+        return is_at_rest
+
+    def _is_time_to_test_contacts(self, step: int) -> bool:
+        """Return True after about as many meetings as there are parties, because the test of all contacts is slow."""
+        nodes = len(self._engine.honest)
+        meetings_per_step: int = getattr(self._rule, "meetings", None) or nodes
+        return step % max(1, nodes // meetings_per_step) == 0
+
+    def _count_steps_at_rest(self, resting_runs: Indices) -> None:
+        """Count one more step for these runs, and begin again for all others."""
+        counts = np.zeros_like(self._steps_at_rest)
+        counts[resting_runs] = self._steps_at_rest[resting_runs] + 1
+        self._steps_at_rest = counts
+
+    def _note_resting_steps(self, steps: list[int]) -> None:
+        """Extend the latest period of rest, or begin a new one after a gap."""
+        for step in steps:
+            if not self._first_resting_step or step != self._last_resting_step + 1:
+                self._first_resting_step = step
+            self._last_resting_step = step
