@@ -16,15 +16,18 @@ A model also declares its parameters, in its scenario. `add_parameters_to_signat
 """
 
 import inspect
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from enum import StrEnum
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 from pydantic.fields import FieldInfo
 
 from ..core.errors import UnknownNameError
 from ..core.fields import explained
 from ..core.signatures import read_signature
+
+if TYPE_CHECKING:
+    from .agreement import AgreementModel
 
 __all__ = [
     "ATTRIBUTES",
@@ -101,12 +104,7 @@ def parse_enum_members(kind: type[StrEnum], names: Iterable[str]) -> frozenset[A
     return frozenset(kind(each) for each in names)
 
 
-class _DeclaringModel(Protocol):
-    @property
-    def has(self) -> Collection[str] | None: ...
-
-
-def features(model: _DeclaringModel) -> frozenset[Feature]:
+def features(model: "AgreementModel[Any]") -> frozenset[Feature]:
     """Return the features that a model declares in `has`. If `has` is None, derive them from its attributes.
 
     >>> from accord.models import Averaging

@@ -9,15 +9,18 @@ from dataclasses import dataclass
 from functools import cached_property
 from random import Random
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, Self, TypeVar, overload
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self, TypeVar, cast, overload
 
 import mesa
 import numpy as np
 
 from ...core.errors import InputError, quote_value
-from ..messages.machine import Decide, Effect, Message, Value, is_value
+from ..messages.machine import Decide, Message, Value, is_value
 from ..messages.mail import Mail
 from .model_types import PartyModel
+
+if TYPE_CHECKING:
+    from .stage import Stage
 
 __all__ = ["Acting", "Mail", "Said", "Shown"]
 
@@ -61,24 +64,6 @@ class Shown(property, Generic[_T]):
         party.__dict__[self._name] = value
 
 
-class _Lies(Protocol):
-    were_read: bool
-
-
-class _Stage(Protocol):
-    """The part of a `Stage` that its agents use."""
-
-    turn: object
-    effects: list[Effect]
-    lies: _Lies
-
-    def call(self, agent: mesa.Agent, method: Callable[..., _T], /) -> _T: ...
-
-    def send_message(
-        self, sender: "Acting", nodes: Sequence[int], value: Value, topic: str, data: Any
-    ) -> None: ...
-
-
 class Acting(mesa.Agent):
     """The part of `Party` that the user's own `step` works with. `docs/agents.md` has examples.
 
@@ -117,7 +102,7 @@ class Acting(mesa.Agent):
 
     _acts = False
     """Whether accord itself calls the agent's `step`."""
-    _stage: _Stage = SimpleNamespace(turn=None)  # a party that does not act never has the turn
+    _stage = cast("Stage", SimpleNamespace(turn=None))  # a party that does not act never has the turn
     _opinion_of_accord: float
     _part_of_accord: Any  # the `Agents` of `parts.py`, which imports this file
 
@@ -230,6 +215,7 @@ class Acting(mesa.Agent):
             number = _convert_to_number(value)
             self.decision = number
             self._opinion_of_accord = number
+            assert self._stage.effects is not None
             self._stage.effects.append(Decide(self.decision, self.model.clock))
 
     def _check_can_send(self, method: str) -> None:

@@ -5,20 +5,20 @@ For a traitor, these are copied before each step, so that a conduct can run two 
 """
 
 import typing
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ..messages.base import Protocol
 from ..messages.faulty_machine import Puppet
 from ..messages.machine import Decide, Effect, Machine, Message, Seat, Send, Step, Timer, Value, is_value
 from .acting import Mail, Said
-from .base import Party
-from .lies import Lies
-from .model_types import NetworkModel
-from .reserved_names import ReservedNames
+from .model_types import StageModel
+
+if TYPE_CHECKING:
+    from .stage import Stage
 
 __all__ = ["Lying", "Stepping", "build_messages"]
 
@@ -32,27 +32,8 @@ class _State:
     has_lie: bool = field(default=False, compare=False, repr=False)
 
 
-class _InputModel(NetworkModel, typing.Protocol):
+class _InputModel(StageModel, typing.Protocol):
     inputs: tuple[Value, ...]
-
-
-class _Stage(typing.Protocol):
-    """The part of a `Stage` that a machine uses. The file of that class depends on this one."""
-
-    effects: list[Effect] | None
-    followers: dict[int, Party]
-    lies: Lies
-    names: ReservedNames
-
-    @property
-    def model(self) -> _InputModel: ...
-    @property
-    def liars(self) -> Mapping[int, Party]: ...
-    @property
-    def shared(self) -> dict[int, Any]: ...
-    def build_initial_attributes(self, part: Any, node: int) -> dict[str, Any]: ...
-    def initialise_agent(self, agent: Party) -> None: ...
-    def call(self, agent: Party, method: Callable[..., object], /) -> object: ...
 
 
 class Stepping(Machine):
@@ -60,7 +41,7 @@ class Stepping(Machine):
 
     def __init__(self, seat: Seat, stage: Any) -> None:
         self.seat = seat
-        self._stage: _Stage = stage
+        self._stage: Stage[_InputModel] = stage
         self._agent = self._stage.followers[seat.node]
 
     def start(self) -> Step:

@@ -89,6 +89,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "PROPERTIES": Alias("models.exchange.judge:PROPERTIES"),
     },
     "models.exchange.batch": {
+        "Run": Alias("models.catalogue.exchange:Exchange"),
         "group_size": Arguments(
             "model",
             "exchange:group_size",

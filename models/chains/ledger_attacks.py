@@ -6,15 +6,18 @@ The analysis first assumes that the liars forward all messages. It then adds wha
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ..networks.network import Network
-from ..verdict import Judgement, Status, Verdict
+from ..verdict import Judgement, Status
 from .cuts import Cut, groups_without
 from .double_spend import rosenfeld
+
+if TYPE_CHECKING:
+    from ..catalogue.sampling import Sampling
 
 __all__ = ["CONFIRMATIONS", "LedgerAttacks"]
 
@@ -22,16 +25,8 @@ CONFIRMATIONS = 6
 """The number of blocks after which a transaction is final with proof of work."""
 
 
-class _SnowballRun(Protocol):
-    @property
-    def verdict(self) -> Verdict: ...
-
-    @property
-    def decided(self) -> NDArray[np.generic]: ...
-
-
 class _RunSnowball(Protocol):
-    def __call__(self, liars: int, split: float, lie: str = ...) -> _SnowballRun: ...
+    def __call__(self, liars: int, split: float, lie: str = ...) -> "Sampling": ...
 
 
 @dataclass(kw_only=True, eq=False)

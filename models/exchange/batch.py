@@ -6,42 +6,29 @@ so its results are exactly those of a single run.
 """
 
 from collections.abc import Collection, Sequence
-from typing import Protocol
+from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts._several import Several
 from ...agents.exchange.exchanges import ExchangeRule
-from ...agents.exchange.exchanges._base import Values
 from ..deals.inequality import gini
 from ..records import Detail
 from .encounters import Encounters
-from .pairs import Nodes, Pairs, waves
+from .pairs import waves
 from .population import Population
 from .scenario import ExchangeScenario
 from .tax import redistribute
+
+if TYPE_CHECKING:
+    from ..catalogue.exchange import Exchange
 
 __all__ = ["fits", "group_size", "play"]
 
 _PARTIES = 10_000  # the arrays of larger populations do not fit into the processor's cache
 _STEPS = 50  # random numbers are drawn for so many steps at once
 _EXACT = 2**53  # floats represent smaller whole numbers exactly, so the order of summation does not matter
-
-
-class Run(Protocol):
-    """What a batch needs of a model. The model `Exchange` explains these names."""
-
-    population: Population
-    pairs: Pairs
-    credit: int
-    unit: float
-
-    def draw(self, steps: int) -> tuple[Nodes, Nodes, Values, Values]:
-        """Draw the random numbers of some steps."""
-
-    def ended(self, exchanges: Sequence[int], breached: int, ginis: Sequence[float]) -> None:
-        """Record all steps of the run."""
 
 
 def fits(scenario: ExchangeScenario, record: Collection[str]) -> bool:
@@ -64,7 +51,7 @@ def group_size(units: NDArray[np.int64]) -> int:
     return max(_PARTIES // int(units.shape[1]), 1)
 
 
-def play(models: Sequence[Run], limit: int, record: Collection[str], tax: float = 0.0) -> bool:
+def play(models: Sequence["Exchange"], limit: int, record: Collection[str], tax: float = 0.0) -> bool:
     """Run new models of one scenario to their end, which is after `limit` steps. Each step ends with the `tax`.
 
     Return False, and leave the models unfinished, if strangers met or the amount of money changed. The audits of single
@@ -116,6 +103,6 @@ def _ginis(coins: NDArray[np.int64]) -> NDArray[np.float64]:
     return found
 
 
-def _rounded_ginis(money: NDArray[np.int64], models: Sequence[Run]) -> NDArray[np.float64]:
+def _rounded_ginis(money: NDArray[np.int64], models: Sequence["Exchange"]) -> NDArray[np.float64]:
     """Return the Gini coefficients one by one, so that sums are rounded in the same way as in single runs."""
     return np.array([gini((row - run.credit) * run.unit) for row, run in zip(money, models, strict=True)])

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Sequence
 from functools import wraps
-from typing import Protocol, Self
+from typing import TYPE_CHECKING
 
 from ...agents.language.speaker import find_language_model_parts
 from ...core.copies import is_immutable
@@ -11,26 +11,13 @@ from ..records import Record
 from ..scenario import Scenario
 from ..seeds import GlobalNumbers, Seed, defer_restoring_generators
 
+if TYPE_CHECKING:
+    from ..agreement import AgreementModel
+
 __all__ = ["guard_batch_simulation", "run_one_by_one"]
 
 _MAX_GROUP_SIZE = 32
 """The largest number of brief runs that exist at the same time, if they are not simulated together."""
-
-
-class _Model(Protocol):
-    """What a batch needs of `AgreementModel`, which imports this module."""
-
-    def __init__(self, scenario: Scenario, *, rng: Seed, record: Collection[str]) -> None: ...
-
-    @classmethod
-    def has_original_steps(cls) -> bool: ...
-
-    @classmethod
-    def involves_user_code(cls, scenario: Scenario) -> bool: ...
-
-    def run(self) -> Self: ...
-
-    def recorded(self) -> Record: ...
 
 
 def guard_batch_simulation(run_many: Callable[..., list[Record]]) -> Callable[..., list[Record]]:
@@ -43,7 +30,7 @@ def guard_batch_simulation(run_many: Callable[..., list[Record]]) -> Callable[..
 
     @wraps(run_many)
     def run(
-        model: type[_Model],
+        model: type["AgreementModel[Scenario]"],
         scenario: Scenario,
         seeds: Sequence[Seed],
         record: Collection[str] = ("steps",),
@@ -64,7 +51,10 @@ def guard_batch_simulation(run_many: Callable[..., list[Record]]) -> Callable[..
 
 
 def run_one_by_one(
-    model: type[_Model], scenario: Scenario, seeds: Sequence[Seed], record: Collection[str]
+    model: type["AgreementModel[Scenario]"],
+    scenario: Scenario,
+    seeds: Sequence[Seed],
+    record: Collection[str],
 ) -> list[Record]:
     """Run a scenario once for each seed, and return the records in the order of the seeds."""
     # Brief runs take a fifth less time if several are built, then run, and then recorded, because the processor keeps

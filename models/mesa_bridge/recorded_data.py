@@ -1,35 +1,25 @@
 """The data that a model has recorded, in the form that `mesa.batch_run` reads."""
 
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 import mesa
-from numpy.typing import NDArray
 
 from ...core.errors import InputError
-from ..records import Record, choose_unused_column_names
-from ..scenario import Scenario
+from ..records import choose_unused_column_names
 
 if TYPE_CHECKING:
     from pandas import DataFrame
 
+    from .model import MesaBridge
+
 __all__ = ["RecordedData"]
-
-
-class _RecordingModel(Protocol):
-    clock: int
-
-    @property
-    def scenario(self) -> Scenario: ...
-    def step_columns(self) -> dict[str, NDArray[Any]]: ...
-    def party_columns(self) -> dict[str, NDArray[Any]]: ...
-    def recorded(self) -> Record: ...
 
 
 class RecordedData(mesa.DataCollector):
     """The data that a model has recorded, as a `mesa.DataCollector`."""
 
-    def __init__(self, model: _RecordingModel) -> None:
+    def __init__(self, model: "MesaBridge") -> None:
         columns = model.step_columns()
         super().__init__(model_reporters={name: name for name in columns})
         # batch_run expects that the first entry is the state after the first step, not the initial state

@@ -5,7 +5,7 @@ Mesa 3.4 gave each model a time, and Mesa 3.5 runs models by events. Mesa 4 remo
 
 from collections.abc import Sequence
 from importlib import import_module
-from typing import Any, Protocol
+from typing import Any
 
 import mesa
 
@@ -46,11 +46,7 @@ MesaScenario: Any = getattr(_experimental("scenarios"), "Scenario", None)
 """The base class of Mesa's scenarios, or None."""
 
 
-class _SteppingModel(Protocol):
-    steps: int
-
-
-def count_steps_begun(model: _SteppingModel) -> int:
+def count_steps_begun(model: mesa.Model) -> int:
     """Return the number of steps that a Mesa model has begun."""
     if not MODELS_HAVE_STEPS and isinstance(model, mesa.Model):
         return int(model.time)

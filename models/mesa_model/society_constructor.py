@@ -10,7 +10,7 @@ from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from functools import cache
 from inspect import Parameter
-from typing import Protocol
+from typing import TYPE_CHECKING
 
 from ...core.side_effects import forbid_side_effects
 from ..deals.base import DealingModel
@@ -19,6 +19,9 @@ from ..seeds import seed_global_numbers
 from ..shares import SHARE
 from .constructor import inspect_constructor, passes_to_parent
 from .society_channel import PERFECT
+
+if TYPE_CHECKING:
+    from .society_scenario import SocietyScenario
 
 __all__ = [
     "bind_next_society_to_run",
@@ -30,11 +33,7 @@ __all__ = [
 ]
 
 
-class _Scenario(Protocol):
-    def _require_unchanged_settings(self, arrived: Mapping[str, object]) -> None: ...
-
-
-_creator: ContextVar[tuple[_Scenario | None, DealingModel | None] | None] = ContextVar(
+_creator: ContextVar[tuple["SocietyScenario | None", DealingModel | None] | None] = ContextVar(
     "creator", default=None
 )
 
@@ -47,7 +46,9 @@ class _EndOfProbe(BaseException):
 
 
 @contextmanager
-def bind_next_society_to_run(scenario: _Scenario | None, run: DealingModel | None = None) -> Iterator[None]:
+def bind_next_society_to_run(
+    scenario: "SocietyScenario | None", run: DealingModel | None = None
+) -> Iterator[None]:
     """Let the next society belong to a run. Without a run, the call of its constructor is a probe."""
     token = _creator.set((scenario, run))
     try:

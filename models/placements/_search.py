@@ -1,34 +1,24 @@
 """The search for the most harmful candidate of a placement. Each model only defines how it measures harm."""
 
 from collections.abc import Callable, Sequence
-from typing import Any, Protocol, Self, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ..networks.network import Network
 from ..scenario import Scenario
-from ..seeds import Purpose, Seed
+from ..seeds import Purpose
 from ._base import Placement
 from .given import Given
+
+if TYPE_CHECKING:
+    from ..agreement import AgreementModel
 
 __all__ = ["choose_traitor_nodes", "find_worst_placement"]
 
 
-class _Repeatable(Protocol):
-    """A model on a network, whose run can be repeated with another scenario."""
-
-    def __init__(self, scenario: Scenario, *, rng: Seed) -> None: ...
-    @property
-    def scenario(self) -> Scenario: ...
-    @property
-    def seed(self) -> Seed: ...
-    @property
-    def network(self) -> Network: ...
-    def run(self) -> Self: ...
-
-
-_Model = TypeVar("_Model", bound=_Repeatable)
+_Model = TypeVar("_Model", bound="AgreementModel[Scenario]")
 
 Harm = Callable[[_Model], tuple[float, ...]]
 """Measures the harm in a finished run. A greater tuple means more harm."""

@@ -3,30 +3,23 @@
 In each round, the model calls the `step` of every agent. `models/dissemination/rounds.py` has the turns of the servers.
 """
 
-from typing import Protocol
+from typing import TYPE_CHECKING
 
 from ...agents.conducts import Conduct
 from ...agents.negotiator import Negotiator
 from ...agents.party.base import Party
-from ...agents.party.model_types import PartyModel, ServerModel
 from ...agents.server import Server
 from ...agents.traitor import Traitor
-from ..dissemination.rounds import Rounds
 from ..mesa_model.calls import Sale, bargain
 from ..mesa_model.cautions import collect_warnings
 from .base import LedgerModel, NegotiationRoom
 
+if TYPE_CHECKING:
+    from ..catalogue.price_ledger import PriceLedger
+
 __all__ = ["PRICE_RANGE", "LedgerServer", "LyingServer", "PriceNegotiator", "bargain_over_price"]
 
 PRICE_RANGE = (0.0, 100.0)
-
-
-class _ModelWithTurns(PartyModel, Protocol):
-    def check_turn(self) -> None: ...
-
-
-class _ModelWithRounds(_ModelWithTurns, ServerModel, Protocol):
-    rounds: Rounds
 
 
 class PriceNegotiator(Negotiator):
@@ -44,7 +37,7 @@ class PriceNegotiator(Negotiator):
         The result of the negotiation, once it has taken place.
     """
 
-    model: _ModelWithTurns
+    model: "PriceLedger | NegotiationRoom"
 
     def __init__(
         self,
@@ -81,7 +74,7 @@ def bargain_over_price(buyer: Party, seller: Party, value: float, cost: float) -
 class LedgerServer(Server):
     """A server that follows the mechanism to fill its ledger."""
 
-    model: _ModelWithRounds
+    model: "PriceLedger"
 
     def __init__(self, model: LedgerModel, node: int) -> None:
         super().__init__(model, node)
@@ -90,7 +83,7 @@ class LedgerServer(Server):
     def step(self) -> None:
         """Read the messages about each deal, update the ledger, and speak to the neighbours."""
         self.model.check_turn()
-        self.model.rounds.follow_mechanism(self.node)
+        self.model.rounds.follow_mechanism(self.node)  # type: ignore[union-attr]  # array rounds give no turns
 
 
 class LyingServer(Traitor):
@@ -102,7 +95,7 @@ class LyingServer(Traitor):
         Whether it is a witness, so that its signature counts.
     """
 
-    model: _ModelWithRounds
+    model: "PriceLedger"
 
     def __init__(self, model: LedgerModel, node: int) -> None:
         super().__init__(model, node)
@@ -111,4 +104,4 @@ class LyingServer(Traitor):
     def step(self) -> None:
         """Tell each neighbour a price for each deal, or follow the mechanism until a crash."""
         self.model.check_turn()
-        self.model.rounds.take_turn(self.node)
+        self.model.rounds.take_turn(self.node)  # type: ignore[union-attr]  # array rounds give no turns

@@ -1,7 +1,7 @@
 """Notes on the settings of `price-ledger` that are valid, but easily misunderstood or slow."""
 
 from collections.abc import Iterator, Sequence
-from typing import Protocol
+from typing import TYPE_CHECKING
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.misreport import Misreport
@@ -9,35 +9,20 @@ from ...agents.mechanisms import Mechanism
 from ...agents.party.parts import Agents
 from ..dissemination.lies import USUAL_LIE
 from ..dissemination.rest import has_no_plan_for_later_rounds
-from ..messages.channels import Channel, Row
+from ..messages.channels import Row
 from ..networks.built import count_nodes_and_edges
-from ..networks.topologies import Topology
+
+if TYPE_CHECKING:
+    from .scenario import PriceLedgerScenario
 
 __all__ = ["generate_scenario_notes"]
 
 _MAX_IDLE_STEPS_WITHOUT_NOTE = 50_000  # of all servers in one run, which take about half a second
 
 
-class _Settings(Protocol):
-    """The part of `PriceLedgerScenario` on which the notes depend."""
-
-    @property
-    def mechanism(self) -> Mechanism: ...
-    @property
-    def conduct(self) -> Conduct: ...
-    @property
-    def network(self) -> Topology: ...
-    @property
-    def channel(self) -> Channel: ...
-    @property
-    def patience(self) -> int: ...
-    @property
-    def max_steps(self) -> int: ...
-    @property
-    def model_fields_set(self) -> set[str]: ...
-
-
-def generate_scenario_notes(scenario: _Settings, mechanisms_of_sweep: Sequence[Mechanism]) -> Iterator[str]:
+def generate_scenario_notes(
+    scenario: "PriceLedgerScenario", mechanisms_of_sweep: Sequence[Mechanism]
+) -> Iterator[str]:
     """Yield the notes on unfair comparisons, slow runs and the end of a run."""
     is_comparison = len({type(mechanism) for mechanism in mechanisms_of_sweep}) > 1
     is_lossy = not Row.of(scenario.channel).reliable()
