@@ -21,9 +21,9 @@ P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T", bound=np.generic)
 
-_QUICKLY_SORTED = 10_000  # larger profiles often have ties, or are sorted already
+_MAX_QUICKSORT_SIZE = 10_000  # larger profiles often have ties, or are sorted already
 _ROUNDING = 1e-12
-_KEPT = 32  # number of raised profiles that a profile keeps
+_MAX_RAISED_PROFILES = 32  # number of raised profiles that a profile keeps
 
 
 @dataclass(frozen=True, eq=False)
@@ -62,19 +62,19 @@ class Profile:
     _is_drawn = False  # whether lots have decided `order`
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "utilities", _validate_utilities(self.utilities, self._called))
+        object.__setattr__(self, "utilities", _validate_utilities(self.utilities, self._label))
         if not np.isfinite(self.reservation):
             raise InputError(
-                f"{self._called}: reservation={self.reservation} must be a finite number, such as 0"
+                f"{self._label}: reservation={self.reservation} must be a finite number, such as 0"
             )
-        object.__setattr__(self, "utilities", self._settled())
+        object.__setattr__(self, "utilities", self._round_to_reservation())
         if not 0 < self.discount <= 1:
             raise InputError(
-                f"{self._called}: discount={self.discount:g} must lie above 0 and be at most 1; "
+                f"{self._label}: discount={self.discount:g} must lie above 0 and be at most 1; "
                 "use a factor such as 0.9, or 1 for no discounting"
             )
 
-    def _settled(self) -> NDArray[np.float64]:
+    def _round_to_reservation(self) -> NDArray[np.float64]:
         """Return the utilities. Those that differ from the reservation value only by rounding are equal to it."""
         utilities = self.utilities
         distances = np.abs(utilities - self.reservation)
@@ -83,7 +83,7 @@ class Profile:
         return utilities if is_exact else _make_read_only(np.where(near, self.reservation, utilities))
 
     @property
-    def _called(self) -> str:
+    def _label(self) -> str:
         return f"profile {quote_value(self.name)}" if self.name else "profile"
 
     def __len__(self) -> int:
@@ -98,7 +98,7 @@ class Profile:
     def order(self) -> NDArray[np.intp]:
         """Outcome numbers from best to worst, (size,). Ties are in the order of their numbers, or of their lots."""
         falling = -self.utilities
-        if len(falling) <= _QUICKLY_SORTED:  # without ties, the faster sort gives the same order
+        if len(falling) <= _MAX_QUICKSORT_SIZE:  # without ties, the faster sort gives the same order
             order = falling.argsort()
             ranked = falling[order]
             if not np.count_nonzero(ranked[1:] == ranked[:-1]):
@@ -116,6 +116,7 @@ class Profile:
         """The utilities, of which those that differ only by rounding are exactly equal, (size,)."""
         if not self.has_ties:
             return self.utilities
+
         is_lower = np.diff(self._falling, prepend=-np.inf) > self.rounding
         utilities = np.empty(len(self))
         utilities[self.order] = self.ranked[is_lower][is_lower.cumsum() - 1]
@@ -212,9 +213,10 @@ class Profile:
         """
         if not gain:
             return self
+
         known = self._raised
         if gain not in known:
-            if len(known) >= _KEPT:
+            if len(known) >= _MAX_RAISED_PROFILES:
                 known.clear()
             value = self.reservation + gain
             # a rounding error must not lift an offer of the best outcome above this outcome
@@ -227,7 +229,7 @@ class Profile:
         """Return the profile with a finite amount added to each utility. It needs no checks and no new sorting."""
         utilities = _make_read_only(self.utilities + amount)
         other = _restored(utilities, self.reservation, self.discount, self.name, self.order)
-        vars(other)["utilities"] = other._settled()
+        vars(other)["utilities"] = other._round_to_reservation()
         return other
 
     @cached_property
@@ -259,18 +261,19 @@ def _restored(
     return other
 
 
-def _validate_utilities(utilities: ArrayLike, called: str) -> NDArray[np.float64]:
+def _validate_utilities(utilities: ArrayLike, label: str) -> NDArray[np.float64]:
     """Return a read-only copy of the utilities, or raise an error if they are not valid."""
     array = np.array(utilities, dtype=np.float64)
     if array.ndim != 1 or not array.size:
         raise InputError(
-            f"{called}: utilities have the shape {array.shape}; give a list with one number for each outcome, and at "
+            f"{label}: utilities have the shape {array.shape}; give a list with one number for each outcome, and at "
             "least one number"
         )
+
     wrong = np.flatnonzero(~np.isfinite(array))
     if wrong.size:
         raise InputError(
-            f"{called}: the utility of outcome {wrong[0]} is {array[wrong[0]]}; utilities must be finite numbers"
+            f"{label}: the utility of outcome {wrong[0]} is {array[wrong[0]]}; utilities must be finite numbers"
         )
     return _make_read_only(array)
 
@@ -291,10 +294,10 @@ def once_a_pair(
     known: WeakKeyDictionary[Profile, WeakKeyDictionary[Profile, dict[Any, R]]] = WeakKeyDictionary()
 
     @wraps(work)
-    def remembered(one: Profile, other: Profile, /, *more: P.args, **named: P.kwargs) -> R:
+    def call_with_cache(one: Profile, other: Profile, /, *more: P.args, **named: P.kwargs) -> R:
         found = known.setdefault(one, WeakKeyDictionary()).setdefault(other, {})
         if more not in found:
             found[more] = work(one, other, *more, **named)
         return found[more]
 
-    return remembered
+    return call_with_cache

@@ -168,7 +168,7 @@ class Question:
             )
         named = [issue for issue in space.issues if issue.name in offer]
         try:
-            outcome = space.index(offer | {each.name: _exact(each, offer[each.name]) for each in named})
+            outcome = space.index(offer | {issue.name: _exact(issue, offer[issue.name]) for issue in named})
         except OverflowError:
             raise ValueError('"offer" has a number that is far too large') from None
         for issue, value in zip(space.issues, space.outcome(outcome).values(), strict=True):

@@ -106,7 +106,7 @@ class ShortQuestion(Question):
     @property
     def schema(self) -> dict[str, Any]:
         """The JSON schema of the valid answers. OpenAI's strict mode permits alternatives only inside an object."""
-        move: dict[str, Any] = {"type": "string", "enum": [each for each in self.moves if each != "offer"]}
+        move: dict[str, Any] = {"type": "string", "enum": [kind for kind in self.moves if kind != "offer"]}
         if "offer" in self.moves:
             offer = object_schema({issue.name: _values(issue) for issue in self.view.space.issues})
             move = {"anyOf": [offer, move]}
@@ -126,7 +126,7 @@ class ShortQuestion(Question):
         elif move == "reject" and move in self.moves and self.offer is not None:
             move, offer = "offer", self.view.space.outcome(self.offer)  # a late offer is a rejection
         elif (move == "offer" and offer is None) or move not in (*self.moves, "offer"):
-            named = " or ".join(json.dumps(each) for each in self.moves if each != "offer")
+            named = " or ".join(json.dumps(kind) for kind in self.moves if kind != "offer")
             deal = f", or an object with a value for each issue: {', '.join(self.view.space.names)}"
             raise ValueError(f'"move" must now be {named}{deal * ("offer" in self.moves)}')
         text = answer.get("text") if self.talk else None

@@ -71,7 +71,10 @@ class Transcript:
         self, names: Sequence[str], rules: str = "", discounts_no_deal: bool = True, nodes: Sequence[int] = ()
     ) -> None:
         self.nodes = nodes
-        self.names, self.rules, self.discounts_no_deal = names, rules, discounts_no_deal
+        self.names = names
+        self.rules = rules
+        self.discounts_no_deal = discounts_no_deal
+
         self.offers: tuple[list[int], list[int], list[int]] = [], [], []
         self.texts: dict[int, str] = {}
         self._answers: dict[int, list[Move]] = {}  # by the number of earlier offers

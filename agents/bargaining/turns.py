@@ -84,7 +84,7 @@ class Turn(NamedTuple):
         space = self.view.space
         values: dict[str, Value] = {}
         for issue, text in zip(space.issues, typed, strict=True):
-            listed = {str(each): each for each in getattr(issue, "values", ())}
+            listed = {str(value): value for value in getattr(issue, "values", ())}
             values[issue.name] = listed[text] if text in listed else _number(text)
         return space.index(values)
 

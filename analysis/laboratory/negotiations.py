@@ -14,7 +14,7 @@ from ...agents.bargaining.outcomes import Continuous, Integer, Issue, Space
 from ...core.errors import InputError
 from ...models.bargaining.bargain import Bargain
 from ...models.bargaining.columns import has_numbers
-from ...models.bargaining.deal_quality import gained
+from ...models.bargaining.deal_quality import measure_session
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.history import Discounting, RecordedSession
 from ...models.bargaining.scenario import NegotiationScenario
@@ -140,7 +140,7 @@ def _outcomes(
     session.deal = Deal(
         session.nodes, next(iter(weights), None), last, Ending.AGREED if weights else Ending.LEFT
     )
-    own = {"deals": int(bool(weights)), "total_gain": session.gains().sum(), **gained(session)}
+    own = {"deals": int(bool(weights)), "total_gain": session.gains().sum(), **measure_session(session)}
     if len(weights) > 1:  # the frontier is known only on the grid, so this distance is interpolated too
         distances = [
             _outcomes(bargain, discounting, {outcome: 1}, last)["frontier_distance"] for outcome in weights

@@ -14,7 +14,7 @@ from ...agents.bargaining.outcomes import Space
 from ...agents.bargaining.points import shown, value_points
 from ...agents.bargaining.transcript import Move, Transcript
 from ...agents.bargaining.turns import Turn
-from ...models.bargaining.deal_quality import gained, solve_bargain
+from ...models.bargaining.deal_quality import measure_session, solve_bargain
 from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
 
@@ -264,7 +264,7 @@ def _assess_deal(table: Table) -> Iterator[str]:
         yield "Theory: no deal was possible that gives every party as much as no deal."
     elif table.agreed is not None:
         names = _names(table)
-        distance = gained(table)["frontier_distance"]
+        distance = measure_session(table)["frontier_distance"]
         losers = [names[seat] for seat in table.seats if table.gains()[seat] <= table.profiles[seat].rounding]
         if losers:
             yield f"For {' and '.join(losers)}, this deal is no better than no deal."

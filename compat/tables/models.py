@@ -19,10 +19,25 @@ NAMES: dict[str, dict[str, Entry]] = {
             "records:compose_many", "AgreementModel.compose_record for each run"
         ),
     },
-    "models.bargaining.deal_quality": {"standing": Alias("solve_bargain")},
+    "models.bargaining.alternatives": {
+        "Alternatives.prepare": Alias("prepare_round"),
+        "Alternatives.update": Alias("note_round"),
+        "Alternatives.final": Alias("finalise_results"),
+    },
+    "models.bargaining.checks": {"check": Alias("check_scenario"), "used_tactics": Alias("collect_tactics")},
+    "models.bargaining.deal_quality": {
+        "gained": Alias("measure_session"),
+        "standing": Alias("solve_bargain"),
+    },
+    "models.bargaining.liars": {"lies": Alias("apply_lies")},
     "models.bargaining.offers": {
         "offer_columns": Alias("build_offer_columns"),
         "values_text": Alias("describe_outcome"),
+    },
+    "models.bargaining.rounds": {
+        "Rounds.play": Alias("play_round"),
+        "Rounds.complete": Alias("complete_round"),
+        "Rounds.settle": Alias("settle_sessions"),
     },
     "models.bargaining.saving": {
         "save": Arguments(
@@ -36,12 +51,22 @@ NAMES: dict[str, dict[str, Entry]] = {
         "NegotiationScenario.capacities": Alias("list_deal_capacities"),
         "NegotiationScenarioLike": Alias("NegotiationScenario"),
     },
-    "models.bargaining.seating": {"SeatedModel": Alias("models.catalogue.negotiation:Negotiation")},
+    "models.bargaining.seating": {
+        "named": Alias("name_parties"),
+        "seated": Alias("seat_parties"),
+        "SeatedModel": Alias("models.catalogue.negotiation:Negotiation"),
+    },
     "models.bargaining.setup": {
         "opened": Alias("open_sessions"),
         "tactics_of": Wrapper("bargaining:tactics_of", "Negotiation.seating.tactics"),
-        "named": Alias("models.bargaining.seating:named"),
-        "seated": Alias("models.bargaining.seating:seated"),
+        "named": Alias("models.bargaining.seating:name_parties"),
+        "seated": Alias("models.bargaining.seating:seat_parties"),
+    },
+    "models.bargaining.stability": {"stable_range": Alias("find_stable_range")},
+    "models.bargaining.stable_deals": {
+        "drawn_lots": Alias("draw_lots"),
+        "efficient": Alias("find_efficient_outcomes"),
+        "stable_deals": Alias("find_stable_deals"),
     },
     "models.catalogue.averaging": {
         "Averaging.disagreement_vector": Wrapper(

@@ -56,91 +56,121 @@ class Alternatives:
         rival_offers: RivalOffers,
         lies: Mapping[int, Sequence[Conduct]] | None = None,
     ) -> None:
-        self._tables, self._free = tables, list(capacities)
-        self._rival_offers, self._lies = rival_offers, lies or {}
-        is_limited = has_binding_capacity([table.nodes for table in tables], capacities)
-        self._sessions: list[list[int]] = [[] for _ in capacities]
-        # The gains of the latest offers to each party in its open sessions. They are sorted, so that the time for an
-        # outside option hardly grows with the number of sessions. Before the first offer, the gain is 0.
-        self._offers: list[list[float]] = [[] for _ in capacities]
-        self._latest = [[0.0, 0.0] for _ in tables]
+        self._tables = tables
+        self._free_places = list(capacities)
+        self._rival_offers = rival_offers
+        self._lies = lies or {}
+
+        self._sessions: list[list[int]] = [[] for _ in capacities]  # by node
         for index, table in enumerate(tables):
-            if is_limited:
-                table.rules = table.transcript.rules = table.rules + _RULES
             for node in table.nodes:
                 self._sessions[node].append(index)
-                self._offers[node].append(0.0)
 
-    def prepare(self, index: int) -> Sequence[int]:
+        # What a party would gain from the latest offer to it, (sessions, seats); 0 for a loss or without an offer.
+        self._standing_gains = [[0.0, 0.0] for _ in tables]
+        # The same gains by node, for open sessions only. They ascend, so that an outside option needs no search.
+        self._sorted_gains = [[0.0] * len(sessions) for sessions in self._sessions]
+
+        if has_binding_capacity([table.nodes for table in tables], capacities):
+            for table in tables:
+                table.rules += _RULES
+                table.transcript.rules = table.rules
+
+    def prepare_round(self, index: int) -> Sequence[int]:
         """Give a session its outside options for a round. Return the nodes that cannot prove what they tell.
 
         If a party has the capacity 0, the session closes instead.
         """
         table = self._tables[index]
-        (first, second), (one, other) = table.nodes, self._latest[index]
-        if not (self._free[first] and self._free[second]):
+        first, second = table.nodes
+        if not (self._free_places[first] and self._free_places[second]):
             table.closed(Ending.OUTBID, 0)
             return ()
-        own = told = self._outside(first, one), self._outside(second, other)
+
+        first_gain, second_gain = self._standing_gains[index]
+        true = self._find_outside_option(first, first_gain), self._find_outside_option(second, second_gain)
+        told = true
         if first in self._lies or second in self._lies:
-            told = self._told(table, 0, own[0]), self._told(table, 1, own[1])
-        if self._rival_offers == "signed":
-            table.consider(own, own)
-            return [node for node, true, said in zip(table.nodes, own, told, strict=True) if said > true]
-        table.consider(own, told if self._rival_offers == "told" else (0.0, 0.0))
+            told = self._tell_outside_option(table, 0, true[0]), self._tell_outside_option(table, 1, true[1])
+
+        if self._rival_offers == "signed":  # an invented offer has no signature, so nobody believes it
+            table.consider(true, true)
+            return [node for seat, node in enumerate(table.nodes) if told[seat] > true[seat]]
+        table.consider(true, told if self._rival_offers == "told" else (0.0, 0.0))
         return ()
 
-    def _outside(self, node: int, here: float) -> float:
-        """Return the outside option of a party in the session whose latest offer has the gain `here`."""
-        offers, free = self._offers[node], self._free[node]
-        if len(offers) <= free:
+    def _find_outside_option(self, node: int, gain_here: float) -> float:
+        """Return the outside option of a party in a session, given its gain from the latest offer there."""
+        gains = self._sorted_gains[node]
+        free_places = self._free_places[node]
+        if len(gains) <= free_places:  # the party can sign all its deals, and gives up none
             return 0.0
-        place = -int(free)
-        return offers[place - 1] if here >= offers[place] else offers[place]
 
-    def _told(self, table: Table, seat: int, option: float) -> float:
+        # If this session is among the k best, the k-th best of the others is one place further down.
+        kth_best = -int(free_places)
+        return gains[kth_best - 1] if gain_here >= gains[kth_best] else gains[kth_best]
+
+    def _tell_outside_option(self, table: Table, seat: int, option: float) -> float:
+        """Return the outside option that a party claims to have, given its true one."""
         profile = table.profiles[seat]
         for lie in self._lies.get(table.nodes[seat], ()):
             if isinstance(lie, Inventing):
                 option = lie.tells(option, profile.best - profile.reservation)
         return option
 
-    def update(self, index: int) -> Sequence[Table]:
+    def note_round(self, index: int) -> Sequence[Table]:
         """Take note of the round that a session has played. Return the sessions that its deal ends as outbid."""
         table = self._tables[index]
-        if table.deal is None:
-            _, seats, outcomes = table.transcript.offers  # each round has one offer
-            seat, latest = 1 - seats[-1], self._latest[index]
-            gain = table.worth(seat, outcomes[-1]) - table.profiles[seat].reservation
-            if gain != latest[seat] and (gain > 0 or latest[seat]):
-                offers = self._offers[table.nodes[seat]]
-                del offers[bisect_left(offers, latest[seat])]
-                latest[seat] = max(gain, 0.0)
-                insort(offers, latest[seat])
-            return ()
-        ended = [index]
-        if table.deal.outcome is not None:
-            for node in table.nodes:  # also if a party breaks the deal
-                self._free[node] -= 1
-                if self._free[node] != 0:
-                    continue
-                for other in self._sessions[node]:
-                    if self._tables[other].deal is None:
-                        self._tables[other].closed(Ending.OUTBID, table.deal.round)
-                        ended.append(other)
-        for each in ended:
-            for node, gain in zip(self._tables[each].nodes, self._latest[each], strict=True):
-                del self._offers[node][bisect_left(self._offers[node], gain)]
-        return [self._tables[each] for each in ended[1:]]
+        if table.deal is not None:
+            outbid = self._take_places(table.deal)
+            for closed in (index, *outbid):
+                self._withdraw_offers(closed)
+            return [self._tables[other] for other in outbid]
 
-    def final(self, deals: Sequence[Deal]) -> list[Deal]:
+        _, proposers, outcomes = table.transcript.offers  # each round has one offer
+        receiver = 1 - proposers[-1]
+        gain = table.worth(receiver, outcomes[-1]) - table.profiles[receiver].reservation
+        if gain <= 0:
+            gain = 0.0
+
+        standing = self._standing_gains[index]
+        if gain != standing[receiver]:
+            gains = self._sorted_gains[table.nodes[receiver]]
+            del gains[bisect_left(gains, standing[receiver])]
+            insort(gains, gain)
+            standing[receiver] = gain
+        return ()
+
+    def _take_places(self, deal: Deal) -> list[int]:
+        """Let a signed deal take a place of each party, even if it is broken. Return the sessions that it outbids."""
+        if deal.outcome is None:
+            return []
+
+        outbid = []
+        for node in deal.parties:
+            self._free_places[node] -= 1
+            if self._free_places[node] != 0:
+                continue
+            for index in self._sessions[node]:
+                if self._tables[index].deal is None:
+                    self._tables[index].closed(Ending.OUTBID, deal.round)
+                    outbid.append(index)
+        return outbid
+
+    def _withdraw_offers(self, index: int) -> None:
+        """Remove the offers of a closed session from the outside options of its parties."""
+        for node, gain in zip(self._tables[index].nodes, self._standing_gains[index], strict=True):
+            gains = self._sorted_gains[node]
+            del gains[bisect_left(gains, gain)]
+
+    def finalise_results(self, deals: Sequence[Deal]) -> list[Deal]:
         """Return the results of all sessions after the last round, in the same order.
 
         A session that reached the deadline is outbid, too, if one of its parties became full later in this round.
         """
-        late = {
-            table.nodes: table.closed(Ending.OUTBID, table.latest)
-            for table in self._tables
-            if table.ending is Ending.DEADLINE and not all(self._free[node] for node in table.nodes)
-        }
-        return [late.get(deal.parties, deal) for deal in deals]
+        outbid = {}
+        for table in self._tables:
+            has_places = all(self._free_places[node] for node in table.nodes)
+            if table.ending is Ending.DEADLINE and not has_places:
+                outbid[table.nodes] = table.closed(Ending.OUTBID, table.latest)
+        return [outbid.get(deal.parties, deal) for deal in deals]

@@ -21,13 +21,16 @@ class Asking(Tactic):
     def respond(self, view: View, offer: int | None) -> Act:
         if not view.profile.acceptable.size:  # every offer would be a loss
             return super().respond(view, offer)
-        turn, name = TableTurn(view, offer), f"{type(self.agent).__name__}.answer_offer"
+
+        turn = TableTurn(view, offer)
+        name = f"{type(self.agent).__name__}.answer_offer"
         move = call(self.agent, "answer_offer", turn)
         if isinstance(move, Mapping):
             if turn.gain(move) < 0:
                 fix = "check turn.gain(offer), or use turn.asking(gain)"
                 warn(f"{name} offered a loss, which became a gain of 0; {fix}", NoEffectWarning, stacklevel=2)
             return turn.index(move)
+
         answers = ("leave",) if offer is None else ("accept", "leave")
         if isinstance(move, str) and move in answers:
             return Answer(move)
@@ -40,7 +43,8 @@ class Asking(Tactic):
 def let_agent_play_seat(table: Table, seat: int, agent: object) -> None:
     """Let an agent that has ``answer_offer`` make the moves of a seat, under the conduct that the seat has."""
     if callable(getattr(agent, "answer_offer", None)):
-        tactics, own = list(table.tactics), Asking(agent=agent)
+        tactics = list(table.tactics)
+        own = Asking(agent=agent)
         is_lying = isinstance(tactics[seat], Lying)
         tactics[seat] = tactics[seat].model_copy(update={"honest": own}) if is_lying else own
         table.tactics = tuple(tactics)

@@ -15,14 +15,15 @@ from .seating import Seating
 if TYPE_CHECKING:
     from .scenario import NegotiationScenario
 
-__all__ = ["check", "used_tactics"]
+__all__ = ["check_scenario", "collect_tactics"]
 
 
-def check(scenario: "NegotiationScenario", seating: Seating) -> None:
+def check_scenario(scenario: "NegotiationScenario", seating: Seating) -> None:
     """Check everything that can be checked before a run."""
-    used = used_tactics(scenario)
+    used = collect_tactics(scenario)
     for name, tactic in used.items():
         _check_knowledge(scenario, seating, name, tactic)
+
     # on a random network, only some runs may have the largest kind of session
     scenario.procedure.check(len(seating.meetings[-1]))
     if isinstance(scenario.procedure, DeferredAcceptance):
@@ -30,6 +31,7 @@ def check(scenario: "NegotiationScenario", seating: Seating) -> None:
     if not scenario.network.is_random and seating.seats:
         scenario.check_parties_fit_network(seating.network)
         seating.check_parties_with_tactics_exist()
+
     for name, tactic in used.items():
         if isinstance(tactic, Negmas):
             _check_pairs(scenario, f"{name}={tactic}", len(seating.meetings[0]))
@@ -42,13 +44,14 @@ def check(scenario: "NegotiationScenario", seating: Seating) -> None:
                 f"{name}={tactic} bids a price, but a price is not the only issue of "
                 f"domain={scenario.domain}; use domain=trade, or a tactic that does not bid a price"
             )
+
     for kind in scenario.agent_classes:
         _check_pairs(scenario, kind.__name__, len(seating.meetings[0]))
     if scenario.capacity is not None or scenario.inventions:
         _check_alternatives(scenario, seating, list(used.values()))
 
 
-def used_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
+def collect_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
     """Return all tactics, by their names in messages."""
     used = {"tactic": scenario.tactic, "rivals": scenario.rivals}
     if isinstance(scenario.tactic, PerParty):
@@ -67,6 +70,7 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
         )
     if tactic.needs_utilities and scenario.information == "private":
         raise InputError(f"{name}={tactic} needs the other party's utilities; use information='utilities'")
+
     if tactic.needs_discounting and scenario.discounting != "all":
         raise InputError(
             f"{name}={tactic} assumes that no deal is discounted, too; use discounting='all', or another tactic"
@@ -77,6 +81,7 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
             f"{name}={tactic}: without a cost of waiting, every division is an equilibrium; use a deadline, a discount "
             "factor below 1, or break_off"
         )
+
     if tactic.needs_rivals and len(seating.meetings[0]) > 2:
         raise InputError(
             f"{name}={tactic} is for two parties, but domain={scenario.domain} is for "
@@ -100,6 +105,7 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used:
         raise InputError(
             f"conduct={scenario.conduct} tells of rival offers, but rival_offers=hidden; use rival_offers=told"
         )
+
     capacity = scenario.capacity
     given = f"conduct={scenario.conduct}" if capacity is None else f"capacity={capacity!s:.60}"
     for is_wrong, fault in (
@@ -122,6 +128,7 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used:
     ):
         if is_wrong and not isinstance(scenario.procedure, DeferredAcceptance):
             raise InputError(f"{given} {fault}")
+
     for name, value in getattr(capacity, "by_name", {}).items():
         if value < 0 or value != int(value):
             raise InputError(f"{given} gives {name} {value:g} deals; use whole numbers of at least 0")

@@ -1,7 +1,7 @@
 """The columns of the frames of the model `Negotiation`: their meanings and their values."""
 
 from collections.abc import Sequence
-from math import nan
+from math import isnan, nan
 from statistics import fmean
 from typing import TYPE_CHECKING, Any
 
@@ -14,11 +14,11 @@ from ..deals.base import DealingModel
 from ..deals.deal import Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..records import Column
-from .deal_quality import GAINED, gained, solve_bargain
+from .deal_quality import GAINED, measure_session, solve_bargain
 from .history import HISTORY
 from .offers import OFFERS, describe_outcome
 from .session import Table
-from .stability import PARTY_RANGE, REALISED, STABILITY, realised_efficiency, stability, stable_range
+from .stability import PARTY_RANGE, REALISED, STABILITY, find_stable_range, realised_efficiency, stability
 
 if TYPE_CHECKING:
     from ..catalogue.negotiation import Negotiation
@@ -150,31 +150,37 @@ def run_columns(
     """Return the values of the `OUTCOMES` that only negotiations have. `roles` has the role of each node, if any."""
     counted = [table for table in tables if table.ending is not Ending.OUTBID]
     gains = model.gains()
-    first = min(roles, default=0)
+    first_role = min(roles, default=0)
+
     standings = [solve_bargain(table.bargain) for table in counted]
     endings = {"open" if table.deal is None else table.deal.ending.value for table in tables}
     agreed = [deal.round for deal in model.deals if deal.ending is Ending.AGREED]
-    qualities = [gained(table) for table in counted]
+    qualities = [measure_session(table) for table in counted]
     splits = [table.gains().tolist() for table in counted]
-    names = qualities[0] if qualities else gained(tables[0])  # capacities of 0 can end all sessions
+    names = qualities[0] if qualities else measure_session(tables[0])  # capacities of 0 can end all sessions
     stable = stability(model)
+
     return {
         "tables": len(counted),
         "outbid": len(tables) - len(counted),
         "total_gain": float(gains.sum()),
-        "first_role_gain": _mean([gains[node] for node, role in enumerate(roles) if role == first]),
-        "other_roles_gain": _mean([gains[node] for node, role in enumerate(roles) if role != first]),
-        "first_party_gain": _mean([split[0] for split in splits]),
-        "other_parties_gain": _mean([fmean(split[1:]) for split in splits]),
+        "first_role_gain": _average_known(
+            [gains[node] for node, role in enumerate(roles) if role == first_role]
+        ),
+        "other_roles_gain": _average_known(
+            [gains[node] for node, role in enumerate(roles) if role != first_role]
+        ),
+        "first_party_gain": _average_known([split[0] for split in splits]),
+        "other_parties_gain": _average_known([fmean(split[1:]) for split in splits]),
         "outcome_count": tables[0].space.size,
         "deals": len(agreed),
         "ended": " ".join(sorted(endings)),
         "deal": describe_outcome(counted[0], counted[0].agreed) if len(counted) == 1 else "",
-        "round": _mean(agreed),
+        "round": _average_known(agreed),
         "offers": sum(map(len, tables)),
-        "opposition": _mean([session.opposition for session in standings]),
-        "zone": _mean([session.zone for session in standings]),
-        **{name: _mean([quality[name] for quality in qualities]) for name in names},
+        "opposition": _average_known([session.opposition for session in standings]),
+        "zone": _average_known([session.zone for session in standings]),
+        **{name: _average_known([quality[name] for quality in qualities]) for name in names},
         "realised_efficiency": realised_efficiency(tables, stable["best_gain"] if capacities else None),
         **stable,
     }
@@ -182,13 +188,13 @@ def run_columns(
 
 def step_columns(tables: Sequence[Table], steps: int) -> dict[str, NDArray[Any]]:
     """Return `step` and the values of `STEP_OUTCOMES` for a number of steps, which includes step 0."""
-    apart = np.array([_extend_values(table.apart(), steps) for table in tables])
+    apart = np.array([_extend_values(table.apart(), steps) for table in tables])  # (sessions, steps)
     closed = [table.deal.round + 1 if table.deal else steps for table in tables]
     is_open = np.arange(steps) < np.array(closed)[:, None]
-    counts = is_open | np.array([[table.ending is not Ending.OUTBID] for table in tables])
+    is_counted = is_open | np.array([[table.ending is not Ending.OUTBID] for table in tables])
     return {
         "step": np.arange(steps),
-        "disagreement": (apart * counts).sum(axis=0) / np.maximum(counts.sum(axis=0), 1),
+        "disagreement": (apart * is_counted).sum(axis=0) / np.maximum(is_counted.sum(axis=0), 1),
         "open": is_open.sum(axis=0),
     }
 
@@ -217,46 +223,48 @@ def party_columns(
                 for name, value in same.items()
             }
             rows.append({"step": steps, **constant, **table.history(seat, steps)})
-    together = {name: np.concatenate([row[name] for row in rows]) for name in rows[0]}
-    together |= {name: ends[together["party"]] for name, ends in stable_range(model).items()}
-    order = np.argsort(together["step"], kind="stable")
-    return {name: values[order] for name, values in together.items()}
+
+    columns = {name: np.concatenate([row[name] for row in rows]) for name in rows[0]}
+    columns |= {name: ends[columns["party"]] for name, ends in find_stable_range(model).items()}
+    order = np.argsort(columns["step"], kind="stable")
+    return {name: values[order] for name, values in columns.items()}
 
 
 def build_negotiated_deal_columns(model: DealingModel, tables: Sequence[Table]) -> dict[str, NDArray[Any]]:
     """Return the columns of the frame `deals`. The column `issue_NAME` of each issue is missing without a deal."""
-    deals, by_nodes = model.deals, {table.nodes: table for table in tables}
+    deals = model.deals
+    by_nodes = {table.nodes: table for table in tables}
     closed = [(by_nodes[deal.parties], deal.outcome) for deal in deals]
     texts = [describe_outcome(table, outcome) for table, outcome in closed]
     found = build_deal_columns(model, deals, [deal.round + 1 for deal in deals], texts)
-    return found | _issue_columns(tables, closed)
+    return found | _build_issue_columns(tables, closed)
 
 
 def compute_issue_means(tables: Sequence[Table]) -> dict[str, float]:
     """Return the columns `issue_NAME` of a run: the mean of each numeric issue over the deals that no party broke."""
-    issues = _issue_columns(tables, [(table, table.agreed) for table in tables])
-    return {name: _mean(values.tolist()) for name, values in issues.items() if values.dtype != object}
+    issues = _build_issue_columns(tables, [(table, table.agreed) for table in tables])
+    return {
+        name: _average_known(values.tolist()) for name, values in issues.items() if values.dtype != object
+    }
 
 
-def _issue_columns(
+def _build_issue_columns(
     tables: Sequence[Table], closed: Sequence[tuple[Table, int | None]]
 ) -> dict[str, NDArray[Any]]:
     """Return a column for each issue of any session, with its values in the `closed` sessions and their outcomes."""
     agreed = [{} if outcome is None else table.space.outcome(outcome) for table, outcome in closed]
-    issues = [
-        issue
-        for space in {id(table.space): table.space for table in tables}.values()
-        for issue in space.issues
-    ]
+    spaces = {id(table.space): table.space for table in tables}
+    issues = [issue for space in spaces.values() for issue in space.issues]
     worded = {issue.name for issue in issues if not has_numbers(issue)}
-    found = {}
+
+    found: dict[str, NDArray[Any]] = {}
     for name in sorted({issue.name for issue in issues}):
         values = [outcome.get(name) for outcome in agreed]
-        found[f"issue_{name}"] = (
-            np.array([None if value is None else str(value) for value in values], dtype=object)
-            if name in worded
-            else np.array(values, dtype=np.float64)
-        )
+        if name in worded:
+            texts = [None if value is None else str(value) for value in values]
+            found[f"issue_{name}"] = np.array(texts, dtype=object)
+        else:
+            found[f"issue_{name}"] = np.array(values, dtype=np.float64)
     return found
 
 
@@ -281,7 +289,7 @@ def _extend_values(values: NDArray[np.float64], length: int) -> NDArray[np.float
     return np.concatenate((values, np.full(length - len(values), values[-1])))
 
 
-def _mean(values: Sequence[float]) -> float:
+def _average_known(values: Sequence[float]) -> float:
     """Return the mean of all values that are not NaN; NaN if there are none."""
-    known = [value for value in values if value == value]
+    known = [value for value in values if not isnan(value)]
     return fmean(known) if known else nan

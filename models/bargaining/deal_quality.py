@@ -12,7 +12,7 @@ from ..records import Column
 from .bargain import Bargain
 from .history import RecordedSession
 
-__all__ = ["GAINED", "POINTS", "Standing", "gained", "solve_bargain"]
+__all__ = ["GAINED", "POINTS", "Standing", "measure_session", "solve_bargain"]
 
 POINTS = ("nash", "kalai_smorodinsky", "egalitarian", "utilitarian")
 _DISTANCES = tuple(f"{name}_distance" for name in POINTS)
@@ -72,7 +72,7 @@ GAINED = {
         )
     },
 }
-"""The columns of a run. Each column is the mean, over all sessions, of one value that `gained` returns."""
+"""The columns of a run. Each column is the mean, over all sessions, of one value that `measure_session` returns."""
 
 
 class Standing(NamedTuple):
@@ -101,19 +101,21 @@ def solve_bargain(bargain: Bargain) -> Standing:
     """Return the theoretical solutions of a bargain. The result is cached as long as the bargain exists."""
     known = _KNOWN.get(bargain)
     if known is None:
-        known = _KNOWN[bargain] = _standing(bargain)
+        known = _KNOWN[bargain] = _compute_solutions(bargain)
     return known
 
 
-def _standing(bargain: Bargain) -> Standing:
+def _compute_solutions(bargain: Bargain) -> Standing:
     utilities = levelled = bargain.utilities
     if any(profile.has_ties for profile in bargain.profiles):
         levelled = np.stack([profile.levelled for profile in bargain.profiles], axis=1)
+
     # prices have an order of their own, in which the lower one wins a tie
     is_price = bargain.is_about_price and bargain.space.issues[0].is_ordered
     found = solutions.solve(levelled, bargain.disagreement, by_party=not is_price)
     numbers = (getattr(found, name) for name in POINTS)
-    points = tuple(None if each is None else utilities[each] for each in numbers)
+    points = tuple(None if outcome is None else utilities[outcome] for outcome in numbers)
+
     frontier = utilities[found.frontier]
     opposed = solutions.opposition(frontier) if frontier.max(axis=0).min() > 0 else nan
     return Standing(frontier, points, opposed, found.nash is not None)
@@ -122,51 +124,61 @@ def _standing(bargain: Bargain) -> Standing:
 _KNOWN: WeakKeyDictionary[Bargain, Standing] = WeakKeyDictionary()
 
 
-def gained(table: RecordedSession) -> dict[str, float]:
+def measure_session(table: RecordedSession) -> dict[str, float]:
     """Return the utilities reached in a session, and the distances of its deal from the theoretical solutions.
 
     Utilities are discounted for each round before the end. Without a deal, they are the utilities of no deal.
     Efficiency and distances are computed from undiscounted utilities, and are NaN without a deal.
     """
-    got, none = table.payoffs(), table.no_deal()
+    payoffs = table.payoffs()
+    no_deal = table.no_deal()
     distances = dict.fromkeys(("frontier_distance", *_DISTANCES), nan)
     if table.agreed is None:
         return {
-            **_worth(got, none, table.bargain),
+            **_measure_payoffs(payoffs, no_deal, table.bargain),
             "nash_product": 0.0,
             "efficiency": nan,
             "share": nan,
             **distances,
         }
-    theory, utilities = solve_bargain(table.bargain), table.agreed_utilities()
+
+    theory = solve_bargain(table.bargain)
+    utilities = table.agreed_utilities()
     # the same numbers as from `np.linalg.norm`, whose checks take longer than these short sums
     distances["frontier_distance"] = sqrt(np.square(theory.frontier - utilities).sum(axis=1).min())
     for name, point in zip(_DISTANCES, theory.points, strict=True):
         if point is not None:
-            way = utilities - point
-            distances[name] = sqrt(way.dot(way))
-    best = 0.0 if theory.points[-1] is None else float(theory.points[-1].sum())
+            difference = utilities - point
+            distances[name] = sqrt(difference.dot(difference))
+
+    utilitarian = theory.points[-1]
+    best = 0.0 if utilitarian is None else float(utilitarian.sum())
     return {
-        **_worth(got, none, table.bargain),
+        **_measure_payoffs(payoffs, no_deal, table.bargain),
         "efficiency": float(utilities.sum()) / best if best > 0 else nan,
         **distances,
     }
 
 
-def _worth(got: NDArray[np.float64], none: NDArray[np.float64], bargain: Bargain) -> dict[str, float]:
-    """Return the measures that depend on the discounted utilities `got` and on the utilities of no deal."""
-    gains = got - none
+def _measure_payoffs(
+    payoffs: NDArray[np.float64], no_deal: NDArray[np.float64], bargain: Bargain
+) -> dict[str, float]:
+    """Return the measures that depend on the discounted utilities `payoffs` and on the utilities of no deal."""
+    gains = payoffs - no_deal
     total = float(gains.sum())
-    first, *others = (
-        gain / (each.best - each.reservation) if gain and each.best > each.reservation else 0.0
-        for gain, each in zip(gains.tolist(), bargain.profiles, strict=True)
-    )
+
+    advantages = []
+    for gain, profile in zip(gains.tolist(), bargain.profiles, strict=True):
+        best_gain = profile.best - profile.reservation
+        advantages.append(gain / best_gain if gain and best_gain > 0 else 0.0)
+    first, *others = advantages
+
     return {
-        "utility": float(got[0]),
-        "rival_utility": float(got[1:].sum()) / (len(got) - 1),
+        "utility": float(payoffs[0]),
+        "rival_utility": float(payoffs[1:].sum()) / (len(payoffs) - 1),
         "advantage": first,
         "rival_advantage": sum(others) / len(others),
-        "welfare": float(got.sum()),
+        "welfare": float(payoffs.sum()),
         "nash_product": float(gains.prod()),
         "share": float(gains[0]) / total if total > 0 else nan,
     }

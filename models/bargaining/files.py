@@ -80,7 +80,7 @@ def read(
     InputError
         If a file is missing, unreadable, empty, malformed or too large, or its content is invalid.
     """
-    every = [checked_path(each) for each in (path, *profiles)]
+    every = [checked_path(file) for file in (path, *profiles)]
     return _read(tuple(every), levels, rounds, tuple(map(files.digest, every)))
 
 
@@ -127,7 +127,7 @@ def _issue(name: str, given: Any) -> Issue:
             _check_keys("key", given, ("ordered",))
             return Ordinal(name=name, values=given["ordered"])
         _check_keys("key", given, ("low", "high", "levels"))
-        low, high = (_entry(given, each) for each in ("low", "high"))
+        low, high = (_entry(given, end) for end in ("low", "high"))
         if "levels" not in given and all(type(end) is int for end in (low, high)):
             return Integer(name=name, low=low, high=high)
         return Continuous(name=name, low=low, high=high, levels=given.get("levels"))
@@ -197,14 +197,14 @@ def _worth(issue: Issue, given: Any) -> list[float]:
     """Return the utilities of an issue's levels, which the user gave as a list or as a table."""
     with files.at(issue.name[:40]):
         if isinstance(given, list):
-            return [_number(f"entry {number}", each) for number, each in enumerate(given, 1)]
+            return [_number(f"entry {number}", entry) for number, entry in enumerate(given, 1)]
         if not isinstance(given, Mapping):
             raise InputError(
                 f"{quote_value(given)} is neither a list nor a table of utilities; "
                 f"write [0, 1], or {{ VALUE = 0.5, ... }}"
             )
         if issue.size is None or issue.size > len(given):
-            missing = next((each for each in _names(issue) if each not in given), None)
+            missing = next((name for name in _names(issue) if name not in given), None)
             if missing is None:
                 raise InputError(
                     "two values have the same name, such as 1 and '1'; write a list with one utility for each value"

@@ -81,7 +81,7 @@ def read(domain: Path, profiles: Sequence[Path], *, levels: int, rounds: int | N
         template.wrong("the file has no <issue>; the first file must be the domain")
     issues = [
         _issue(name, element)
-        for name, element in zip(distinct([each.text("name") for each in elements]), elements, strict=True)
+        for name, element in zip(distinct([child.text("name") for child in elements]), elements, strict=True)
     ]
     try:
         space = Space(issues).gridded(levels).require_room()
@@ -116,7 +116,7 @@ def distinct(names: list[str]) -> list[str]:
 
 def _issue_elements(template: Element) -> Iterator[Element]:
     """Yield the issues of a domain in the order of Genius, in which nested objectives come first."""
-    pending = [next((each for each in template.nested() if each.tag == "objective"), template)]
+    pending = [next((element for element in template.nested() if element.tag == "objective"), template)]
     while pending:
         element = pending.pop()
         if element.tag == "issue":
@@ -162,8 +162,8 @@ def _profile(name: str, root: Element, keys: list[str], space: Space, rounds: in
 
 def _nonlinear(root: Element, keys: list[str], space: Space) -> NDArray[np.float64]:
     """Return the utilities of a non-linear space, (outcomes,) in the shape of the space."""
-    whole = next((each for each in root.nested() if each.tag == "utility"), root)
-    functions = [each for each in whole.nested() if each.tag == "ufun"]
+    whole = next((element for element in root.nested() if element.tag == "utility"), root)
+    functions = [element for element in whole.nested() if element.tag == "ufun"]
     if len(functions) != 1 or functions[0].attributes.get("aggregation", "sum").lower() != "sum":
         whole.wrong(
             "a non-linear space needs one <ufun> that is a sum; write other preferences in a TOML file"
@@ -171,7 +171,7 @@ def _nonlinear(root: Element, keys: list[str], space: Space) -> NDArray[np.float
     greatest = whole.number("maxutility")
     if greatest <= 0:
         whole.wrong(f"maxutility={greatest:g} must be greater than 0; write the greatest utility")
-    for other in (each for each in functions[0].children if each.tag != "hyperRectangle"):
+    for other in (child for child in functions[0].children if child.tag != "hyperRectangle"):
         other.wrong(f"<{other.tag:.40}> is not supported in a <ufun>; use <hyperRectangle>, or a TOML file")
     cuboids: list[tuple[float, list[tuple[int, int] | None]]] = []
     for rectangle in functions[0].direct("hyperRectangle"):
@@ -278,9 +278,14 @@ def _listed_evaluations(issue: Categorical, element: Element) -> NDArray[np.floa
 
 def _numbered_evaluations(issue: Issue, element: Element) -> NDArray[np.float64]:
     """Return the evaluations of numbers that have an item each."""
-    numbers = ((number_in(str(value)), each) for value, each in _items(element).items())
-    given: dict[Value, float] = {round(number, 9): each for number, each in numbers if number is not None}
-    values = [int(each) if each.is_integer() else round(each, 9) for each in map(float, issue.quantities)]
+    numbers = ((number_in(str(value)), utility) for value, utility in _items(element).items())
+    given: dict[Value, float] = {
+        round(number, 9): utility for number, utility in numbers if number is not None
+    }
+    values = [
+        int(quantity) if quantity.is_integer() else round(quantity, 9)
+        for quantity in map(float, issue.quantities)
+    ]
     return _read_evaluations(given, values, issue, element) / max([1.0, *given.values()])
 
 
@@ -297,7 +302,7 @@ def _read_evaluations(
     given: dict[Value, float], values: Sequence[Value], issue: Issue, element: Element
 ) -> NDArray[np.float64]:
     """Return the evaluations of the values of an issue."""
-    for value in (each for each in values if each not in given):
+    for value in (value for value in values if value not in given):
         element.wrong(
             f"the value {quote_value(value)} of the issue {quote_value(issue.name)} has no evaluation; "
             "add an <item> with a "

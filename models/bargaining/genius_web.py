@@ -52,9 +52,9 @@ def read(domain: Path, profiles: Sequence[Path]) -> Bargain:
             )
         named = _part(content[_LINEAR], "domain") if _LINEAR in content else content
         listed = _part(named, "issuesValues")
-        space = Space([_issue(name, each) for name, each in listed.items()]).require_room()
+        space = Space([_issue(name, entry) for name, entry in listed.items()]).require_room()
     parties = []
-    for file, name in zip(profiles, distinct([each.stem for each in profiles]), strict=True):
+    for file, name in zip(profiles, distinct([profile.stem for profile in profiles]), strict=True):
         content = _content(file)
         with files.at(f"{file}"):
             parties.append(_profile(content, name, listed, space))
@@ -94,7 +94,7 @@ def _issue(name: str, given: Any) -> Issue:
         case {"values": list(values)}:
             return Categorical(name=name, values=values)
         case {"range": [low, high, step]}:
-            first, last, width = (Decimal(repr(_number(name, each))) for each in (low, high, step))
+            first, last, width = (Decimal(repr(_number(name, number))) for number in (low, high, step))
             if width > 0 and last - first >= width:
                 steps = (last - first) // width
                 return Continuous(
@@ -138,8 +138,8 @@ def _worth(issue: Issue, given: Mapping[str, Any]) -> NDArray[np.float64]:
     )  # versions of GeniusWeb have different names for the kinds of utilities
     if isinstance(issue, Categorical):
         listed = _part(form, "valueUtilities")
-        return np.array([_number(str(each), listed.get(str(each))) for each in issue.values])
+        return np.array([_number(str(value), listed.get(str(value))) for value in issue.values])
     ends = form if isinstance(form, Mapping) else {}
     names = ("lowValue", "highValue", "lowUtility", "highUtility")
-    low, high, first, last = (_number(f"{issue.name}: {each}", ends.get(each)) for each in names)
+    low, high, first, last = (_number(f"{issue.name}: {key}", ends.get(key)) for key in names)
     return first + (last - first) * (issue.quantities - low) / ((high - low) or 1)

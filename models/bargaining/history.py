@@ -1,7 +1,7 @@
 """The history of a bargaining session: its offers and its result, and what they are worth to the parties."""
 
 from collections.abc import Sequence
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -52,6 +52,14 @@ HISTORY = {
 """The columns of the frame `parties` that `RecordedSession.history` computes."""
 
 
+class _Offers(NamedTuple):
+    """The offers of a session in order of time, as three lists that the transcript shares."""
+
+    rounds: list[int]
+    seats: list[int]
+    outcomes: list[int]
+
+
 class RecordedSession:
     """A session that records its moves, and knows no tactics. Its subclass `Table` describes the parameters.
 
@@ -87,32 +95,39 @@ class RecordedSession:
         """Delete all offers and the result, so that the session can start again."""
         names = [profile.name for profile in self.profiles]
         self.transcript = Transcript(names, self.rules, self.discounting == "all", self.nodes)
-        self._offers = self.transcript.offers  # rounds, seats, outcomes
+        self._offers = _Offers(*self.transcript.offers)
         self._texts: dict[int, str] = {}  # by seat; others hear a text only when its move is recorded
-        self._options: list[Sequence[float]] = []  # the outside options, by round
+        self._outside_by_round: list[Sequence[float]] = []  # gains of the outside options, (rounds, seats)
+
         self.deal: Deal | None = None
         self.mine = [Offered() for _ in self.nodes]
         self.heard = [Offered() for _ in self.nodes]
 
     def offered(self, number: int, seat: int, outcome: int) -> None:
         """Record an offer of a party or a mediator. All other parties hear this offer."""
-        numbers, seats, outcomes = self._offers
+        offers = self._offers
         if seat in self._texts:
-            self.transcript.texts[len(numbers)] = self._texts.pop(seat)
-        numbers.append(number)
-        seats.append(seat)
-        outcomes.append(outcome)
-        for other, heard in enumerate(self.heard):
-            (self.mine[seat] if other == seat else heard).append(outcome)
+            self.transcript.texts[len(offers.rounds)] = self._texts.pop(seat)
+        offers.rounds.append(number)
+        offers.seats.append(seat)
+        offers.outcomes.append(outcome)
+
+        for listener, heard in enumerate(self.heard):
+            if listener == seat:
+                self.mine[seat].append(outcome)
+            else:
+                heard.append(outcome)
 
     def offered_in_turn(self, outcomes: Sequence[int]) -> None:
         """Record all offers of a session in which two parties made offers alternately, one in each round."""
         for seat in self.seats:
             self.mine[seat] = Offered(outcomes[seat::2])
             self.heard[seat] = Offered(outcomes[1 - seat :: 2])
-        numbers = range(len(outcomes))
-        self._offers = list(numbers), [number % 2 for number in numbers], list(outcomes)
-        self.transcript.offers = self._offers
+
+        rounds = list(range(len(outcomes)))
+        seats = [number % 2 for number in rounds]
+        self.transcript.offers = rounds, seats, list(outcomes)
+        self._offers = _Offers(*self.transcript.offers)
 
     def answered(self, seat: int, kind: Kind, outcome: int | None = None) -> None:
         """Record a move of a party that is not an offer, with its text."""
@@ -125,12 +140,14 @@ class RecordedSession:
 
     def __len__(self) -> int:
         """Return the number of offers."""
-        return len(self._offers[0])
+        return len(self._offers.rounds)
 
     @property
     def latest(self) -> int:
         """Number of the round in which the session was closed, or in which the latest offer was made; 0 at first."""
-        return self.deal.round if self.deal is not None else (self._offers[0] or [0])[-1]
+        if self.deal is not None:
+            return self.deal.round
+        return self._offers.rounds[-1] if self._offers.rounds else 0
 
     @property
     def ending(self) -> Ending | None:
@@ -188,24 +205,35 @@ class RecordedSession:
 
     def history(self, seat: int, rounds: NDArray[np.intp]) -> dict[str, NDArray[Any]]:
         """Return the columns in `HISTORY` for a party, after each of the given numbers of rounds."""
-        numbers, seats, _ = (np.array(column, dtype=np.intp) for column in self._offers)
-        offer = np.array([-1, *self.mine[seat]])[np.searchsorted(numbers[seats == seat], rounds)]
-        utilities = self.bargain.utilities
-        latest = np.clip(rounds - 1, 0, None if self.deal is None else self.deal.round)
+        offer = self._trace_own_offers(seat, rounds)
+        utilities = self.bargain.utilities  # (outcomes, parties)
+        next_seat = (seat + 1) % len(self.nodes)
+
         is_final = rounds > self.latest
         gain = np.where(is_final, self.gains()[seat], 0.0)
-        got = self.no_deal(latest[:, None])[:, seat] + gain
+        closing_round = None if self.deal is None else self.deal.round
+        latest_rounds = np.clip(rounds - 1, 0, closing_round)  # discounting stops when the session closes
+        utility = self.no_deal(latest_rounds[:, None])[:, seat] + gain
         if self.deal is not None:
-            got[is_final] = self.payoffs()[seat]
-        options = np.array([0.0, *(gains[seat] for gains in self._options)])
+            utility[is_final] = self.payoffs()[seat]  # without the rounding error of the sum
+
+        outside = np.array([0.0, *(gains[seat] for gains in self._outside_by_round)])
         return {
-            "utility": got,
+            "utility": utility,
             "gain": gain,
             "offer": offer,
             "asked": np.where(offer < 0, np.nan, utilities[offer, seat]),
-            "conceded": np.where(offer < 0, np.nan, utilities[offer, (seat + 1) % len(self.nodes)]),
-            "outside": options[np.minimum(rounds, len(self._options))],
+            "conceded": np.where(offer < 0, np.nan, utilities[offer, next_seat]),
+            "outside": outside[np.minimum(rounds, len(self._outside_by_round))],
         }
+
+    def _trace_own_offers(self, seat: int, rounds: NDArray[np.intp]) -> NDArray[np.intp]:
+        """Return a party's latest offer after each of the given numbers of rounds; -1 before its first offer."""
+        is_own = np.array(self._offers.seats, dtype=np.intp) == seat
+        own_rounds = np.array(self._offers.rounds, dtype=np.intp)[is_own]
+        offer_counts = np.searchsorted(own_rounds, rounds)
+        offers: NDArray[np.intp] = np.array([-1, *self.mine[seat]])[offer_counts]
+        return offers
 
     def apart(self) -> NDArray[np.float64]:
         """Return the mean gap between the utility that parties ask for and the utility that they are offered.
@@ -216,20 +244,24 @@ class RecordedSession:
         """
         numbers, seats, outcomes = (np.array(column, dtype=np.intp) for column in self._offers)
         rounds = np.arange(numbers.max(initial=-1) + 1)
-        last = np.searchsorted(numbers, rounds, side="right")  # number of offers up to each round
-        gaps = np.empty((len(self.seats), len(last) + 1))
+        offer_counts = np.searchsorted(numbers, rounds, side="right")  # number of offers up to each round
+
+        gaps = np.empty((len(self.seats), len(rounds) + 1))  # (seats, steps)
         for seat, profile in enumerate(self.profiles):
             worth = profile.utilities[outcomes]
-            asked = _latest(worth, seats == seat, profile.best)
-            offered = _latest(worth, seats != seat, profile.reservation)
-            gaps[seat] = np.maximum(asked - offered, 0.0)[np.concatenate(([0], last))]
+            asked = _fill_forward(worth, seats == seat, profile.best)
+            offered = _fill_forward(worth, seats != seat, profile.reservation)
+            gaps[seat] = np.maximum(asked - offered, 0.0)[np.concatenate(([0], offer_counts))]
+
         apart: NDArray[np.float64] = gaps.mean(axis=0)
         if self.agreed is not None:
             apart[-1] = 0.0
         return apart
 
 
-def _latest(values: NDArray[np.float64], which: NDArray[np.bool_], first: float) -> NDArray[np.float64]:
+def _fill_forward(
+    values: NDArray[np.float64], is_selected: NDArray[np.bool_], first: float
+) -> NDArray[np.float64]:
     """For k = 0, 1, ..., return the last selected value among the first k values, or `first` if none is selected."""
-    places = np.maximum.accumulate(np.where(which, np.arange(1, len(values) + 1), 0))
+    places = np.maximum.accumulate(np.where(is_selected, np.arange(1, len(values) + 1), 0))
     return np.concatenate(([first], np.concatenate(([first], values))[places]))

@@ -78,16 +78,23 @@ class Account:
 
 def judge(account: Account) -> list[Judgement]:
     """Return one judgement for each property, in the order of `PROPERTIES`."""
-    return [_agreement(account), _validity(account), _termination(account), _capacity(account)]
+    return [
+        _judge_agreement(account),
+        _judge_validity(account),
+        _judge_termination(account),
+        _judge_capacity(account),
+    ]
 
 
-def _agreement(account: Account) -> Judgement:
+def _judge_agreement(account: Account) -> Judgement:
     if len(account.deals) < len(account.tables):
         return Judgement(Status.INCONCLUSIVE, reason="a session is still open", vacuous=not account.deals)
+
     failed = [deal for deal in account.deals if deal.ending not in (Ending.AGREED, Ending.OUTBID)]
     if not failed:
         is_idle = all(deal.ending is Ending.OUTBID for deal in account.deals)  # because of capacities of 0
         return Judgement(Status.HELD, account.clock, vacuous=is_idle and bool(account.deals))
+
     witnesses = tuple(dict.fromkeys(node for deal in failed for node in deal.parties))
     endings = ", ".join(dict.fromkeys(deal.ending.value for deal in failed))
     return Judgement(
@@ -103,26 +110,29 @@ def _date_deal(table: Table) -> int:
     return table.deal.round + 1
 
 
-def _validity(account: Account) -> Judgement:
+def _judge_validity(account: Account) -> Judgement:
     agreed = [(table, table.agreed) for table in account.tables if table.agreed is not None]
     for table, outcome in sorted(agreed, key=lambda pair: _date_deal(pair[0])):
         if not 0 <= outcome < table.space.size:
             return Judgement(
                 Status.VIOLATED, _date_deal(table), table.nodes, f"there is no outcome {outcome}"
             )
+
         for seat, node in enumerate(table.nodes):
             profile = table.in_round(table.bargain.profiles[seat], table.latest)
             if profile.utilities[outcome] < profile.reservation and node not in account.traitors:
-                got, none = table.payoffs(), table.no_deal()
-                reason = f"the utility {got[seat]:g} is less than the reservation value {none[seat]:g}"
+                payoff = table.payoffs()[seat]
+                reservation = table.no_deal()[seat]
+                reason = f"the utility {payoff:g} is less than the reservation value {reservation:g}"
                 return Judgement(Status.VIOLATED, _date_deal(table), (node,), reason)
     return Judgement(Status.HELD, vacuous=not agreed)
 
 
-def _termination(account: Account) -> Judgement:
+def _judge_termination(account: Account) -> Judgement:
     vacuous = not any(map(len, account.tables))  # the length of a session is its number of offers
     if all(table.deal is not None for table in account.tables):
         return Judgement(Status.HELD, account.clock, vacuous=vacuous)
+
     reason = (
         "a session is still open, and its deadline has not passed"
         if account.has_deadline
@@ -131,7 +141,7 @@ def _termination(account: Account) -> Judgement:
     return Judgement(Status.INCONCLUSIVE, reason=reason, vacuous=vacuous)
 
 
-def _capacity(account: Account) -> Judgement:
+def _judge_capacity(account: Account) -> Judgement:
     deals = account.deals if account.capacities else ()
     signed = Counter[int]()
     exceeded: dict[int, int] = {}  # the step of the first deal too many, by node

@@ -8,7 +8,6 @@ least this utility.
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from typing import Any
 
 import numpy as np
 from pydantic import Field
@@ -22,10 +21,10 @@ from ...agents.conducts.misreport import Misreport
 from .domains import Domain
 from .domains.trade import Trade
 
-__all__ = ["Lying", "lies"]
+__all__ = ["Lying", "apply_lies"]
 
 
-def lies(
+def apply_lies(
     conduct: Conduct,
     traitors: Collection[int],
     seats: Sequence[Sequence[int]],
@@ -44,37 +43,42 @@ def lies(
     domain
         The domain of the profiles.
     """
-    using, claimed = [list(each) for each in tactics], [list(each) for each in profiles]
-    lying = [
-        (table, seat)
-        for table, nodes in enumerate(seats)
-        for seat, node in enumerate(nodes)
-        if node in traitors
-    ]
-    true = [claimed[table][seat] for table, seat in lying]
-    false = true
+    places = []  # the session and the seat of each traitor
+    for session, nodes in enumerate(seats):
+        places += [(session, seat) for seat, node in enumerate(nodes) if node in traitors]
+
+    claimed = [list(session) for session in profiles]
+    true = [profiles[session][seat] for session, seat in places]
+    for (session, seat), profile in zip(places, _claim_profiles(conduct, true, domain), strict=True):
+        claimed[session][seat] = profile
+
+    played = [list(session) for session in tactics]
+    if not conduct.quotes:
+        return played, claimed
+
+    for node in sorted(traitors):
+        own_places = [(session, seat) for session, seat in places if seats[session][seat] == node]
+        for position, (session, seat) in enumerate(own_places):
+            honest = tactics[session][seat]
+            turn = position / max(len(own_places) - 1, 1)  # lets a conduct treat its partners differently
+            played[session][seat] = Lying(
+                honest=honest.overruled(), accept=honest.accept, conduct=conduct, turn=turn
+            )
+    return played, claimed
+
+
+def _claim_profiles(conduct: Conduct, true: list[Profile], domain: Domain | None) -> list[Profile]:
+    """Return the profiles that traitors claim. Each part of a conduct changes the claims of the part before it."""
+    claimed = true
     for single in conduct.singles:
         if isinstance(single, Misreport) and isinstance(domain, Trade):
-            false = _with_false_limits(single, domain, false)
+            claimed = _claim_limits(single, domain, claimed)
         elif single.defines("claim"):
-            false = _with_false_reservations(single, true, false)
-    for (table, seat), profile in zip(lying, false, strict=True):
-        claimed[table][seat] = profile
-    if conduct.quotes:
-        tables = {node: [at for at in lying if seats[at[0]][at[1]] == node] for node in sorted(traitors)}
-        for places in tables.values():
-            for number, (table, seat) in enumerate(places):
-                turn = number / max(len(places) - 1, 1)
-                using[table][seat] = Lying(
-                    honest=using[table][seat].overruled(),
-                    accept=using[table][seat].accept,
-                    conduct=conduct,
-                    turn=turn,
-                )
-    return using, claimed
+            claimed = _claim_reservations(single, true, claimed)
+    return claimed
 
 
-def _with_false_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
+def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
     """Return the profiles with the reservation values that a conduct claims. `true` has the profiles without lies."""
     reservations = [profile.reservation for profile in true]
     claims = Claims(
@@ -87,7 +91,7 @@ def _with_false_reservations(conduct: Conduct, true: list[Profile], profiles: li
     return [replace(profile, reservation=reservation) for profile, reservation in claimed]
 
 
-def _with_false_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
+def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
     """Return the profiles of buyers and sellers with the values and costs that a conduct claims."""
     limits = np.array([trade.limit(profile) for profile in profiles])
     claims = Claims(
@@ -140,26 +144,27 @@ class Lying(Tactic):
 
     def changed(self, view: View, offer: int | None, act: Act, text: str = "") -> tuple[Act, str]:
         """Return what the conduct makes of an honest move and its text."""
-        meant = offer if isinstance(act, Answer) else act
-        if act is Answer.LEAVE or meant is None:
+        outcome = offer if isinstance(act, Answer) else act
+        if act is Answer.LEAVE or outcome is None:
             return act, text
-        aspired = self._aspired(view, meant)
-        if np.isnan(aspired):
-            return Answer.LEAVE, ""
-        if act is Answer.ACCEPT or aspired == view.profile.utilities[meant]:
-            return act, text
-        return int(view.profile.above(aspired)), text  # the reservation value is no limit for such a tactic
 
-    def _aspired(self, view: View, bid: int | None = None) -> float:
+        demand = self._choose_demand(view, outcome)
+        if np.isnan(demand):
+            return Answer.LEAVE, ""
+        if act is Answer.ACCEPT or demand == view.profile.utilities[outcome]:
+            return act, text
+        return int(view.profile.above(demand)), text  # the reservation value is no limit for such a tactic
+
+    def _choose_demand(self, view: View, bid: int | None = None) -> float:
         """Return the utility that the party asks for instead of its honest bid; NaN if the party is silent."""
         profile = view.profile
+        honest_bid = self.honest.bid(view) if bid is None else bid
 
-        def one(value: float) -> Any:
-            return np.array([value])
-
-        low, high = one(profile.reservation), one(profile.best)
-        heard = one(profile.utilities[view.heard[-1]]) if view.heard else low
-        own = one(profile.utilities[self.honest.bid(view) if bid is None else bid])
+        # A conduct quotes to many listeners at once, so each number becomes an array for a single listener.
+        low = np.array([profile.reservation])
+        high = np.array([profile.best])
+        heard = np.array([profile.utilities[view.heard[-1]]]) if view.heard else low
+        own = np.array([profile.utilities[honest_bid]])
         quoting = Quoting(
             step=view.round + 1,
             own=own,
@@ -170,14 +175,14 @@ class Lying(Tactic):
             honest_low=low,
             honest_high=high,
             honest_mean=heard,
-            turn=one(self.turn),
-            luck=one(view.luck),
+            turn=np.array([self.turn]),
+            luck=np.array([view.luck]),
         )
         return float(self.conduct.quote(quoting)[0])
 
     def bid(self, view: View) -> int:
         """Return an outcome that is worth at least the reservation value and the utility that the party asks for."""
-        return _least_above(view.profile, self._aspired(view))
+        return _find_offer_above(view.profile, self._choose_demand(view))
 
     def least(self, view: View, bid: int) -> float:
         """Return the utility with which the honest tactic compares offers if its own next bid is `bid`."""
@@ -186,20 +191,22 @@ class Lying(Tactic):
     def approves(self, view: View, text: int, standing: int) -> bool:
         """Return the vote of the honest tactic; a silent party always votes against the text."""
         bid = text if self.honest.only_responds else None
-        return not np.isnan(self._aspired(view, bid)) and self.honest.approves(view, text, standing)
+        return not np.isnan(self._choose_demand(view, bid)) and self.honest.approves(view, text, standing)
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the party's response to an offer; a silent party leaves."""
         if self.speaks or self.honest.only_responds:
-            return self.say(view, offer)[0]
-        aspired = self._aspired(view) if view.profile.acceptable.size else np.nan
-        return (
-            Answer.LEAVE
-            if np.isnan(aspired)
-            else self.answer(view, offer, _least_above(view.profile, aspired))
-        )
+            act, _ = self.say(view, offer)
+            return act
+        if not view.profile.acceptable.size:
+            return Answer.LEAVE
+
+        demand = self._choose_demand(view)
+        if np.isnan(demand):
+            return Answer.LEAVE
+        return self.answer(view, offer, _find_offer_above(view.profile, demand))
 
 
-def _least_above(profile: Profile, aspired: float) -> int:
+def _find_offer_above(profile: Profile, demand: float) -> int:
     """Return the worst outcome that is worth at least the reservation value and the given utility."""
-    return int(profile.above(max(aspired, profile.reservation)))
+    return int(profile.above(max(demand, profile.reservation)))

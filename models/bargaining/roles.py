@@ -44,7 +44,7 @@ class RoleAttribute(FromAttribute):
 
     def of(self, network: Network) -> list[str]:
         """Return the role of each node, or raise InputError if a node has none."""
-        return [str(each) for each in values(network, self.attribute)]
+        return [str(role) for role in values(network, self.attribute)]
 
 
 class GivenRoles(Parameters):
@@ -122,11 +122,13 @@ def assign_roles(roles: Roles, network: Network, domain: Domain) -> list[int] | 
     if roles is None:
         are_roles = network.n <= len(place) and all(label in place for label in network.node_labels)
         return [place[label] for label in network.node_labels] if are_roles else None
+
     if not place:
         raise InputError(
             f"roles={roles!s:.80} needs a domain whose parties have names, but those of domain={domain} have none; "
             "use domain=trade or a domain file, or omit roles"
         )
+
     found = [_match_role(role, [*place]) for role in roles.of(network)]
     for label, role in zip(network.node_labels, found, strict=True):
         if role not in place:
@@ -170,6 +172,7 @@ def unclear_roles(network: Network, domain: Domain) -> str:
     # first the sessions in which a node plays the other role, and then those in which it plays its own
     links.sort(key=lambda link: (link[0] != names[1] and link[1] != names[0], not {*link} & {*names}))
     sessions = [f"{one} plays {names[0]} and {other} plays {names[1]}" for one, other in links[:3]]
+
     own = written(alike[0])
     others = written(names[1 - names.index(alike[0])])
     more = "; ..." if len(links) > 3 else ""

@@ -1,7 +1,26 @@
 """Rounds: the order in which the sessions of a negotiation play, and what happens when one of them closes.
 
-A round is interrupted if a move must come from outside. The session then raises `Waiting`, and the next call of
-`Rounds.play` continues the round with this session.
+**State.** A negotiation consists of sessions. A session is a `Table`, at which some parties bargain over one deal. It
+is open while its `deal` is None. Afterwards, `deal` holds the result, even if the parties have not agreed. Sessions
+depend on each other if a party can sign only some of its deals, and `Alternatives` then tracks the outside options.
+
+**One step.** Every open session plays one round:
+
+1. `Alternatives`, if there are any, gives the session the outside options of its parties.
+2. The procedure decides who moves, and when the session closes. `Table.respond` asks the party's tactic for the move.
+3. If the session has closed, traitors can break its deal. The model then records the result, and the parties learn it.
+4. If a party has now used up its capacity, its other sessions close as outbid.
+
+There are three exceptions. Deferred acceptance closes all sessions together. `settle_sessions` skips the rounds if the
+procedure can compute their result. Finally, a session raises `Waiting` if a move must come from outside, and the next
+call of `play_round` continues with this session.
+
+**Invariants.** Between steps, `model.deals` has exactly one result for each closed session. Round k is played in step
+k + 1. The parties learn a result only once, when it is final. Skipped or interrupted rounds change no result.
+
+**New rules.** A rule about who moves and what counts as agreement belongs in `procedures/`, and a rule about what to
+offer in `agents/bargaining/tactics/`. Costs belong in `RecordedSession.payoffs`, rules that link sessions in
+`alternatives.py`, and events after the signing in `Rounds._conclude_session`.
 """
 
 from collections.abc import Iterator, Sequence
@@ -64,153 +83,216 @@ class Rounds:
         self._procedure: Procedure = model.scenario.procedure
         self._tables = tables
         self._alternatives = alternatives
-        self._order = order
+        self._order_rng = order
+
         self._generators: dict[int, Iterator[None]] = {}  # of the sessions that have begun
-        self._left: list[int] | None = None  # the sessions that this round has yet to play, from the last
-        self._late: list[Table] = []  # at the deadline; they can still be outbid
+        self._pending: list[int] | None = None  # a stack of the sessions yet to play; None between rounds
+        self._expired: list[Table] = []  # sessions that have reached the deadline, but can still be outbid
+
         self.outside: set[int] = set()
         for table in tables:
-            table.waits_for = self.outside
+            table.waits_for = self.outside  # the same set, so that its changes reach all sessions
 
     @property
     def waiting(self) -> Table | None:
         """The session in which the round was interrupted."""
-        return self._tables[self._left[-1]] if self._left else None
+        return self._tables[self._pending[-1]] if self._pending else None
 
-    def play(self) -> None:
+    def play_round(self) -> None:
         """Play the sessions that have not had their turn in this round."""
         if isinstance(self._procedure, DeferredAcceptance):
             for table in self._procedure.clear(self._model):
-                self._close(table)
-        if (left := self._left) is None:
-            indices = [index for index, table in enumerate(self._tables) if table.deal is None]
-            if len(indices) + len(self._model.deals) < len(self._tables):
-                raise InputError(_BYPASSED)
-            if self._order is not None:
-                self._order.shuffle(indices)
-            left = self._left = indices[::-1]
-        while left:
-            index = left[-1]
+                self._conclude_session(table)
+
+        if self._pending is None:
+            self._pending = self._schedule_open_sessions()
+
+        pending = self._pending
+        while pending:
+            index = pending[-1]  # it stays on the stack if `Waiting` interrupts its turn
             table = self._tables[index]
             if self._alternatives is None:
                 self._play_session(index)
-                self._close(table)
+                if table.deal is not None:
+                    self._conclude_session(table)
             elif table.deal is None or table.open_move:  # it can have been outbid in this round
-                self._play_among(self._alternatives, index)
-            left.pop()
+                self._play_with_alternatives(self._alternatives, index)
+            pending.pop()
 
-    def complete(self) -> bool:
-        """Play the rest of this round, and end it. Return whether all sessions are closed."""
-        self.play()
-        self._left = None
-        model = self._model
-        if len(model.deals) < len(self._tables):
-            return False
-        if type(self._procedure) is AlternatingOffers and any(
-            deal.round >= model.clock for deal in model.deals
-        ):
+    def _schedule_open_sessions(self) -> list[int]:
+        """Return the indices of the open sessions as a stack, whose last entry plays first."""
+        indices = [index for index, table in enumerate(self._tables) if table.deal is None]
+        if len(indices) + len(self._model.deals) < len(self._tables):
             raise InputError(_BYPASSED)
-        if self._alternatives is not None:
-            model.deals = self._alternatives.final(model.deals)
-            for table in self._late:
-                self._report(table)
+
+        if self._order_rng is not None:  # a fixed order would give scarce places to the first sessions
+            self._order_rng.shuffle(indices)
+        return indices[::-1]
+
+    def complete_round(self) -> bool:
+        """Play the rest of this round, and end it. Return whether all sessions are closed."""
+        self.play_round()
+        self._pending = None
+        if len(self._model.deals) < len(self._tables):
+            return False
+
+        self._conclude_negotiation()
         return True
 
+    def _conclude_negotiation(self) -> None:
+        """Check the results after the last round, and report those that were not final before."""
+        model = self._model
+        is_ahead_of_clock = any(deal.round >= model.clock for deal in model.deals)
+        if is_ahead_of_clock and type(self._procedure) is AlternatingOffers:
+            raise InputError(_BYPASSED)
+
+        if self._alternatives is not None:
+            model.deals = self._alternatives.finalise_results(model.deals)
+            for table in self._expired:
+                self._report_result(table)
+
     def _play_session(self, index: int) -> None:
-        """Play one round of an open session. The caller records the result with `_close`."""
+        """Play one round of an open session. The caller records the result with `_conclude_session`."""
         procedure, table = self._procedure, self._tables[index]
         if type(procedure).rounds is Stepwise.rounds:
             procedure.play(table)  # type: ignore[attr-defined]  # of `Stepwise`
             return
+
+        # A user's procedure can be a generator, which yields after each round.
         if index not in self._generators:
             self._generators[index] = procedure.rounds(table)
         next(self._generators[index], None)
 
-    def _play_among(self, alternatives: Alternatives, index: int) -> None:
+    def _play_with_alternatives(self, alternatives: Alternatives, index: int) -> None:
         """Play one round of a session with outside options, and end the sessions that its deal outbids."""
         table = self._tables[index]
-        if table.open_move is None:
-            for node in alternatives.prepare(index):
+        if table.open_move is None:  # an interrupted session already has its outside options
+            without_proof = alternatives.prepare_round(index)
+            for node in without_proof:
                 self._model.catch(node, Catch.PROOF)
+
         if table.deal is None:  # otherwise, a party has no place, or the session has waited in its last call
             self._play_session(index)
-        if self._order is not None and table.ending is Ending.DEADLINE:
-            table.last_call()
-        self._close(table)
-        for outbid in alternatives.update(index):
-            self._close(outbid)
 
-    def settle(self) -> bool:
-        """Close all sessions without playing each round, if this is possible. Return whether it was.
+        has_binding_capacity = self._order_rng is not None
+        if has_binding_capacity and table.ending is Ending.DEADLINE:
+            table.last_call()  # a party may have refused an offer for an outside option that is now gone
 
-        It is not if a tactic of the user draws global random numbers, because the order of the draws would be another.
-        Sessions with a tactic that speaks are always played, so that no question is asked twice. So are sessions that
-        depend on each other, those with acting agents, and those with a tactic that follows its session.
-        """
-        tables, settle = self._tables, self._procedure.settle
-        follows = any(tactic.follows_session for table in tables for tactic in table.tactics)
-        speaks = any(any(table.speaks) for table in tables)
-        if self._model.stage or follows or self._alternatives is not None or speaks:
+        if table.deal is not None:
+            self._conclude_session(table)
+        for outbid in alternatives.note_round(index):
+            self._conclude_session(outbid)
+
+    def settle_sessions(self) -> bool:
+        """Close all sessions without playing each round, if this is possible. Return whether it was."""
+        if self._needs_every_round():
             return False
+
+        tables, settle = self._tables, self._procedure.settle
         if self._model.has_own_code:
+            # If a user's tactic draws global random numbers, the shortcut changes the order of the draws.
             with GlobalNumbers(0) as numbers:
                 is_settled = all(map(settle, tables)) and not numbers.used
         else:
             is_settled = all(map(settle, tables))
-        if is_settled:
-            for table in sorted(tables, key=lambda table: table.latest):
-                self._close(table)
-        else:
+
+        if not is_settled:
             for table in tables:  # the settled ones play too, because all take random numbers from one stream
                 table.reopen()
-        return is_settled
+            return False
 
-    def _close(self, table: Table) -> None:
-        """If a session has closed, record its result, and whether traitors broke the deal or stayed silent."""
-        if table.deal is None:
-            return
-        liars = sorted(set(self._model.liars.tolist()).intersection(table.nodes))
-        stage, broken_by = self._model.stage, []
-        if liars and table.ending is Ending.AGREED:
-            luck = self._lies_luck
-            for node in liars:
-                agent = stage.liars.get(node) if stage else None
-                keeps = agent is None or call(agent, "honours", _known_deal(table, node), otherwise=True)
-                if not (self._model.conducts[node].honours(luck.random(1))[0] and keeps):
-                    broken_by.append(node)
-                    self._model.catch(node, Catch.SETTLEMENT)
-                    # the decisions about a deal that is already broken take no numbers from later sessions
-                    luck = np.random.Generator(luck.bit_generator.jumped())  # type: ignore[attr-defined]
-            if broken_by:
-                table.deal = table.deal._replace(ending=Ending.BREACHED)
-        elif table.ending not in (*UNANSWERED, Ending.OUTBID):  # these are no silence
-            for node in liars:
-                if self._was_silent(table, table.nodes.index(node)):
-                    self._model.catch(node, Catch.SILENCE)
+        for table in sorted(tables, key=lambda table: table.latest):  # as the rounds would have closed them
+            if table.deal is not None:
+                self._conclude_session(table)
+        return True
+
+    def _needs_every_round(self) -> bool:
+        """Return whether the sessions depend on each other, or a party would notice an attempt to skip rounds.
+
+        For example, a tactic that speaks would be asked the same question twice if the attempt failed.
+        """
+        if self._model.stage or self._alternatives is not None:
+            return True
+        if any(any(table.speaks) for table in self._tables):
+            return True
+        return any(tactic.follows_session for table in self._tables for tactic in table.tactics)
+
+    def _conclude_session(self, table: Table) -> None:
+        """Let the traitors of a closed session break its deal, and then record and report the result."""
+        assert table.deal is not None
+        traitors = sorted(set(self._model.liars.tolist()).intersection(table.nodes))
+        broken_by: list[int] = []
+        if traitors and table.ending is Ending.AGREED:
+            broken_by = self._catch_deal_breakers(table, traitors)
+        elif traitors:
+            self._catch_silent_traitors(table, traitors)
+
+        if broken_by:
+            table.deal = table.deal._replace(ending=Ending.BREACHED)
         self._model.deals.append(table.deal)
-        if self._alternatives is not None and table.ending is Ending.DEADLINE:
-            self._late.append(table)
-        else:
-            self._report(table, broken_by)
 
-    def _report(self, table: Table, broken_by: Sequence[int] = ()) -> None:
+        can_be_outbid = self._alternatives is not None and table.ending is Ending.DEADLINE
+        if can_be_outbid:
+            self._expired.append(table)
+        else:
+            self._report_result(table, broken_by)
+
+    def _catch_deal_breakers(self, table: Table, traitors: Sequence[int]) -> list[int]:
+        """Let each traitor decide whether it honours a signed deal. Catch and return those that do not."""
+        rng = self._breach_rng
+        broken_by = []
+        for node in traitors:
+            if self._honours_deal(table, node, rng):
+                continue
+
+            broken_by.append(node)
+            self._model.catch(node, Catch.SETTLEMENT)
+            # Further decisions about a broken deal must not use up the random numbers of later sessions.
+            rng = np.random.Generator(rng.bit_generator.jumped())  # type: ignore[attr-defined]
+        return broken_by
+
+    def _honours_deal(self, table: Table, node: int, rng: np.random.Generator) -> bool:
+        """Return whether both a traitor's conduct and its acting agent, if it has one, honour a signed deal."""
+        stage = self._model.stage
+        agent = stage.liars.get(node) if stage else None
+
+        # Both are always asked, so that the agent's answer does not decide whether a random number is drawn.
+        agent_honours = agent is None or call(
+            agent, "honours", _build_known_deal(table, node), otherwise=True
+        )
+        conduct_honours = self._model.conducts[node].honours(rng.random(1))[0]
+        return bool(conduct_honours and agent_honours)
+
+    def _catch_silent_traitors(self, table: Table, traitors: Sequence[int]) -> None:
+        """Catch the traitors that stayed silent in a session without a deal."""
+        if table.ending in (
+            *UNANSWERED,
+            Ending.OUTBID,
+        ):  # a failed answer or a rival deal cut the session short
+            return
+
+        for node in traitors:
+            if self._was_silent(table, table.nodes.index(node)):
+                self._model.catch(node, Catch.SILENCE)
+
+    def _report_result(self, table: Table, broken_by: Sequence[int] = ()) -> None:
         """Tell the tactics and the acting agents the final result of a session."""
         table.report()
         if (stage := self._model.stage) is not None:
             for node in table.nodes:
                 for agent in stage.at(node):
-                    call(agent, "remember_deal", _known_deal(table, node, broken_by))
+                    call(agent, "remember_deal", _build_known_deal(table, node, broken_by))
 
     def _was_silent(self, table: Table, seat: int) -> bool:
         """Return whether a traitor left without any offer, or never voted on the texts of a mediator."""
         if isinstance(self._procedure, SingleText):
             return is_always_silent(self._model.conducts[table.nodes[seat]])
-        return not table.mine[seat] and any(
-            move.party == seat and move.kind == "leave" for move in table.transcript
-        )
+        if table.mine[seat]:
+            return False
+        return any(move.party == seat and move.kind == "leave" for move in table.transcript)
 
     @cached_property
-    def _lies_luck(self) -> np.random.Generator:
+    def _breach_rng(self) -> np.random.Generator:
         return self._model.seed.stream(Purpose.CONDUCT)
 
     def __getstate__(self) -> dict[str, Any]:
@@ -223,9 +305,10 @@ class Rounds:
         return {**vars(self), "_generators": {}}
 
 
-def _known_deal(table: Table, node: int, broken_by: Sequence[int] = ()) -> KnownDeal:
+def _build_known_deal(table: Table, node: int, broken_by: Sequence[int] = ()) -> KnownDeal:
     """Return the result of a closed session of two parties as one of them knows it."""
-    seat, deal = table.nodes.index(node), cast("Deal", table.deal)
+    deal = cast("Deal", table.deal)
+    seat = table.nodes.index(node)
     partner = table.nodes[1 - seat]
     terms = None if deal.outcome is None else table.space.outcome(deal.outcome)
     return KnownDeal(partner, terms, float(table.gains()[seat]), 0.0, deal.ending.value, partner in broken_by)

@@ -43,8 +43,8 @@ def save(
     else:
         raise InputError(f"{path}: unknown kind of file {file.suffix!r}; use .toml, or .xml for Genius")
     try:
-        for each, text in written.items():
-            each.write_text(text, encoding="utf-8", newline="\n")
+        for destination, text in written.items():
+            destination.write_text(text, encoding="utf-8", newline="\n")
     except OSError as error:
         raise InputError(f"{path}: cannot be written ({error.strerror}); check the folder") from None
     return tuple(written)

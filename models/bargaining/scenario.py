@@ -26,7 +26,7 @@ from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, list_agent_calls, list_hook_calls
 from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
-from .checks import check, used_tactics
+from .checks import check_scenario, collect_tactics
 from .domains import Domain, domains
 from .domains.trade import Trade
 from .procedures import Procedure, procedures
@@ -141,7 +141,7 @@ class NegotiationScenario(DealingScenario):
         given: Any = self.capacity
         if not isinstance(given, PerParty):
             return [inf if given is None else given] * network.n
-        by_name = given.by_name  # `named` can sort the nodes, or name those without names
+        by_name = given.by_name  # `name_parties` can sort the nodes, or name those without names
         return [
             by_name.get(name, usual) for name, usual in zip(network.node_labels, given.by_node, strict=True)
         ]
@@ -149,7 +149,9 @@ class NegotiationScenario(DealingScenario):
     @property
     def inventions(self) -> list[Inventing]:
         """The conducts with which traitors invent rival offers."""
-        return [each for each in self.conduct.singles if isinstance(each, Inventing)] if self.traitors else []
+        if not self.traitors:
+            return []
+        return [conduct for conduct in self.conduct.singles if isinstance(conduct, Inventing)]
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -158,10 +160,10 @@ class NegotiationScenario(DealingScenario):
 
     @model_validator(mode="after")
     def _lies_about_deals(self) -> Self:
-        conduct = self.conduct
-        for each in conduct.singles if self.inventions else (conduct,):
-            if self.traitors and not isinstance(each, Inventing):
-                each.check_dealing()
+        conducts = self.conduct.singles if self.inventions else (self.conduct,)
+        for conduct in conducts:
+            if self.traitors and not isinstance(conduct, Inventing):
+                conduct.check_dealing()
         return self
 
     @property
@@ -199,7 +201,7 @@ class NegotiationScenario(DealingScenario):
     def _fits(self) -> Self:
         """Check the parameters. With a capacity and without roles, give both seats the same tactic."""
         seating = Seating(self)
-        check(self, seating)
+        check_scenario(self, seating)
         if self.capacity is not None and seating.roles is None and not isinstance(self.tactic, PerParty):
             self._replaced_rivals = self._replaced_rivals or self.rivals
             self._set_default("rivals", self.tactic)
@@ -243,17 +245,20 @@ class NegotiationScenario(DealingScenario):
     @property
     def agent_classes(self) -> list[Any]:
         """The classes of the user's acting agents."""
-        return self._classes_among(used_tactics(self).values())
+        return self._classes_among(collect_tactics(self).values())
 
     def list_called_hooks(self) -> Calls:
         """Return the methods of the conduct and of the tactics that the procedure can call."""
-        called, procedure = super().list_called_hooks(), self.procedure
+        procedure = self.procedure
+        called = super().list_called_hooks()
         called += list_agent_calls(self.agent_classes, "answer_offer")
         if not is_of_accord(type(procedure)):
             return called
         if isinstance(procedure, DeferredAcceptance):  # it makes all offers itself
             return [(kind, hook) for kind, hook in called if hook != "quote"]
-        seated, votes = self._seated_tactics(), isinstance(procedure, SingleText)
+
+        seated = self._list_seated_tactics()
+        votes = isinstance(procedure, SingleText)
         can_plan = self._has_plain_rounds() and not any(
             is_overruled
             or not tactic.keeps_to_plan
@@ -261,6 +266,7 @@ class NegotiationScenario(DealingScenario):
             or type(tactic).plan is Tactic.plan
             for tactic, is_overruled in seated
         )
+
         for tactic, is_overruled in seated:
             is_asked = not is_overruled or tactic.speaks or tactic.only_responds
             hooks = {
@@ -276,15 +282,16 @@ class NegotiationScenario(DealingScenario):
             called += list_hook_calls(tactic, "begin_session", "end_session", *filter(hooks.get, hooks))
         return called
 
-    def _seated_tactics(self) -> list[tuple[Tactic, bool]]:
+    def _list_seated_tactics(self) -> list[tuple[Tactic, bool]]:
         """Return the tactics that some run can have, each with whether a conduct changes its bids."""
-        used = used_tactics(self).values()
+        used = collect_tactics(self).values()
         if not (self.traitors and self.conduct.quotes):
             return [(tactic, False) for tactic in used]
         seating = Seating(self)
         lying = None if self.network.is_random else self.placement.fixed(seating.network, self.traitors)
         if lying is None:
             return [(tactic, is_overruled) for tactic in used for is_overruled in (False, True)]
+
         sessions = zip(seating.seats, seating.tactics(seating.seats), strict=True)
         return [
             (tactic, node in lying)
@@ -301,7 +308,8 @@ class NegotiationScenario(DealingScenario):
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
-        sentences, seating = super().idle_settings(), Seating(self)
+        sentences = super().idle_settings()
+        seating = Seating(self)
         if isinstance(self.procedure, DeferredAcceptance):
             sentences += self.procedure.idle_settings(self, seating)
         elif self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
@@ -309,6 +317,7 @@ class NegotiationScenario(DealingScenario):
                 f"rival_offers={self.rival_offers} has no effect, because a party that can sign all its deals has no "
                 "rival offers; use capacity=1"
             )
+
         can_be_unclear = self.roles is None and self.domain.role_names and self.has_known_nodes
         if (
             can_be_unclear
@@ -316,6 +325,7 @@ class NegotiationScenario(DealingScenario):
             and (unclear := unclear_roles(seating.network, self.domain))
         ):
             sentences.append(unclear)
+
         if type(self.procedure) is SealedOffers and len(seating.whole.space.shape) > 1:
             sentences.append(
                 f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
@@ -335,12 +345,13 @@ class NegotiationScenario(DealingScenario):
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
         if isinstance(conduct, Misreport):
-            lying = self._lying_profiles()
+            lying = self._list_traitor_profiles()
             if isinstance(self.domain, Trade):
                 if not any(map(self.domain.limit, lying)):
                     return "it multiplies the traitor's value or cost, which is 0; use conduct=bluff"
             elif not any(profile.reservation for profile in lying):
                 return "it multiplies the traitor's reservation value, which is 0 in this domain; use conduct=bluff"
+
         if type(self.procedure) is SingleText and conduct.quotes and not isinstance(conduct, Silent | Crash):
             return (
                 f"it changes offers, and parties only vote with procedure={self.procedure}; use conduct=bluff"
@@ -355,12 +366,13 @@ class NegotiationScenario(DealingScenario):
         counts = np.bincount(np.ravel(seating.seats).astype(np.intp), minlength=seating.network.n)
         return self.most_of_traitors(counts, seating.network)
 
-    def _lying_profiles(self) -> list[Profile]:
+    def _list_traitor_profiles(self) -> list[Profile]:
         """Return the profiles that traitors can have in their sessions, or examples if they are random."""
         seating = Seating(self)
         profiles = list(seating.whole.profiles)
         if self.network.is_random:
             return profiles
+
         seats, network = seating.seats, seating.network
         lying = set(self.placement.fixed(network, self.traitors) or range(network.n))
         bargains = [seating.whole] * len(seats) if seating.roles is None else seating.bargains

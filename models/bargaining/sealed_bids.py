@@ -20,7 +20,7 @@ __all__ = ["sealed_cautions", "with_weight"]
 def with_weight(tactic: Tactic, scenario: "NegotiationScenario") -> Tactic:
     """Return the tactic that plays: `chatterjee-samuelson` without a k gets the k of the procedure."""
     if isinstance(tactic, ChatterjeeSamuelson) and isinstance(scenario.procedure, SealedOffers):
-        weight = _weight(scenario, scenario.procedure.k)
+        weight = _find_buyer_weight(scenario, scenario.procedure.k)
         if not tactic.has_k and weight != tactic.weight:
             return tactic.model_copy(update={"k": weight})
     return tactic
@@ -30,13 +30,16 @@ def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
     """Return a sentence for a tactic that expects another k, and for an issue whose values have no order."""
     if not isinstance(scenario.procedure, SealedOffers):
         return []
+
     sentences = [
         f"the tactic {tactic} does not play the equilibrium, because the buyer's bid has the weight "
-        f"{_weight(scenario, scenario.procedure.k):g} with procedure={scenario.procedure}; omit the k of the tactic"
-        for tactic in _bidders(scenario)
-        if tactic.has_k and not np.isclose(tactic.weight, _weight(scenario, scenario.procedure.k))
+        f"{_find_buyer_weight(scenario, scenario.procedure.k):g} with procedure={scenario.procedure}; "
+        "omit the k of the tactic"
+        for tactic in _list_bidders(scenario)
+        if tactic.has_k and not np.isclose(tactic.weight, _find_buyer_weight(scenario, scenario.procedure.k))
     ]
-    issues = () if isinstance(scenario.domain, Trade) else _bargain(scenario).space.issues
+
+    issues = () if isinstance(scenario.domain, Trade) else _build_example_bargain(scenario).space.issues
     if len(issues) == 1 and not issues[0].is_ordered and 0 < scenario.procedure.k < 1:
         sentences.append(
             f"procedure={scenario.procedure} takes a value between two offers, so the order in which the values of "
@@ -45,7 +48,7 @@ def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
     return list(dict.fromkeys(sentences))
 
 
-def _bidders(scenario: "NegotiationScenario") -> list[ChatterjeeSamuelson]:
+def _list_bidders(scenario: "NegotiationScenario") -> list[ChatterjeeSamuelson]:
     used = [
         *getattr(scenario.tactic, "by_node", [scenario.tactic]),
         scenario.rivals,
@@ -54,14 +57,14 @@ def _bidders(scenario: "NegotiationScenario") -> list[ChatterjeeSamuelson]:
     return [tactic for tactic in used if isinstance(tactic, ChatterjeeSamuelson)]
 
 
-def _weight(scenario: "NegotiationScenario", k: float) -> float:
+def _find_buyer_weight(scenario: "NegotiationScenario", k: float) -> float:
     """Return the weight of the buyer's bid. The procedure weights the first party, which can be the seller."""
     if isinstance(scenario.domain, Trade):
         return k
-    utilities = _bargain(scenario).profiles[0].utilities
+    utilities = _build_example_bargain(scenario).profiles[0].utilities
     return k if utilities[0] >= utilities[-1] else round(1 - k, 12)
 
 
-def _bargain(scenario: "NegotiationScenario") -> Bargain:
+def _build_example_bargain(scenario: "NegotiationScenario") -> Bargain:
     bargain: Bargain = build(scenario.domain, np.random.default_rng(0))
     return bargain

@@ -26,17 +26,17 @@ from .sealed_bids import with_weight
 if TYPE_CHECKING:
     from .scenario import NegotiationScenario
 
-__all__ = ["Seating", "named", "seated"]
+__all__ = ["Seating", "name_parties", "seat_parties"]
 
 
-def named(network: Network, domain: Domain, roles: Roles = None) -> Network:
+def name_parties(network: Network, domain: Domain, roles: Roles = None) -> Network:
     """Return the network with the names of the domain's parties, if all of them share one session without `roles`."""
     names = domain.party_names
     shared = roles is None and is_complete(network) and network.n == len(names)
     return with_names(network, names, f"domain={domain}") if shared else network
 
 
-def seated(network: Network, parties: int, domain: Domain) -> list[tuple[int, ...]]:
+def seat_parties(network: Network, parties: int, domain: Domain) -> list[tuple[int, ...]]:
     """Return the nodes in each session: all nodes in one session, or the two ends of each link.
 
     Raises
@@ -46,6 +46,7 @@ def seated(network: Network, parties: int, domain: Domain) -> list[tuple[int, ..
     """
     if is_complete(network) and network.n == parties:
         return [tuple(range(network.n))]
+
     if parties != 2:
         raise InputError(
             f"domain={domain} is for {parties} parties and needs a complete network of {parties} nodes, not "
@@ -55,6 +56,7 @@ def seated(network: Network, parties: int, domain: Domain) -> list[tuple[int, ..
         raise InputError(
             f"network={network.name} has no link, so nobody can negotiate; use a network with links"
         )
+
     lows, highs, _ = network.edge_list
     return list(zip(lows.tolist(), highs.tolist(), strict=True))
 
@@ -76,9 +78,9 @@ class Seating:
         self._scenario = scenario
         self._seed = seed
         self._domain: Domain = scenario.domain
-        self.stable_range: Any = None  # the function of this name keeps its result here
+        self.stable_range: Any = None  # `find_stable_range` keeps its result here
 
-    def _stream(self, part: Any, purpose: Purpose) -> np.random.Generator:
+    def _choose_stream(self, part: Any, purpose: Purpose) -> np.random.Generator:
         """Return the random stream for a part of the scenario, or an unused generator if the part is not random."""
         if not part.is_random:
             return UNUSED
@@ -86,14 +88,16 @@ class Seating:
 
     @cached_property
     def _domain_rng(self) -> np.random.Generator:
-        return self._stream(self._domain, Purpose.INITIAL)
+        return self._choose_stream(self._domain, Purpose.INITIAL)
 
     @cached_property
     def network(self) -> Network:
         """The network with the names of the parties."""
         scenario = self._scenario
-        network = build_undirected_network(scenario.topology, self._stream(scenario.network, Purpose.NETWORK))
-        return named(network, self._domain, scenario.roles)
+        network = build_undirected_network(
+            scenario.topology, self._choose_stream(scenario.network, Purpose.NETWORK)
+        )
+        return name_parties(network, self._domain, scenario.roles)
 
     @cached_property
     def roles(self) -> list[int] | None:
@@ -109,9 +113,16 @@ class Seating:
     @property
     def node_roles(self) -> list[str]:
         """The name of the role of each node; empty if the nodes have no named roles."""
-        has_seats = self.network.n == 2 and self._scenario.capacity is None  # a capacity draws the seats
         names = self.role_names or self._domain.role_names
-        return [names[role] for role in self.roles or range(2 * has_seats)] if names else []
+        if not names:
+            return []
+        if self.roles:
+            return [names[role] for role in self.roles]
+
+        has_fixed_seats = (
+            self.network.n == 2 and self._scenario.capacity is None
+        )  # a capacity draws the seats
+        return list(names[:2]) if has_fixed_seats else []
 
     @property
     def _has_own_limits(self) -> bool:
@@ -138,7 +149,7 @@ class Seating:
         """The nodes in each session."""
         parties = len(self.whole.profiles)
         if self.roles is None:
-            return seated(self.network, parties, self._domain)
+            return seat_parties(self.network, parties, self._domain)
         if seats := seats_of(self.network, self.roles, parties):
             return seats
         raise InputError(
@@ -152,17 +163,19 @@ class Seating:
         domain, whole, roles = self._domain, self.whole, self.roles
         if roles is None:
             return [whole, *(build(domain, self._domain_rng) for _ in self.seats[1:])]
+
         profiles = [whole.profiles[role] for role in roles]
         if isinstance(domain, Trade) and self._has_own_limits:
             whole = replace(whole, name=str(domain))
             profiles = domain.for_nodes(roles, self._domain_rng)
+
         # sessions with the same profiles share a bargain, so that its solutions are computed once
-        made = {tuple(map(id, whole.profiles)): whole}
+        by_profiles = {tuple(map(id, whole.profiles)): whole}
         keys = [tuple(id(profiles[node]) for node in nodes) for nodes in self.seats]
         for key, nodes in zip(keys, self.seats, strict=True):
-            if key not in made:
-                made[key] = replace(whole, profiles=[profiles[node] for node in nodes])
-        return [made[key] for key in keys]
+            if key not in by_profiles:
+                by_profiles[key] = replace(whole, profiles=[profiles[node] for node in nodes])
+        return [by_profiles[key] for key in keys]
 
     @cached_property
     def meetings(self) -> list[list[Profile]]:
@@ -175,6 +188,7 @@ class Seating:
             if reads_limits:
                 domain.build()  # raises the error that asks for roles
             return [list(profiles)]
+
         if not scenario.network.is_random or len(set(roles)) == 1:  # one role leaves nobody to negotiate
             kinds = {tuple(roles[node] for node in nodes) for nodes in self.seats}
         else:
@@ -194,12 +208,12 @@ class Seating:
         by_name: dict[str, Tactic] = given.by_name if isinstance(given, PerParty) else {}
         by_node: Sequence[Tactic] = given.by_node if isinstance(given, PerParty) else ()
 
-        def tactic(seat: int, node: int) -> Tactic:
+        def choose_tactic(seat: int, node: int) -> Tactic:
             usual = scenario.rivals if seat else scenario.tactic
-            if by_name:  # `named` can sort the nodes, or name those without names
+            if by_name:  # `name_parties` can sort the nodes, or name those without names
                 usual = by_name.get(names[node], by_node[node])
             role = seat if self.roles is None else self.roles[node]
             own = scenario.tactics.of((names[node], *self.role_names[role : role + 1]), usual)
             return with_weight(own, scenario)
 
-        return [[tactic(seat, node) for seat, node in enumerate(nodes)] for nodes in seats]
+        return [[choose_tactic(seat, node) for seat, node in enumerate(nodes)] for nodes in seats]

@@ -1,7 +1,19 @@
 """Table: a bargaining session, in which some parties negotiate one deal.
 
-A procedure decides which party acts next. In `Table.respond`, the table asks this party's tactic for an offer or an
-answer. `history.py` records all offers and answers, and computes what they are worth.
+A procedure decides which party acts next. In `Table.respond`, the table shows this party's tactic a `View`, and gets an
+offer or an answer. The table records answers itself. The procedure records an offer with `offered`, because only it
+knows when the others hear the offer. It ends a round with `goes_on`, or the session with `closed`.
+
+A *node* identifies a party in the network, and a *seat* identifies it in one session. An *outcome* or *offer* is an
+index into the space of possible deals. The argument `number` is always the number of a round, from 0.
+
+A party has three profiles, which often are the same:
+
+- Its true profile, in `bargain.profiles`, determines its payoff.
+- Its claimed profile, in `profiles`, includes the lies of a traitor.
+- Its current profile adds the outside option to the claimed reservation value. Its tactic sees this profile.
+
+`history.py` stores the moves, and computes what they are worth. `rounds.py` describes a whole step of the model.
 """
 
 from bisect import bisect_right
@@ -25,7 +37,7 @@ from .liars import Lying
 
 __all__ = ["HISTORY", "Discounting", "OpenMove", "Table", "Waiting"]
 
-_LEAST_FACTOR = 1e-200  # keeps quotients finite
+_MIN_DISCOUNT = 1e-200  # keeps quotients finite
 
 
 class OpenMove(NamedTuple):
@@ -38,6 +50,13 @@ class OpenMove(NamedTuple):
 
 class Waiting(Exception):  # noqa: N818  # it is no error
     """Interrupts a round, because a move must come from outside. The same calls continue the round later."""
+
+
+class _Concessions(NamedTuple):
+    """The outcomes by which a party can concede, from its best, and their ascending utilities for the other party."""
+
+    outcomes: list[int]
+    rival_utilities: list[float]
 
 
 class Table(RecordedSession):
@@ -112,23 +131,26 @@ class Table(RecordedSession):
         self.luck = luck
         self.break_off = break_off
         self.reopen()
+
+        # A party sees its rivals in the order in which they move after it.
         claims = tuple(profile.utilities for profile in self.profiles) if shows_utilities else ()
-        self._shown = [claims[seat + 1 :] + claims[:seat] for seat in self.seats]
-        self._rivals = [
+        self._rival_utilities = [claims[seat + 1 :] + claims[:seat] for seat in self.seats]
+        self._rival_profiles = [
             tuple(self.profiles[(seat + k) % len(self.nodes)] for k in self.seats[1:]) if informed else ()
             for seat in self.seats
         ]
 
     def reopen(self) -> None:
         super().reopen()
-        self._leaving: dict[int, Kind] = {}  # by seat
-        self._acting: dict[int, Tactic] = {}
+        self._leaving: dict[int, Kind] = {}  # why a party leaves, by seat
+        self._tactic_copies: dict[int, Tactic] = {}
         self.undercutting: set[int] = set()
         self.state: object = None
-        self._now = self.profiles  # with the outside options
-        self._outside: Sequence[float] = (0.0,) * len(self.nodes)
-        self._told: Sequence[float] = self._outside  # by the seat that hears it
-        self._concessions: dict[int, tuple[list[float], list[int]]] = {}  # by seat
+
+        self._current_profiles = self.profiles  # with the outside options
+        self._outside_gains: Sequence[float] = (0.0,) * len(self.nodes)
+        self._told_gains: Sequence[float] = self._outside_gains  # by the seat that hears it
+        self._concessions: dict[int, _Concessions] = {}  # by seat
 
     def respond(self, seat: int, offer: int | None, number: int) -> Act:
         """Return a party's response to an offer: an answer, or its own offer for round `number`.
@@ -137,52 +159,72 @@ class Table(RecordedSession):
         answer leaves, too, but the session then ends as invalid, refused or filtered.
         """
         if self.open_move is None:
-            view = self._view(seat, number, self.luck(), offer is not None)
-            act = None
+            view = self._build_view(seat, number, self.luck(), offer is not None)
+            supplied = None
             if self.waits_for and self.nodes[seat] in self.waits_for:
                 self.open_move = OpenMove(self.nodes[seat], view, offer)
                 raise Waiting
         else:
-            view = self.open_move.view
-            act = self.supplied
+            view = self.open_move.view  # a new view would draw a second random number for the same move
+            supplied = self.supplied
             self.open_move = self.supplied = None
+
         try:
-            if act is not None:
-                if isinstance(liar := self.tactics[seat], Lying):
-                    act, _ = liar.changed(view, offer, act)
+            if supplied is not None:
+                act = self._apply_conduct(seat, view, offer, supplied)
             elif self.speaks[seat]:
                 with asking_for(self.nodes[seat]):
-                    act, self._texts[seat] = self._tactic(seat, view).say(view, offer)
+                    act, self._texts[seat] = self._prepare_tactic(seat, view).say(view, offer)
             else:
-                act = self._tactic(seat, view).respond(view, offer)
+                act = self._prepare_tactic(seat, view).respond(view, offer)
         except InvalidAnswers as error:
-            self._leaving[seat] = "invalid"
-            if isinstance(error, Refused):
-                self._leaving[seat] = "refused" if error.kind == "refusal" else "filtered"
-                self._texts[seat] = error.text
-            for usage in usages():
-                usage.stops.append(error)
+            self._note_failed_answer(seat, error)
             return Answer.LEAVE
-        if not isinstance(act, Answer):
-            if self.speaks[seat]:
-                return act
-            if self.pays(seat, act, number):
-                return self._matched(seat, act) if self._told[seat] else act
-            # the tactic repeats an earlier offer, which is now worth less than no deal
-            profile = self.in_round(self._now[seat], number)
-            if profile.acceptable.size:
-                return self._matched(seat, int(profile.above(profile.reservation)))
-            act = Answer.LEAVE
-        if act is Answer.LEAVE:
-            self._leaving[seat] = "leave"  # recorded at the end, because others may move at the same time
-        else:
-            self.answered(seat, "accept", offer)
+
+        if isinstance(act, Answer):
+            self.given(seat, offer, act)
+            return act
+        if self.speaks[seat]:  # a corrected offer would contradict the party's words
+            return act
+        if not self.pays(seat, act, number):
+            return self._replace_losing_offer(seat, number)
+        return self._beat_rival_offer(seat, act) if self._told_gains[seat] else act
+
+    def _apply_conduct(self, seat: int, view: View, offer: int | None, act: Act) -> Act:
+        """Return a move from outside, as the party's conduct changes it if the party is a traitor."""
+        tactic = self.tactics[seat]
+        if isinstance(tactic, Lying):
+            act, _ = tactic.changed(view, offer, act)
         return act
+
+    def _note_failed_answer(self, seat: int, error: InvalidAnswers) -> None:
+        """Note that a party leaves because it has given no valid answer."""
+        if isinstance(error, Refused):
+            self._leaving[seat] = "refused" if error.kind == "refusal" else "filtered"
+            self._texts[seat] = error.text
+        else:
+            self._leaving[seat] = "invalid"
+
+        for usage in usages():
+            usage.stops.append(error)
+
+    def _replace_losing_offer(self, seat: int, number: int) -> Act:
+        """Return the worst offer that a party can still afford, or let the party leave if there is none.
+
+        A tactic can offer a loss by repeating an earlier offer after its reservation value has risen.
+        """
+        profile = self.in_round(self._current_profiles[seat], number)
+        if not profile.acceptable.size:
+            self._leaving[seat] = "leave"
+            return Answer.LEAVE
+
+        worst_acceptable = int(profile.above(profile.reservation))
+        return self._beat_rival_offer(seat, worst_acceptable)
 
     def approves(self, seat: int, text: int, standing: int, number: int) -> bool:
         """Return whether a party votes to replace a mediator's current text, `standing`, by the new text `text`."""
-        view = self._view(seat, number, self.luck())
-        return self._tactic(seat, view).approves(view, text, standing)
+        view = self._build_view(seat, number, self.luck())
+        return self._prepare_tactic(seat, view).approves(view, text, standing)
 
     def goes_on(self, number: int) -> bool:
         """After a round without a deal, return whether another round follows, and close the session if not."""
@@ -194,13 +236,16 @@ class Table(RecordedSession):
 
     def closed(self, ending: Ending, number: int, outcome: int | None = None) -> Deal:
         """Close the session, and return its result."""
-        if self._leaving and (stops := [stop for stop in UNANSWERED if stop.value in self._leaving.values()]):
-            ending = stops[0]
-            outcome = None
+        if self._leaving:
+            # To the procedure, a failed answer looks like a decision to leave. The result tells them apart.
+            failures = [failure for failure in UNANSWERED if failure.value in self._leaving.values()]
+            if failures:
+                ending = failures[0]
+                outcome = None
         self.deal = Deal(self.nodes, outcome, number, ending)
-        while self._leaving:
-            first = min(self._leaving)
-            self.answered(first, self._leaving.pop(first))
+
+        for seat in sorted(self._leaving):
+            self.answered(seat, self._leaving.pop(seat))
         return self.deal
 
     def report(self) -> None:
@@ -208,18 +253,20 @@ class Table(RecordedSession):
         for seat, tactic in enumerate(self.tactics):
             if tactic.follows_session and self.deal is not None:
                 _, outcome, number, ending = self.deal
-                view = self._view(seat, number, 0.0)  # a random number would be missing in other sessions
+                view = self._build_view(
+                    seat, number, 0.0
+                )  # a random number would be missing in other sessions
                 result = SessionResult(view.partners, ending, outcome, number, float(self.gains()[seat]))
-                self._tactic(seat, view).end_session(result)
+                self._prepare_tactic(seat, view).end_session(result)
 
-    def _tactic(self, seat: int, view: View) -> Tactic:
-        """Return the party's copy of its tactic, which stores the party's state in this session."""
-        if seat not in self._acting:
+    def _prepare_tactic(self, seat: int, view: View) -> Tactic:
+        """Return the party's copy of its tactic, which holds its state in this session. The first call creates it."""
+        if seat not in self._tactic_copies:
             if seat in self.uncopied:
                 return self.tactics[seat]
-            self._acting[seat] = deepcopy(self.tactics[seat])
-            self._acting[seat].begin_session(view)
-        return self._acting[seat]
+            self._tactic_copies[seat] = deepcopy(self.tactics[seat])
+            self._tactic_copies[seat].begin_session(view)
+        return self._tactic_copies[seat]
 
     def checked(self, act: Act, offer: int | None) -> Act:
         """Return an act that is given from outside, or raise an InputError if it is not possible now."""
@@ -227,6 +274,7 @@ class Table(RecordedSession):
             raise InputError("act=Answer.ACCEPT: there is no offer to accept; make an offer, or leave")
         if isinstance(act, Answer):
             return act
+
         if isinstance(act, bool) or not isinstance(act, int | np.integer) or not 0 <= act < self.space.size:
             raise InputError(
                 f"act={quote_value(act)} is not a move; "
@@ -236,9 +284,9 @@ class Table(RecordedSession):
         return int(act)
 
     def given(self, seat: int, offer: int | None, act: Act) -> None:
-        """Take a party's response from outside, instead of asking its tactic with `respond`."""
+        """Note if a party accepts or leaves. A procedure calls this for a move that does not come from `respond`."""
         if act is Answer.LEAVE:
-            self._leaving[seat] = "leave"
+            self._leaving[seat] = "leave"  # recorded at the end, because others may move at the same time
         elif act is Answer.ACCEPT:
             self.answered(seat, "accept", offer)
 
@@ -249,23 +297,28 @@ class Table(RecordedSession):
         """
         if self.discounting == "all" or profile.discount == 1:
             return profile
-        return profile.reserving(profile.reservation / max(profile.discount**number, _LEAST_FACTOR))
+        return profile.reserving(profile.reservation / max(profile.discount**number, _MIN_DISCOUNT))
 
     def pays(self, seat: int, outcome: int, number: int) -> bool:
         """Return whether a deal in a round is worth at least as much as no deal in a party's claimed profile."""
-        profile = self.in_round(self._now[seat], number)
+        profile = self.in_round(self._current_profiles[seat], number)
         return bool(profile.utilities[outcome] >= profile.reservation)
 
-    def _view(self, seat: int, number: int, luck: float, answers: bool = False) -> View:
-        """Return what a party sees before its offer for round `number`. With `answers`, it can accept an offer now."""
-        profile = self._now[seat]
-        rivals = self._rivals[seat]
+    def _build_view(self, seat: int, number: int, luck: float, can_accept: bool = False) -> View:
+        """Return what a party sees before its offer for round `number`."""
+        profile = self._current_profiles[seat]
+        rivals = self._rival_profiles[seat]
         answering = None
         if self.discounting != "all":
-            # no deal is worth more, relative to deals, when the party makes its own offer
-            answering = self.in_round(profile, self.latest) if answers else None
+            # The reservation value rises with each round, and a counteroffer comes a round after the standing offer.
+            answering = self.in_round(profile, self.latest) if can_accept else None
             profile = self.in_round(profile, number)
             rivals = tuple(self.in_round(rival, number) for rival in rivals)
+
+        matching = None
+        if self._told_gains[seat] and self.speaks[seat]:  # for other tactics, `respond` changes the offer
+            matching = self._find_cheapest_concession(seat, self._compute_utility_to_beat(seat))
+
         return View(  # by position, because names would slow down every move
             self.space,
             profile,
@@ -279,78 +332,88 @@ class Table(RecordedSession):
             answering,
             seat,
             self.transcript,
-            self._outside[seat],
-            self._told[seat],
-            self._best_beating(seat, self._needed(seat)) if self._told[seat] and self.speaks[seat] else None,
-            self._shown[seat],
+            self._outside_gains[seat],
+            self._told_gains[seat],
+            matching,
+            self._rival_utilities[seat],
         )
 
     # Outside options ----------------------------------------------------------------------------
 
     def consider(self, outside: tuple[float, float], told: tuple[float, float]) -> None:
         """Set the gains of the outside options for the next round: the true ones, and those that the parties tell."""
-        self._options.append(outside)
-        self._told = told[1], told[0]
-        if outside != self._outside:
+        self._outside_by_round.append(outside)
+        self._told_gains = told[1], told[0]  # each party hears what the other tells
+
+        # A tactic that speaks learns its outside option from the view, and decides itself what to make of it.
+        if outside != self._outside_gains:
             one, other = self.profiles
-            self._outside = outside
-            self._now = (
+            self._outside_gains = outside
+            self._current_profiles = (
                 one if self.speaks[0] else one.raised(outside[0]),
                 other if self.speaks[1] else other.raised(outside[1]),
             )
-        if self._rivals[0]:  # complete information includes outside options
+
+        if self._rival_profiles[0]:  # complete information includes outside options
             for seat, rival in ((0, 1), (1, 0)):
                 gain = 0.0 if self.speaks[seat] else max(outside[rival], told[rival])
-                self._rivals[seat] = (self.profiles[rival].raised(gain),)
+                self._rival_profiles[seat] = (self.profiles[rival].raised(gain),)
 
-    def _matched(self, seat: int, offer: int) -> int:
+    def _beat_rival_offer(self, seat: int, offer: int) -> int:
         """Replace an offer that does not beat the told rival offer, if the party can afford a better one."""
-        needed = self._needed(seat)
-        if not self._told[seat] or self.profiles[1 - seat].utilities[offer] > needed:
+        rival = 1 - seat
+        to_beat = self._compute_utility_to_beat(seat)
+        if not self._told_gains[seat] or self.profiles[rival].utilities[offer] > to_beat:
             return offer
-        profile = self._now[seat]
-        better = self._best_beating(seat, needed)
-        if better is not None and profile.utilities[better] >= profile.reservation:
-            if self._outside[1 - seat]:
-                self.undercutting.add(seat)
-            return better
-        last = self.mine[seat][-1] if self.mine[seat] else offer  # the party does not go back on it
-        return last if profile.reservation <= profile.utilities[last] < profile.utilities[offer] else offer
 
-    def _needed(self, seat: int) -> float:
+        profile = self._current_profiles[seat]
+        concession = self._find_cheapest_concession(seat, to_beat)
+        if concession is not None and profile.utilities[concession] >= profile.reservation:
+            if self._outside_gains[rival]:  # otherwise, the rival offer is invented
+                self.undercutting.add(seat)
+            return concession
+
+        # The party cannot compete, but it does not withdraw an earlier concession that it can still afford.
+        previous = self.mine[seat][-1] if self.mine[seat] else offer
+        if profile.reservation <= profile.utilities[previous] < profile.utilities[offer]:
+            return previous
+        return offer
+
+    def _compute_utility_to_beat(self, seat: int) -> float:
         """Return the utility of the rival offer that the other party tells of, and a margin for rounding."""
         other = self.profiles[1 - seat]
-        return other.reservation + self._told[seat] + other.rounding
+        return other.reservation + self._told_gains[seat] + other.rounding
 
-    def _best_beating(self, seat: int, needed: float) -> int | None:
+    def _find_cheapest_concession(self, seat: int, to_beat: float) -> int | None:
         """Return the party's best outcome that gives the other party more than a utility; None if none does."""
         if seat not in self._concessions:
-            self._concessions[seat] = _concessions(self.profiles[seat], self.profiles[1 - seat])
-        utilities, outcomes = self._concessions[seat]
-        place = bisect_right(utilities, needed)
+            self._concessions[seat] = _list_concessions(self.profiles[seat], self.profiles[1 - seat])
+
+        outcomes, rival_utilities = self._concessions[seat]
+        place = bisect_right(rival_utilities, to_beat)
         return outcomes[place] if place < len(outcomes) else None
 
     def last_call(self) -> None:
         """After the deadline, let the author of the last offer answer the other party's latest offer once more."""
         number = self.latest
-        _, authors, _ = self._offers
-        seat = authors[-1]
-        if self.heard[seat]:
-            offer = self.heard[seat][-1]
-            act = self.respond(seat, offer, number + 1)
-            if not isinstance(act, Answer):
-                self.answered(seat, "reject", offer)
-            if act is Answer.ACCEPT:
-                self.closed(Ending.AGREED, number, offer)
-            else:
-                self.closed(Ending.DEADLINE, number)
+        seat = self._offers.seats[-1]
+        if not self.heard[seat]:
+            return
+
+        offer = self.heard[seat][-1]
+        act = self.respond(seat, offer, number + 1)
+        if not isinstance(act, Answer):  # no round is left for a counteroffer
+            self.answered(seat, "reject", offer)
+
+        if act is Answer.ACCEPT:
+            self.closed(Ending.AGREED, number, offer)
+        else:
+            self.closed(Ending.DEADLINE, number)
 
 
 @once_a_pair
-def _concessions(own: Profile, other: Profile) -> tuple[list[float], list[int]]:
-    """Return the outcomes that are better for the other party than all those that a party prefers, from its best.
-
-    The first list has their utilities for the other party, which ascend.
-    """
-    utilities, first = np.unique(np.maximum.accumulate(other.utilities[own.order]), return_index=True)
-    return utilities.tolist(), own.order[first].tolist()
+def _list_concessions(own: Profile, other: Profile) -> _Concessions:
+    """Return the outcomes that are better for the other party than all those that a party prefers."""
+    best_so_far = np.maximum.accumulate(other.utilities[own.order])
+    rival_utilities, ranks = np.unique(best_so_far, return_index=True)
+    return _Concessions(own.order[ranks].tolist(), rival_utilities.tolist())

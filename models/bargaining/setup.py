@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
+from itertools import chain
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -12,7 +13,7 @@ from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.conducts import Conduct
 from ..seeds import Purpose, Seed
 from .bargain import Bargain
-from .liars import lies
+from .liars import apply_lies
 from .session import Table
 from .ties import with_lots
 
@@ -46,19 +47,23 @@ def open_sessions(
     seed
         The seed that breaks ties between outcomes. Without it, their order does.
     """
-    for guest in {each for using in tactics for each in using if isinstance(each, Negmas)}:
+    guests = {tactic for tactic in chain(*tactics) if isinstance(tactic, Negmas)}
+    for guest in guests:
         guest.negotiator()  # a guest that cannot be loaded stops the run here
+
     claimed: Sequence[Sequence[Profile]] = [bargain.profiles for bargain in bargains]
-    for own in {id(own): own for own in traitors.values()}.values():
-        gang = {node for node in traitors if traitors[node] is own}
-        tactics, claimed = lies(own, gang, seats, tactics, claimed, scenario.domain)
+    conducts = {id(conduct): conduct for conduct in traitors.values()}
+    for conduct in conducts.values():  # traitors with the same conduct choose their claims together
+        coalition = {node for node in traitors if traitors[node] is conduct}
+        tactics, claimed = apply_lies(conduct, coalition, seats, tactics, claimed, scenario.domain)
     if seed is not None:
         claimed = with_lots(claimed, seats, seed)
+
     return tuple(
         Table(
             nodes,
             bargain,
-            using,
+            session_tactics,
             deadline=scenario.deadline,
             informed=scenario.information == "complete",
             shows_utilities=scenario.information != "private",
@@ -68,7 +73,7 @@ def open_sessions(
             claimed=profiles,
             rules=scenario.procedure.rules,
         )
-        for nodes, bargain, using, profiles in zip(seats, bargains, tactics, claimed, strict=True)
+        for nodes, bargain, session_tactics, profiles in zip(seats, bargains, tactics, claimed, strict=True)
     )
 
 
@@ -77,7 +82,7 @@ class Luck:
 
     def __init__(self, seed: Seed) -> None:
         self._seed = seed
-        self._left: list[float] = []
+        self._unused: list[float] = []
 
     @cached_property
     def _rng(self) -> np.random.Generator:
@@ -85,6 +90,6 @@ class Luck:
 
     def draw(self) -> float:
         """Return a uniform random number in [0, 1). Many numbers are drawn at once, because this is faster."""
-        if not self._left:
-            self._left = self._rng.random(50)[::-1].tolist()
-        return self._left.pop()
+        if not self._unused:
+            self._unused = self._rng.random(50)[::-1].tolist()
+        return self._unused.pop()

@@ -13,7 +13,7 @@ from .alternatives import has_binding_capacity
 from .deal_quality import solve_bargain
 from .history import RecordedSession
 from .session import Table
-from .stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
+from .stable_deals import draw_lots, find_efficient_outcomes, find_stable_deals, has_two_sides
 
 if TYPE_CHECKING:
     from ..catalogue.negotiation import Negotiation
@@ -22,20 +22,21 @@ __all__ = [
     "PARTY_RANGE",
     "REALISED",
     "STABILITY",
+    "find_stable_range",
     "list_price_war_warnings",
     "realised_efficiency",
     "stability",
-    "stable_range",
 ]
 
-_MOST, _MOST_EACH = 1_000_000, 1_000  # efficient outcomes; a price war can visit all of them
+_MOST_OUTCOMES = 1_000_000  # efficient outcomes; a price war can visit all of them
+_MOST_PER_SESSION = 1_000
 _MOST_SESSIONS = 2_000  # the integer program for the best choice of partners then takes some seconds
 _MISSING = "missing without a capacity, or if a session is still open"
 _NO_BEST = f"{_MISSING}, or if the market is too large for `realised_efficiency`"
 _RANGE = (
     "true gain from all deals if either side proposes in `deferred-acceptance` and nobody lies; with ties, other "
-    f"stable results can lie outside; {_MISSING}, or without two sides, or above {_MOST:,} efficient outcomes "
-    f"without a loss, or above a mean of {_MOST_EACH:,} for each session"
+    f"stable results can lie outside; {_MISSING}, or without two sides, or above {_MOST_OUTCOMES:,} efficient "
+    f"outcomes without a loss, or above a mean of {_MOST_PER_SESSION:,} for each session"
 )
 _PRICE_WAR = (
     "parties undercut each other's rival offers until they kept less than a quarter of their lowest stable gain, "
@@ -75,26 +76,31 @@ STABILITY = {
 def stability(model: "Negotiation") -> dict[str, float]:
     """Return the values of `STABILITY` for a `Negotiation`."""
     tables = model.tables
-    if not _applies(model):
+    if not _can_measure_stability(model):
         return dict.fromkeys(STABILITY, nan)
-    capacities, roles = model.scenario.list_deal_capacities(model.network), np.array(model.seating.roles or 0)
-    gains, added = _best_gains(tables), _blocking(tables, capacities)
+
+    capacities = model.scenario.list_deal_capacities(model.network)
+    roles = np.array(model.seating.roles or 0)
+    gains = _compute_best_gains(tables)
+    blocking_gains = _list_blocking_gains(tables, capacities)
     possible = [table for table in tables if solve_bargain(table.bargain).zone]
     made = sum(table.agreed is not None for table in possible)
-    best = _best_choice(tables, gains, capacities)
+    best = _maximise_total_gain(tables, gains, capacities)
+
     # the greatest number of deals needs no second search if one side is full, or if all sessions are worth the same
     sides = [Counter(table.nodes[seat] for table in possible) for seat in (0, 1)]
     most: float = min(sum(min(count, capacities[node]) for node, count in side.items()) for side in sides)
     if np.ptp(gains) < 1e-12 * gains[0]:
         most = np.rint(best / gains[0])
     elif made < most:
-        most = _best_choice(possible, np.ones(len(possible)), capacities)
+        most = _maximise_total_gain(possible, np.ones(len(possible)), capacities)
+
     return {
         "best_gain": best,
         "possible_deal_share": float(made / most) if most else nan,
-        "blocking_pairs": float(len(added)),
-        "blocking_gain": max(added, default=0.0),
-        **{name: float(ends[roles == roles.min()].mean()) for name, ends in stable_range(model).items()},
+        "blocking_pairs": float(len(blocking_gains)),
+        "blocking_gain": max(blocking_gains, default=0.0),
+        **{name: float(ends[roles == roles.min()].mean()) for name, ends in find_stable_range(model).items()},
     }
 
 
@@ -107,9 +113,11 @@ def list_price_war_warnings(model: "Negotiation") -> tuple[str, ...]:
     ]
     if not fought:
         return ()
+
     sessions = np.bincount(np.ravel(model.seating.seats), minlength=model.network.n)
     places = np.minimum(model.scenario.list_deal_capacities(model.network), sessions)
-    lowest = stable_range(model)["stable_low"]
+    lowest = find_stable_range(model)["stable_low"]
+
     kept, stable = np.zeros((2, 2))  # by seat
     for table in fought:
         assert table.deal is not None
@@ -120,7 +128,7 @@ def list_price_war_warnings(model: "Negotiation") -> tuple[str, ...]:
     return (_PRICE_WAR,) if (kept < stable / 4).any() else ()
 
 
-def _applies(model: "Negotiation") -> bool:
+def _can_measure_stability(model: "Negotiation") -> bool:
     return model.scenario.capacity is not None and all(table.deal for table in model.tables)
 
 
@@ -132,11 +140,11 @@ def realised_efficiency(tables: Sequence[RecordedSession], possible: float | Non
             return nan
         if table.agreed is not None:
             realised += float((table.agreed_utilities() - table.bargain.disagreement).sum())
-    possible = sum(_best_gains(tables).tolist()) if possible is None else possible
+    possible = sum(_compute_best_gains(tables).tolist()) if possible is None else possible
     return realised / possible if possible > 0 else nan
 
 
-def _best_gains(tables: Sequence[RecordedSession]) -> NDArray[np.float64]:
+def _compute_best_gains(tables: Sequence[RecordedSession]) -> NDArray[np.float64]:
     """Return the greatest sum of gains that all parties of a session would accept, (sessions,)."""
     # NumPy reduces a few long rows much faster than many short ones
     gains = (
@@ -145,7 +153,9 @@ def _best_gains(tables: Sequence[RecordedSession]) -> NDArray[np.float64]:
     return np.array([gain.sum(axis=0).max(initial=0.0, where=gain.min(axis=0) >= 0) for gain in gains])
 
 
-def _best_choice(tables: Sequence[Table], gains: NDArray[np.float64], capacities: Sequence[float]) -> float:
+def _maximise_total_gain(
+    tables: Sequence[Table], gains: NDArray[np.float64], capacities: Sequence[float]
+) -> float:
     """Return the greatest sum of gains of sessions that all parties can sign together; NaN if there are too many."""
     pairs = [table.nodes for table in tables]
     if not gains.any() or not has_binding_capacity(pairs, capacities):
@@ -156,6 +166,8 @@ def _best_choice(tables: Sequence[Table], gains: NDArray[np.float64], capacities
     is_linear = has_two_sides(pairs)  # the linear program then has a solution in whole numbers
     if len(tables) > _MOST_SESSIONS and not is_linear:
         return nan
+
+    # Each session is a variable, which is 1 for a deal. The matrix, (nodes, sessions), counts the deals of each party.
     nodes = np.ravel(pairs)
     seats = csr_array(
         (np.ones(len(nodes)), (nodes, np.arange(len(nodes)) // 2)), (len(capacities), len(tables))
@@ -169,18 +181,21 @@ def _best_choice(tables: Sequence[Table], gains: NDArray[np.float64], capacities
     return float(gains[signed > 0.5].sum())
 
 
-def _blocking(tables: Sequence[Table], capacities: Sequence[float]) -> list[float]:
+def _list_blocking_gains(tables: Sequence[Table], capacities: Sequence[float]) -> list[float]:
     """Return, for each session that blocks, the most that both parties could each add."""
     signed: list[dict[Table, float]] = [{} for _ in capacities]
     for table in tables:
         if table.deal is not None and table.deal.outcome is not None:
             for node, profile in zip(table.nodes, table.bargain.profiles, strict=True):
                 signed[node][table] = profile.utilities[table.deal.outcome] - profile.reservation
+
+    # A new deal replaces the worst one of a party, or takes a free place. With the capacity 0, no gain is enough.
     worst = [
         min([*gains.values(), 0.0] if len(gains) < capacity else gains.values(), default=inf)
         for gains, capacity in zip(signed, capacities, strict=True)
     ]
-    added = []
+
+    blocking_gains = []
     for table in tables:
         profiles, frontier = table.bargain.profiles, solve_bargain(table.bargain).frontier
         first, second = (
@@ -188,28 +203,40 @@ def _blocking(tables: Sequence[Table], capacities: Sequence[float]) -> list[floa
             for seat, node in enumerate(table.nodes)
         )
         if (blocks := (first > profiles[0].rounding) & (second > profiles[1].rounding)).any():
-            added.append(float(np.minimum(first, second)[blocks].max()))
-    return added
+            blocking_gains.append(float(np.minimum(first, second)[blocks].max()))
+    return blocking_gains
 
 
-def stable_range(model: "Negotiation") -> dict[str, NDArray[np.float64]]:
+def find_stable_range(model: "Negotiation") -> dict[str, NDArray[np.float64]]:
     """Return the values of `PARTY_RANGE` for each node of a `Negotiation`."""
-    seats, unknown = model.seating.seats, dict.fromkeys(_ENDS, np.full(model.network.n, nan))
-    if not _applies(model) or model.seating.roles is None or not has_two_sides(seats):
+    seating = model.seating
+    unknown = dict.fromkeys(_ENDS, np.full(model.network.n, nan))
+    if not _can_measure_stability(model) or seating.roles is None or not has_two_sides(seating.seats):
         return unknown
-    if model.seating.stable_range is None:
-        gains, left = [], min(_MOST, _MOST_EACH * len(seats))
-        for bargain in model.bargains:
-            gains.append(efficient(*bargain.profiles)[1])
-            if (left := left - gains[-1].shape[1]) < 0:
-                return unknown
-        capacities, lots = (
-            model.scenario.list_deal_capacities(model.network),
-            drawn_lots(model.seed, len(seats)),
-        )
-        ends = np.zeros((2, model.network.n))
-        for seat in (0, 1):
-            for link, place in stable_deals(seats, gains, capacities, lots, seat).items():
-                ends[seat, list(seats[link])] += gains[link][:, place]
-        model.seating.stable_range = np.sort(ends, axis=0)
-    return dict(zip(_ENDS, model.seating.stable_range, strict=True))
+
+    if seating.stable_range is None:
+        seating.stable_range = _compute_stable_gains(model)
+    if seating.stable_range is None:
+        return unknown
+    return dict(zip(_ENDS, seating.stable_range, strict=True))
+
+
+def _compute_stable_gains(model: "Negotiation") -> NDArray[np.float64] | None:
+    """Return each party's lower and higher gain from deferred acceptance, (2, n); None for too many outcomes."""
+    seats = model.seating.seats
+    outcomes_left = min(_MOST_OUTCOMES, _MOST_PER_SESSION * len(seats))
+    gains = []
+    for bargain in model.bargains:
+        outcomes, link_gains = find_efficient_outcomes(*bargain.profiles)
+        gains.append(link_gains)
+        outcomes_left -= len(outcomes)
+        if outcomes_left < 0:
+            return None
+
+    capacities = model.scenario.list_deal_capacities(model.network)
+    lots = draw_lots(model.seed, len(seats))
+    totals = np.zeros((2, model.network.n))  # (proposing side, nodes)
+    for side in (0, 1):
+        for link, place in find_stable_deals(seats, gains, capacities, lots, side).items():
+            totals[side, list(seats[link])] += gains[link][:, place]
+    return np.sort(totals, axis=0)

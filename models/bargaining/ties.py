@@ -23,16 +23,18 @@ def with_lots(
     """Return the profiles in each session, with their ties in a random order. `seats` has the nodes of each session."""
     if not any(profile.has_ties for session in profiles for profile in session):
         return profiles
-    size, key = len(profiles[0][0]), int(seed.stream(Purpose.TIES).integers(2**63))
+
+    size = len(profiles[0][0])
+    key = int(seed.stream(Purpose.TIES).integers(2**63))
 
     @cache
-    def drawn(profile: Profile, lottery: int) -> Profile:
+    def break_ties(profile: Profile, lottery: int) -> Profile:
         if not profile.has_ties:
             return profile
         return profile.with_lots(derive_seeds(key, lottery * size + np.arange(len(profile))))
 
     is_large = size * max(map(max, seats)) > _MOST_LOTS
     return [
-        [drawn(profile, seat if is_large else nodes[seat]) for seat, profile in enumerate(session)]
+        [break_ties(profile, seat if is_large else nodes[seat]) for seat, profile in enumerate(session)]
         for session, nodes in zip(profiles, seats, strict=True)
     ]

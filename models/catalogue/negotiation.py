@@ -102,10 +102,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
         seats = seating.seats
         capacities = scenario.list_deal_capacities(self.network)
-        self._capacities = (
-            capacities if scenario.capacity is not None and has_binding_capacity(seats, capacities) else []
-        )
-        order = self.seed.stream(Purpose.SCHEDULE) if self._capacities else None
+        is_binding = scenario.capacity is not None and has_binding_capacity(seats, capacities)
+        self._binding_capacities = capacities if is_binding else []
+        order = self.seed.stream(Purpose.SCHEDULE) if is_binding else None
         if order is not None and seating.roles is None:  # no node is favoured by its number
             heads = order.random(len(seats)) < 0.5
             seats = [nodes[::-1] if head else nodes for nodes, head in zip(seats, heads, strict=True)]
@@ -118,7 +117,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
             self._create_acting_agents()
 
         alternatives = None
-        if self._capacities or scenario.inventions:
+        if is_binding or scenario.inventions:
             lies = {node: conduct.singles for node, conduct in liars.items()}
             alternatives = Alternatives(self.tables, capacities, scenario.rival_offers, lies)
         self._rounds = Rounds(self, self.tables, alternatives, order)
@@ -142,7 +141,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     def advance(self) -> None:
         """Play a round of every open session, or the rest of a round that has waited for a move."""
-        if self._rounds.complete():
+        # `bargaining/rounds.py` describes a step, and where a new rule belongs.
+        are_all_closed = self._rounds.complete_round()
+        if are_all_closed:
             self.running = False
             if self.stage is not None:
                 self.stage.check_names()
@@ -163,7 +164,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         with self._numbers:
             is_new = self.clock == 0 and all(table.state is None for table in self.tables)
             can_skip_rounds = is_new and deadline <= self.scenario.max_steps and self.can_skip_steps
-            if can_skip_rounds and self._rounds.settle():
+            if can_skip_rounds and self._rounds.settle_sessions():
                 self._end_run_at_step(1 + max(deal.round for deal in self.deals))
             return super().run()
 
@@ -224,10 +225,10 @@ class Negotiation(DealingModel[NegotiationScenario]):
         attributes = self.__dict__
         with self._numbers:
             while self.running:
-                attributes["clock"] += 1
+                attributes["clock"] += 1  # the parties see the time of the step to which the round belongs
                 self._rounds.outside.update(self._awaited)
                 try:
-                    self._rounds.play()
+                    self._rounds.play_round()
                 except Waiting:
                     table = self._rounds.waiting
                     return None if table is None else table.open_move
@@ -253,12 +254,13 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
         The gains are NaN if a capacity binds, because these solutions know no alternatives.
         """
-        if self._capacities:
+        if self._binding_capacities:
             return np.full(self.network.n, nan)
-        points = [solve_bargain(table.bargain).points[0] for table in self.tables]
+
+        nash_points = [solve_bargain(table.bargain).points[0] for table in self.tables]
         return self._sum_by_party(
             np.zeros(len(table.nodes)) if point is None else point - table.bargain.disagreement
-            for table, point in zip(self.tables, points, strict=True)
+            for table, point in zip(self.tables, nash_points, strict=True)
         )
 
     def _sum_by_party(self, by_table: Iterable[NDArray[np.float64]]) -> NDArray[np.float64]:
@@ -293,7 +295,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
             traitors=frozenset(self.traitors.tolist()),
             has_deadline=self.scenario.deadline is not None,
             clock=self.clock,
-            capacities=self._capacities,
+            capacities=self._binding_capacities,
         )
         return judge(account)
 
@@ -302,7 +304,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     def outcome(self) -> dict[str, Any]:
         roles = self.seating.roles or []
-        own = self.shared() | columns.run_columns(self, self.tables, roles, self._capacities)
+        own = self.shared() | columns.run_columns(self, self.tables, roles, self._binding_capacities)
         reported = self.add_reporter_means(own, self.stage.average_reporters() if self.stage else {})
         return own | columns.compute_issue_means(self.tables) | reported  # a reporter keeps its name
 

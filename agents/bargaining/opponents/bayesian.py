@@ -34,8 +34,8 @@ __all__ = ["Bayesian"]
 
 Floats = NDArray[np.float64]
 
-_LEAST = np.finfo(float).tiny
-_PEAKS = 11  # greatest number of triangles for an issue
+_MIN_PROBABILITY = np.finfo(float).tiny
+_MAX_PEAKS = 11  # greatest number of triangles for an issue
 
 
 class Bayesian(OpponentModel):
@@ -58,6 +58,7 @@ class Bayesian(OpponentModel):
             or belief.heard != list(heard[: len(belief.heard)])
         ):
             belief = self._belief = _Belief(space)
+
         for offer in heard[len(belief.heard) :]:
             if offer not in belief.heard:
                 belief.update(space.levels(offer), self.concession, self.sigma)
@@ -76,56 +77,64 @@ class _Belief:
         self.issues = space.issues
         self.heard: list[int] = []
         self._updates = 0
+
         self._weights = 2 * np.arange(1, issues + 1) / (issues * (issues + 1))
-        self._ranked = np.full((issues, issues), 1 / issues)  # probability of each weight, by issue
+        self._weight_beliefs = np.full((issues, issues), 1 / issues)  # probabilities, (issues, weights)
         self._shapes = [
-            _shapes(issue, levels) for issue, levels in zip(space.issues, space.shape, strict=True)
+            _build_shapes(issue, levels) for issue, levels in zip(space.issues, space.shape, strict=True)
         ]
-        self._shaped = [np.full(len(shapes), 1 / len(shapes)) for shapes in self._shapes]
+        self._shape_beliefs = [np.full(len(shapes), 1 / len(shapes)) for shapes in self._shapes]
 
     def update(self, levels: Sequence[int], concession: float, sigma: float) -> None:
         """Update all probabilities after a new offer with the given level of each issue."""
         target = max(1 - concession * self._updates, 0.0)
         self._updates += 1
+
         worth = [shapes[:, level] for shapes, level in zip(self._shapes, levels, strict=True)]
-        values = np.array([shaped @ each for shaped, each in zip(self._shaped, worth, strict=True)])
-        weights = self._ranked @ self._weights
-        others = weights @ values - weights * values  # expected utility from the other issues
-        self._ranked = _posterior(
-            self._ranked, target - others[:, None] - values[:, None] * self._weights, sigma
+        values = np.array(
+            [belief @ by_shape for belief, by_shape in zip(self._shape_beliefs, worth, strict=True)]
         )
-        self._shaped = [
-            _posterior(shaped, target - other - weight * each, sigma)
-            for shaped, other, weight, each in zip(self._shaped, others, weights, worth, strict=True)
+        weights = self._weight_beliefs @ self._weights
+        others = weights @ values - weights * values  # expected utility from the other issues
+
+        self._weight_beliefs = _compute_posterior(
+            self._weight_beliefs, target - others[:, None] - values[:, None] * self._weights, sigma
+        )
+        self._shape_beliefs = [
+            _compute_posterior(belief, target - other - weight * by_shape, sigma)
+            for belief, other, weight, by_shape in zip(
+                self._shape_beliefs, others, weights, worth, strict=True
+            )
         ]
 
     @property
     def expected(self) -> list[Floats]:
         """For each issue, the expected value of each level, multiplied by the expected weight."""
-        weights = self._ranked @ self._weights
+        weights = self._weight_beliefs @ self._weights
         return [
-            weight * (shaped @ shapes)
-            for weight, shaped, shapes in zip(
-                weights / weights.sum(), self._shaped, self._shapes, strict=True
+            weight * (belief @ shapes)
+            for weight, belief, shapes in zip(
+                weights / weights.sum(), self._shape_beliefs, self._shapes, strict=True
             )
         ]
 
 
-def _posterior(prior: Floats, error: Floats, sigma: float) -> Floats:
+def _compute_posterior(prior: Floats, error: Floats, sigma: float) -> Floats:
     """Return the probabilities after an observation that differs by `error` from the value of each hypothesis."""
     squares = error**2
     likely = prior * np.exp((squares.min(axis=-1, keepdims=True) - squares) / (2 * sigma**2))
     # with a small sigma, all probabilities could otherwise become 0 if the rival changes its mind
-    likely = np.maximum(likely, _LEAST)
+    likely = np.maximum(likely, _MIN_PROBABILITY)
     found: Floats = likely / likely.sum(axis=-1, keepdims=True)
     return found
 
 
-def _shapes(issue: Issue, levels: int) -> Floats:
+def _build_shapes(issue: Issue, levels: int) -> Floats:
     """Return the value of each level for each hypothesis, (hypotheses, levels)."""
     if not issue.is_ordered:
         return np.eye(levels)
     places = np.arange(levels)
-    peaks = np.unique(np.linspace(0, levels - 1, min(levels, _PEAKS)).round())[:, None]
-    below, above = places / np.maximum(peaks, 1), (levels - 1 - places) / np.maximum(levels - 1 - peaks, 1)
+    peaks = np.unique(np.linspace(0, levels - 1, min(levels, _MAX_PEAKS)).round())[:, None]
+    below = places / np.maximum(peaks, 1)
+    above = (levels - 1 - places) / np.maximum(levels - 1 - peaks, 1)
     return np.where(places == peaks, 1.0, np.where(places < peaks, below, above))

@@ -31,13 +31,17 @@ class Frequency(OpponentModel):
 
     def estimate(self, space: Space, heard: Sequence[int], outcomes: NDArray[np.intp]) -> NDArray[np.float64]:
         """Return the estimates; all are 0 before the rival's first offer."""
-        liked, most = np.zeros(len(outcomes)), 0
+        liked = np.zeros(len(outcomes))
         if not heard:
             return liked
+
         counts = frequencies(heard)
-        offers, times = np.fromiter(counts, np.intp), np.fromiter(counts.values(), np.float64)
+        offers = np.fromiter(counts, np.intp)
+        times = np.fromiter(counts.values(), np.float64)
+
+        greatest_sum = 0
         for levels, column in zip(space.shape, space.columns, strict=True):
-            named = np.bincount(column[offers], times, minlength=levels)
-            liked += named[column[outcomes]]
-            most += max(named.tolist())  # faster than numpy for few levels
-        return liked / most
+            level_counts = np.bincount(column[offers], times, minlength=levels)
+            liked += level_counts[column[outcomes]]
+            greatest_sum += max(level_counts.tolist())  # faster than numpy for few levels
+        return liked / greatest_sum

@@ -59,7 +59,7 @@ class Utility(Parameters, ABC):
 
 def along(axis: int, entries: NDArray[np.float64], space: Space) -> NDArray[np.float64]:
     """Reshape an array with one number for each level of an issue, so that it broadcasts to the space's shape."""
-    return entries.reshape([-1 if each == axis else 1 for each in range(len(space.issues))])
+    return entries.reshape([-1 if index == axis else 1 for index in range(len(space.issues))])
 
 
 def levels_worth(worth: tuple[float, ...], axis: int, space: Space) -> NDArray[np.float64]:

@@ -91,7 +91,7 @@ class QuasiLinear(Utility):
             if name is not None and name not in space.names:
                 raise UnknownNameError("issue", name, space.names)
         axis = space.names.index(self.money)
-        others = [each for each in range(len(space.issues)) if each != axis]
+        others = [index for index in range(len(space.issues)) if index != axis]
         if self.values and len(self.values) != len(others):
             raise InputError(
                 f"values has {len(self.values)} entries, but there are {len(others)} issues besides "

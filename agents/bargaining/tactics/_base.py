@@ -1,4 +1,15 @@
-"""The base class of tactics, and the definitions that they share."""
+"""The base class of tactics, and the definitions that they share.
+
+For each move, the session calls `Tactic.respond` with a `View` and the standing offer. By default, the move has three
+parts, which a tactic can replace separately:
+
+1. `bid` chooses the offer that the party would make next. An `Aspiring` tactic derives it from a target utility.
+2. `least` gives the utility with which the standing offer is compared.
+3. `answer` accepts the standing offer if the acceptance condition holds, and makes the bid otherwise.
+
+Each party has its own copy of its tactic in each session, so a tactic can keep state. If its bids depend only on time,
+`plan` returns all of them at once, and the procedure can skip the rounds.
+"""
 
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar
@@ -48,6 +59,7 @@ class Tactic(Parameters, ABC):
 
     def __init_subclass__(cls, **keywords: Any) -> None:
         super().__init_subclass__(**keywords)
+        # `bid` is abstract, but a class that defines `respond` does not need it.
         if cls.bid is Tactic.bid and cls.respond is not Tactic.respond:
             cls.bid = _no_bid  # type: ignore[method-assign]
 
@@ -93,6 +105,7 @@ class Tactic(Parameters, ABC):
         """
         if view.profile.acceptable.size:
             return self.answer(view, offer, self.bid(view))
+
         now = view.answering or view.profile
         is_enough = offer is not None and now.utilities[offer] >= now.reservation
         return Answer.ACCEPT if is_enough else Answer.LEAVE
@@ -139,9 +152,10 @@ class Tactic(Parameters, ABC):
         kind = type(self)
         bases = kind.__mro__
         planning = next(place for place, base in enumerate(bases) if "plan" in vars(base))
-        rebids = any(name in vars(base) for base in bases[:planning] for name in ("bid", "aspiration"))
+        changes_bids = any(name in vars(base) for base in bases[:planning] for name in ("bid", "aspiration"))
+
         answers = ("respond", "answer", "least")
-        return not rebids and all(getattr(kind, name) is getattr(Tactic, name) for name in answers)
+        return not changes_bids and all(getattr(kind, name) is getattr(Tactic, name) for name in answers)
 
 
 def _no_bid(self: Tactic, view: View) -> int:
@@ -174,9 +188,11 @@ class Aspiring(Tactic):
     def bid(self, view: View) -> int:
         """Return an outcome that is worth at least the aspiration, or the best outcome if there is none."""
         profile = view.profile
+        # A rounding error must not exclude an outcome that is worth exactly the aspiration.
         aspired = max(self.aspiration(view) - profile.rounding, profile.reservation)
         if not self.trade_off or self.opponent is None:
             return int(profile.above(aspired))
+
         band = profile.between(aspired, aspired + self.trade_off + 2 * profile.rounding)
         liked = np.asarray(self.opponent.estimate(view.space, view.heard, band))
         if profile.has_ties:  # the lots decide between equal estimates, and not their rounding errors

@@ -42,10 +42,14 @@ class Equilibrium(Tactic):
         """Return the party's best outcome among those that the rival accepts."""
         offers = _find_offers_by_induction(view.profile, view.rivals[0], view.break_off)
         known = len(offers)
+
         # Without a deadline, offers can have two limits: one for even and one for odd numbers of remaining rounds.
         # Assume an even number: both parties then ask for the smaller limit, and agree at once.
-        left = 2 * known if view.deadline is None else max(view.deadline - view.round, 1)
-        offer = offers[left - 1 if left <= known else known - 1 - (left - known) % 2]
+        rounds_left = 2 * known if view.deadline is None else max(view.deadline - view.round, 1)
+        if rounds_left > known:  # from here on, the last two offers alternate
+            rounds_left = known - (rounds_left - known) % 2
+        offer = offers[rounds_left - 1]
+
         acceptable = view.profile.utilities[offer] >= view.profile.reservation
         return offer if acceptable else int(view.profile.order[0])  # no outcome is acceptable to both
 
@@ -54,22 +58,24 @@ class Equilibrium(Tactic):
         act = super().respond(view, offer)
         if isinstance(act, Answer):
             return act
+
         profile, rival = view.profile, view.rivals[0]
         agrees = rival.utilities[act] >= rival.reservation
         if agrees and offer is None:  # the offer is made at once
             return act
+
         utility = float(profile.utilities[act]) if agrees else profile.reservation
-        later = _after_waiting(profile, utility, view.break_off)
+        later = _compute_continuation_value(profile, utility, view.break_off)
         return Answer.LEAVE if later < profile.reservation - profile.rounding else act
 
     def least(self, view: View, bid: int) -> float:
         """Return the expected utility of the party's next offer, or the reservation value after the last round."""
         if view.deadline is not None and view.round >= view.deadline:
             return view.profile.reservation
-        return _after_waiting(view.profile, float(view.profile.utilities[bid]), view.break_off)
+        return _compute_continuation_value(view.profile, float(view.profile.utilities[bid]), view.break_off)
 
 
-def _after_waiting(profile: Profile, utility: float, risk: float) -> float:
+def _compute_continuation_value(profile: Profile, utility: float, risk: float) -> float:
     """Return the value of a utility in the next round, which the party reaches unless the negotiation breaks off."""
     return risk * profile.reservation + (1 - risk) * profile.discount * utility
 
@@ -83,21 +89,23 @@ def _find_offers_by_induction(profile: Profile, rival: Profile, risk: float = 0.
     If the number is odd, the offer never gets better. The last offers for even and odd numbers can differ if
     outcomes are discrete or if waiting costs nothing.
     """
-    most, theirs = _most(profile, rival), _most(rival, profile)
-    offers = [(most(rival.reservation), theirs(profile.reservation))]
+    find_own_offer = _build_offer_search(profile, rival)
+    find_rival_offer = _build_offer_search(rival, profile)
+
+    # In the last round, the responder accepts its reservation value. Before, it also needs the value of waiting.
+    offers = [(find_own_offer(rival.reservation), find_rival_offer(profile.reservation))]
     while len(offers) < 3 or offers[-1] != offers[-3]:
-        own, other = offers[-1]
-        waiting = (
-            _after_waiting(rival, float(rival.utilities[other]), risk) - rival.rounding,
-            _after_waiting(profile, float(profile.utilities[own]), risk) - profile.rounding,
-        )
-        offers.append(
-            (most(max(rival.reservation, waiting[0])), theirs(max(profile.reservation, waiting[1])))
-        )
-    return tuple(own for own, _ in offers)
+        own_offer, rival_offer = offers[-1]
+        own_value = _compute_continuation_value(profile, float(profile.utilities[own_offer]), risk)
+        rival_value = _compute_continuation_value(rival, float(rival.utilities[rival_offer]), risk)
+
+        own_threshold = max(profile.reservation, own_value - profile.rounding)
+        rival_threshold = max(rival.reservation, rival_value - rival.rounding)
+        offers.append((find_own_offer(rival_threshold), find_rival_offer(own_threshold)))
+    return tuple(own_offer for own_offer, _ in offers)
 
 
-def _most(profile: Profile, rival: Profile) -> Callable[[float], int]:
+def _build_offer_search(profile: Profile, rival: Profile) -> Callable[[float], int]:
     """Return a function that finds the party's best outcome among those worth at least a given utility to the rival."""
     outcomes = frontier(profile, rival)
     worth = rival.utilities[outcomes]

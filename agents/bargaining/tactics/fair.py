@@ -48,13 +48,19 @@ class Fair(Tactic):
         profile, options = view.profile, view.profile.acceptable
         if not options.size:
             return super().respond(view, offer)
-        felt, span = self._felt(view), profile.best - profile.ranked[-1]
-        losses, noise = felt[options].max() - felt[options], self.noise * span
+
+        felt = self._compute_felt_utilities(view)
+        span = profile.best - profile.ranked[-1]
+        losses = felt[options].max() - felt[options]
+        noise = self.noise * span
+
+        # Logit choice. Without noise, all outcomes that feel best are equally likely.
         weights = np.exp(-losses / noise) if noise > profile.rounding else losses <= profile.rounding
         sums = weights.cumsum()
         bid = int(options[sums.searchsorted(view.luck * sums[-1], side="right")])
         if offer is None:
             return bid
+
         offered = profile.utilities[offer]
         # the acceptance condition reads plain utilities, so the offer must also make up for its inequality
         needed = felt[bid] - self.tolerance * span * view.time + (offered - felt[offer])
@@ -63,10 +69,10 @@ class Fair(Tactic):
 
     def approves(self, view: View, text: int, standing: int) -> bool:
         """Return whether the new text feels at least as good as the current one."""
-        felt = self._felt(view)
+        felt = self._compute_felt_utilities(view)
         return bool(felt[text] >= felt[standing] - view.profile.rounding)
 
-    def _felt(self, view: View) -> NDArray[np.float64]:
+    def _compute_felt_utilities(self, view: View) -> NDArray[np.float64]:
         """Return the utility of each outcome less the losses from inequality, (outcomes,)."""
         others = view.rival_utilities or [rival.utilities for rival in view.rivals]
         leads = view.profile.utilities - np.array(others)

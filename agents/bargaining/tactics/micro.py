@@ -30,7 +30,7 @@ from . import Tactic
 __all__ = ["Micro"]
 
 
-class _Made:
+class _OwnOffers:
     """A summary of a party's offers. In a session, it reads each offer only once.
 
     Attributes
@@ -39,7 +39,7 @@ class _Made:
         Whether k distinct offers stand for the party's k best outcomes.
     distinct : list of int
         The offered outcomes, in the order in which they were first offered.
-    leading : int
+    next_rank : int
         The place of the best outcome that has not been offered, in the party's order of preference.
     worst : float
         The least utility of an offer.
@@ -50,58 +50,69 @@ class _Made:
         self._restart((), None)
 
     def _restart(self, offers: Sequence[int], order: NDArray[np.intp] | None) -> None:
-        self._offers, self._order, self._read = offers, order, 0
+        self._offers = offers
+        self._order = order
+        self._read_count = 0
+
         self._known: set[int] = set()
         self.distinct: list[int] = []
-        self.leading, self.worst = 0, inf
+        self.next_rank = 0
+        self.worst = inf
 
-    def is_due(self, view: View) -> bool:
+    def is_concession_due(self, view: View) -> bool:
         """Read the party's new offers, and return whether it is time to concede."""
         mine, profile, order = view.mine, view.profile, view.profile.order
         # only a list of the class `Offered` is sure to keep its earlier entries
         if mine is not self._offers or order is not self._order or not isinstance(mine, Offered):
             self._restart(mine, order)
-        if self._read < len(mine):
-            for outcome in mine[self._read :]:
+
+        if self._read_count < len(mine):
+            for outcome in mine[self._read_count :]:
                 if outcome not in self._known:
                     self._known.add(outcome)
                     meant = int(order[len(self.distinct)]) if self.only_counts else outcome
                     self.distinct.append(meant)
                     self.worst = min(self.worst, profile.utilities.item(meant))
-            self._read = len(mine)
+            self._read_count = len(mine)
+
             if self.only_counts:
-                self.leading = len(self.distinct)
+                self.next_rank = len(self.distinct)
             else:
-                while self.leading < len(order) and order.item(self.leading) in self._known:
-                    self.leading += 1
-        return len(self.distinct) <= len(frequencies(view.heard)) and self.leading < profile.acceptable.size
+                while self.next_rank < len(order) and order.item(self.next_rank) in self._known:
+                    self.next_rank += 1
+
+        has_rival_kept_up = len(self.distinct) <= len(frequencies(view.heard))
+        return has_rival_kept_up and self.next_rank < profile.acceptable.size
 
 
 class Micro(Tactic):
     """Concede as little as possible, and only in reply to a new offer."""
 
     @cached_property
-    def _made(self) -> _Made:
-        return _Made()  # a private attribute of pydantic would be much slower to read
+    def _own_offers(self) -> _OwnOffers:
+        return _OwnOffers()  # a private attribute of pydantic would be much slower to read
 
     def bid(self, view: View) -> int:
         """Return the best new outcome if it is time to concede, and an earlier offer otherwise."""
-        made, profile = self._made, view.profile
-        if made.is_due(view):
-            return int(profile.order[made.leading])
-        again = int(made.distinct[int(view.luck * len(made.distinct))])
-        if profile.utilities[again] >= profile.reservation or made.only_counts:
-            return again
+        made, profile = self._own_offers, view.profile
+        if made.is_concession_due(view):
+            return int(profile.order[made.next_rank])
+
+        repeated = int(made.distinct[int(view.luck * len(made.distinct))])
+        if profile.utilities[repeated] >= profile.reservation or made.only_counts:
+            return repeated
         # the reservation value has risen above this offer
-        return int(profile.above(max(profile.reservation, profile.ranked[max(made.leading, 1) - 1])))
+        return int(profile.above(max(profile.reservation, profile.ranked[max(made.next_rank, 1) - 1])))
 
     def least(self, view: View, bid: int) -> float:
         """Return the utility of the worst outcome that the party is ready to offer. The actual bid may be better."""
-        made = self._made
-        return min(made.worst, float(view.profile.ranked[made.leading])) if made.is_due(view) else made.worst
+        made = self._own_offers
+        if made.is_concession_due(view):
+            return min(made.worst, float(view.profile.ranked[made.next_rank]))
+        return made.worst
 
     def overruled(self) -> "Micro":
         """Return a copy that only counts its offers, because the conduct chooses them and corrects its bids."""
         other = self.model_copy()
-        vars(other)["_made"] = _Made(only_counts=True)
+        vars(other)["_own_offers"] = _OwnOffers(only_counts=True)
         return other

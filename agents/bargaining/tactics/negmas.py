@@ -92,7 +92,7 @@ class Negmas(Tactic):
             return isinstance(kind, type) and issubclass(kind, base) and not issubclass(kind, java)
 
         if place in ("", *self.homes):
-            known = {each: kind for home in homes for each, kind in home.items() if fits(kind)}
+            known = {key: kind for home in homes for key, kind in home.items() if fits(kind)}
             if name not in known:
                 raise UnknownNameError("negotiator of NegMAS", name, known, most=300)
             return known[name]

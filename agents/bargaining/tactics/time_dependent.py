@@ -60,7 +60,7 @@ class TimeDependent(Aspiring):
     )
 
     @model_validator(mode="after")
-    def _begins(self) -> "TimeDependent":
+    def _check_initial_concession(self) -> "TimeDependent":
         if self.form == "exponential" and self.k == 0:
             raise InputError("k=0 is not possible with form=exponential; use k > 0, such as k=0.01")
         return self
@@ -78,24 +78,22 @@ class TimeDependent(Aspiring):
 
     def lowest(self, profile: Profile) -> float:
         """Return the utility that the party wants at the deadline."""
-        return (
-            max(profile.reservation, float(profile.ranked[-1]))
-            if self.floor == "worst"
-            else profile.reservation
-        )
+        if self.floor == "worst":
+            return max(profile.reservation, float(profile.ranked[-1]))
+        return profile.reservation
 
-    def _wanted(self, profile: Profile, times: Any) -> Any:
+    def _compute_aspiration(self, profile: Profile, times: Any) -> Any:
         """Return the utility that the party wants at one time, or at an array of times."""
         lowest = self.lowest(profile)
         return lowest + (profile.best - lowest) * (1 - self.conceded(times))
 
     def aspiration(self, view: View) -> float:
         """Return the utility that the party wants now."""
-        return float(self._wanted(view.profile, view.time))
+        return float(self._compute_aspiration(view.profile, view.time))
 
     def plan(self, profile: Profile, times: NDArray[np.float64]) -> NDArray[np.intp] | None:
         """Return the bids at the given times, or None if they depend on the rival's offers."""
         if self.trade_off and self.opponent:
             return None
-        aspired = self._wanted(profile, times) - profile.rounding
+        aspired = self._compute_aspiration(profile, times) - profile.rounding
         return profile.above(np.maximum(aspired, profile.reservation))

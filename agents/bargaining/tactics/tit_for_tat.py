@@ -50,7 +50,9 @@ class TitForTat(Aspiring):
         worth, heard, lag = view.profile.utilities, view.heard, self.lag
         if not view.mine or len(heard) <= lag:
             return view.profile.best
-        last, before = float(worth[view.mine[-1]]), float(worth[heard[-lag - 1]])
+
+        last = float(worth[view.mine[-1]])
+        before = float(worth[heard[-lag - 1]])
         after = float(worth[heard[-1 if self.kind == "averaged" else -lag]])
         if self.kind == "absolute":
             return last - (after - before)

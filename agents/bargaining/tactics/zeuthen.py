@@ -36,30 +36,36 @@ class Zeuthen(Tactic):
 
     def bid(self, view: View) -> int:
         """Return the party's last offer if the party's risk is greater than the rival's, and a concession otherwise."""
-        profile, (rival, *_) = view.profile, view.rivals
-        along = frontier(profile, rival)
-        worth = profile.utilities[along]
-        good = (worth >= profile.reservation) & (rival.utilities[along] >= rival.reservation)
-        if not good.any():  # no outcome is acceptable to both
+        profile = view.profile
+        rival = view.rivals[0]
+        efficient = frontier(profile, rival)
+        worth = profile.utilities[efficient]
+        is_acceptable = (worth >= profile.reservation) & (rival.utilities[efficient] >= rival.reservation)
+        if not is_acceptable.any():  # no outcome is acceptable to both
             return int(profile.order[0])
         if not view.mine or not view.heard:
-            return int(along[good][0])
+            return int(efficient[is_acceptable][0])
+
         own, theirs = view.mine[-1], view.heard[-1]
-        if _insists(profile, rival, own, theirs):
+        if _has_greater_risk(profile, rival, own, theirs):
             return own
-        between = along[good & (worth < profile.utilities[own]) & (worth > profile.utilities[theirs])]
+
+        # The party concedes just so far that the rival must concede next.
+        between = efficient[
+            is_acceptable & (worth < profile.utilities[own]) & (worth > profile.utilities[theirs])
+        ]
         for outcome in between.tolist():
-            if _insists(profile, rival, outcome, theirs):
+            if _has_greater_risk(profile, rival, outcome, theirs):
                 return int(outcome)
         return theirs if profile.utilities[theirs] >= profile.reservation else own
 
 
-def _insists(profile: Profile, rival: Profile, own: int, theirs: int) -> bool:
+def _has_greater_risk(profile: Profile, rival: Profile, own: int, theirs: int) -> bool:
     """Return whether a party's risk is greater than its rival's. Rounding must not make equal risks different."""
-    return _risk(profile, own, theirs) > _risk(rival, theirs, own) + _ROUNDING
+    return _compute_risk(profile, own, theirs) > _compute_risk(rival, theirs, own) + _ROUNDING
 
 
-def _risk(profile: Profile, own: int, theirs: int) -> float:
+def _compute_risk(profile: Profile, own: int, theirs: int) -> float:
     """Return the share of the party's gain that it loses if it accepts the rival's offer instead of its own."""
     gain = profile.utilities[own] - profile.reservation
     return float(min((profile.utilities[own] - profile.utilities[theirs]) / gain, 1.0)) if gain > 0 else 0.0

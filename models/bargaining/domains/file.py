@@ -80,4 +80,4 @@ class File(Domain):
         """
         unused = {name for name in ("reservation", "reservation_of") if getattr(self, name) is None}
         used = {name: value for name, value in super().canonical().items() if name not in unused}
-        return {**used, "sha256": [digest(each) for each in (self.path, *self.profiles)]}
+        return {**used, "sha256": [digest(path) for path in (self.path, *self.profiles)]}

@@ -173,7 +173,7 @@ class Trade(Domain):
     def reads_limits(self) -> bool:
         """Whether the values or the costs come from an attribute of the nodes."""
         limits: tuple[object, ...] = (self.value, self.cost)
-        return any(isinstance(each, AttributeNumbers) for each in limits)
+        return any(isinstance(limit, AttributeNumbers) for limit in limits)
 
     @property
     def number_of_utilities(self) -> int:
@@ -188,7 +188,9 @@ class Trade(Domain):
             )
         space = self._space()
         drawn = np.random.default_rng(rng).uniform(*self.ends, 2).tolist() if self.is_random else (0, 0)
-        value, cost = (drawn[k] if each is None else each for k, each in enumerate((self.value, self.cost)))
+        value, cost = (
+            drawn[k] if given is None else given for k, given in enumerate((self.value, self.cost))
+        )
         discount = one_each("discount", self.discount, 2)
         profiles = [
             _profile(space, "buyer", value, discount[0]),

@@ -186,7 +186,7 @@ def _cheapest(game: Game, prices: Floats) -> NDArray[np.int64]:
     """Return a cheapest coalition for each kind of proposer."""
     first = np.unique(game.kinds, return_index=True)[1]
     found = cheapest_partners(np.array(game.weights), game.quota, prices, first)
-    return np.array([_row(game, *each) for each in zip(first, found, strict=True)])
+    return np.array([_row(game, *pair) for pair in zip(first, found, strict=True)])
 
 
 def _without_each(game: Game) -> list[NDArray[np.int64]]:

@@ -44,9 +44,9 @@ class PerMember(Parameters):
         if isinstance(choice, Mapping) and isinstance(choice.get("members"), list):
             choice = dict(choice["members"]) if choice.get("name") == "by-name" else choice["members"]
         if isinstance(choice, Mapping):
-            return PerMember(**{str(name): _number(each) for name, each in choice.items()})
+            return PerMember(**{str(name): _number(value) for name, value in choice.items()})
         if isinstance(choice, list | tuple | range):
-            return _InOrder(**{str(node): _number(each) for node, each in enumerate(choice)})
+            return _InOrder(**{str(node): _number(value) for node, value in enumerate(choice)})
         raise InputError(
             f"{quote_value(choice)} must have a number for each member; "
             f"write '[2, 1, 1]' or '{{ann: 2, bob: 1}}', with the "
@@ -95,12 +95,12 @@ class PerMember(Parameters):
 
     def canonical(self) -> dict[str, Any]:
         """Return the numbers as plain JSON values. They are in a list, because their order matters."""
-        return {"name": "by-name", "members": [[*each] for each in self.by_name.items()]}
+        return {"name": "by-name", "members": [[*pair] for pair in self.by_name.items()]}
 
     def __str__(self) -> str:
         """Return the text form."""
         named = (
-            f"{name if name.isdecimal() else written(name)}: {each}" for name, each in self.by_name.items()
+            f"{name if name.isdecimal() else written(name)}: {value}" for name, value in self.by_name.items()
         )
         return f"{{{', '.join(named)}}}"
 

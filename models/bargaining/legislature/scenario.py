@@ -111,7 +111,7 @@ class LegislatureScenario(PartyScenario):
         n = next(filter(None, sizes), 0)
         if n == 1:
             raise InputError(
-                f"{', '.join(each for each in _PER_MEMBER if each in given)}: a vote needs at least two members; give "
+                f"{', '.join(name for name in _PER_MEMBER if name in given)}: a vote needs at least two members; give "
                 "a number for each member, or a network"
             )
         return {**given, "network": f"complete(n={n})"} if n else given
@@ -120,7 +120,7 @@ class LegislatureScenario(PartyScenario):
     def _fits(self) -> "LegislatureScenario":
         """Check everything that can be checked before a run."""
         scale_of([*self.weights.by_name.values()])
-        if not all(0 < each <= 1 for each in self.discounts.by_name.values()):
+        if not all(0 < discount <= 1 for discount in self.discounts.by_name.values()):
             raise InputError(
                 f"discounts={quote_value(str(self.discounts))} must be in (0, 1]; use 1 for a patient member"
             )
@@ -162,7 +162,7 @@ class LegislatureScenario(PartyScenario):
             )
         given = self.weights.of("weights", network.node_labels, 1)
         scale = scale_of(given)
-        weights = tuple(round(each * scale) for each in given)
+        weights = tuple(round(weight * scale) for weight in given)
         total, quota = sum(weights), needed_votes(self.quota, sum(weights), scale)
         if not total:
             raise InputError("all weights are 0; give a vote to at least one member")
@@ -183,7 +183,7 @@ class LegislatureScenario(PartyScenario):
 
     def _named(self, network: Network) -> Network:
         """Return the network. If it has no names, it gets those of the first parameter with names."""
-        field = next((each for each in _PER_MEMBER if getattr(self, each).names), None)
+        field = next((name for name in _PER_MEMBER if getattr(self, name).names), None)
         if field is None or network.labels is not None:
             return network
         names = getattr(self, field).names
@@ -219,8 +219,8 @@ class LegislatureScenario(PartyScenario):
         return Game(
             quota,
             weights,
-            tuple(each / total for each in chances),
-            tuple(each * (1 - self.break_off) for each in discounts),
+            tuple(chance / total for chance in chances),
+            tuple(discount * (1 - self.break_off) for discount in discounts),
         )
 
 

@@ -61,7 +61,7 @@ def scale_of(weights: Sequence[float]) -> int:
         If a weight has too many decimals.
     """
     most = 0
-    for weight in (each for each in weights if not isinstance(each, int)):
+    for weight in (weight for weight in weights if not isinstance(weight, int)):
         decimals = -int(Decimal(f"{weight:.14g}").normalize().as_tuple().exponent)
         if decimals > _DECIMALS:
             raise InputError(

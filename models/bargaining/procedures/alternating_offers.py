@@ -20,6 +20,7 @@ References
 from dataclasses import dataclass
 
 import numpy as np
+from numpy.typing import NDArray
 
 from ....agents.bargaining.view import Act, Answer
 from ....core.errors import InputError
@@ -111,14 +112,14 @@ class AlternatingOffers(Stepwise):
                 "is None"
             )
         state = self.state(table)
-        _move(table, state, None if act is None else table.checked(act, state.offer))
+        _make_move(table, state, None if act is None else table.checked(act, state.offer))
 
     def play(self, table: Table) -> None:
         """Make moves until the round ends: all other parties accept the offer, or one party does not."""
         state = self.state(table)
         number = state.round
         while table.deal is None and state.round == number:
-            _move(table, state, None)
+            _make_move(table, state, None)
 
     def settle(self, table: Table) -> bool:
         """Compute the result directly.
@@ -129,48 +130,81 @@ class AlternatingOffers(Stepwise):
         deadline = table.deadline
         if len(table.seats) != 2 or deadline is None or table.break_off or table.discounting != "all":
             return False
+
+        # The bid at the deadline is never made, but the last offer is compared with it.
         times = np.arange(deadline + 1) / deadline
-        bids = np.empty(deadline + 1, dtype=np.intp)
-        for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
-            can = tactic.keeps_to_plan and profile.acceptable.size
-            plan = tactic.plan(profile, times[seat::2]) if can else None
-            if plan is None:
-                return False
-            bids[seat::2] = plan
-        taken = np.empty(deadline, dtype=np.bool_)
-        for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
-            # A party compares the offer of round k with its own offer of round k + 1.
-            worth = profile.utilities[bids]
-            answered = slice(1 - seat, deadline, 2)
-            planned = slice(2 - seat, None, 2)
-            taken[answered] = tactic.accept.takes(profile, times[planned], worth[answered], worth[planned])
-        last = int(taken.argmax()) if taken.any() else deadline - 1
-        table.offered_in_turn(bids[: last + 1].tolist())
-        table.answered(1 - last % 2, "accept" if taken[last] else "reject", int(bids[last]))
-        table.closed(*((Ending.AGREED, last, int(bids[last])) if taken[last] else (Ending.DEADLINE, last)))
+        bids = _plan_bids(table, times)
+        if bids is None:
+            return False
+
+        is_accepted = _plan_answers(table, times, bids)
+        last_round = int(is_accepted.argmax()) if is_accepted.any() else deadline - 1
+        last_offer = int(bids[last_round])
+        responder = 1 - last_round % 2
+
+        table.offered_in_turn(bids[: last_round + 1].tolist())
+        if is_accepted[last_round]:
+            table.answered(responder, "accept", last_offer)
+            table.closed(Ending.AGREED, last_round, last_offer)
+        else:
+            table.answered(responder, "reject", last_offer)
+            table.closed(Ending.DEADLINE, last_round)
         return True
 
 
-def _move(table: Table, state: State, act: Act | None) -> None:
+def _plan_bids(table: Table, times: NDArray[np.float64]) -> NDArray[np.intp] | None:
+    """Return the alternating bids of two parties, (deadline + 1,); None if they depend on more than the time."""
+    bids = np.empty(len(times), dtype=np.intp)
+    for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
+        if not (tactic.keeps_to_plan and profile.acceptable.size):
+            return None
+
+        plan = tactic.plan(profile, times[seat::2])
+        if plan is None:
+            return None
+        bids[seat::2] = plan
+    return bids
+
+
+def _plan_answers(table: Table, times: NDArray[np.float64], bids: NDArray[np.intp]) -> NDArray[np.bool_]:
+    """Return whether the offer of each round would be accepted, (deadline,)."""
+    deadline = len(times) - 1
+    is_accepted = np.empty(deadline, dtype=np.bool_)
+    for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
+        # A party compares the offer of round k with its own offer of round k + 1.
+        heard = slice(1 - seat, deadline, 2)
+        own = slice(2 - seat, None, 2)
+        utilities = profile.utilities[bids]
+        is_accepted[heard] = tactic.accept.takes(profile, times[own], utilities[heard], utilities[own])
+    return is_accepted
+
+
+def _make_move(table: Table, state: State, act: Act | None) -> None:
     """Make one move. Without an act, ask the tactic of the party whose turn it is."""
     seat, offer, number = state.seat, state.offer, state.round
     if state.is_waiting and offer is not None:
         table.offered(number, state.proposer, offer)
         state.is_waiting = False
+
     if act is None:
         act = table.respond(seat, offer, number if offer is None else number + 1)
     else:
         table.given(seat, offer, act)
     state.seat = (seat + 1) % len(table.nodes)
+
     if isinstance(act, Answer):
         if act is Answer.LEAVE or offer is None:
             table.closed(Ending.LEFT, number)
-        elif state.seat == state.proposer:
+        elif state.seat == state.proposer:  # all other parties have accepted
             table.closed(Ending.AGREED, number, offer)
-    elif offer is None:
+    elif offer is None:  # the opening offer
         table.offered(number, seat, act)
         state.offer = act
     elif table.goes_on(number):
-        state.round, state.proposer, state.offer, state.is_waiting = number + 1, seat, act, True
+        # The counter-offer belongs to the next round, so the record of this step must not show it yet.
+        state.round = number + 1
+        state.proposer = seat
+        state.offer = act
+        state.is_waiting = True
     else:
         table.answered(seat, "reject", offer)

@@ -22,7 +22,7 @@ from ....core.errors import InputError
 from ...deals.deal import Ending
 from ..liars import Lying
 from ..session import Table
-from ..stable_deals import drawn_lots, efficient, has_two_sides, stable_deals
+from ..stable_deals import draw_lots, find_efficient_outcomes, find_stable_deals, has_two_sides
 from . import Stepwise
 
 if TYPE_CHECKING:
@@ -49,12 +49,14 @@ class DeferredAcceptance(Stepwise):
         if seating.roles is None:
             first, second = (seating.whole.names or ("ROLE", "OTHER"))[:2]
             raise InputError(f"procedure={self} needs two sides; add roles=\"{{0: {second}, '*': {first}}}\"")
+
         is_sure = len(set(seating.roles)) == 2  # the example of a random network can lack sessions
         if not is_sure and (len(seating.meetings[0]) > 2 or not has_two_sides(seating.seats)):
             raise InputError(
                 f"procedure={self} needs two sides, but a party of domain={scenario.domain} can meet both an earlier "
                 "and a later one; remove the links within each side, and list one side first in the domain"
             )
+
         if not scenario.traitors:
             return
         for lie in scenario.conduct.singles:
@@ -68,36 +70,45 @@ class DeferredAcceptance(Stepwise):
             idle.append("discount")
         if scenario.traitors and any(isinstance(lie, Crash) and lie.at for lie in scenario.conduct.singles):
             idle.append("a crash after the start")
+
         reason = f"procedure={self} makes all offers in one step; omit it, or use alternating-offers"
         return [f"{setting} has no effect, because {reason}" for setting in idle]
 
     def play(self, table: Table) -> None:
         """Close a session that has no rivals."""
-        self._close([table], [1] * (max(table.nodes) + 1), [0])
+        self._match_parties([table], [1] * (max(table.nodes) + 1), [0])
 
     def clear(self, model: "Negotiation") -> Sequence[Table]:
         """Close all sessions of a `Negotiation` together, and return them."""
         self.check_market(model.scenario, model.seating)  # a random network can lack two sides in some runs
         tables: Sequence[Table] = model.tables
-        self._close(
-            tables, model.scenario.list_deal_capacities(model.network), drawn_lots(model.seed, len(tables))
+        self._match_parties(
+            tables, model.scenario.list_deal_capacities(model.network), draw_lots(model.seed, len(tables))
         )
         return tables
 
-    def _close(self, tables: Sequence[Table], capacities: Sequence[float], lots: Sequence[int]) -> None:
-        seat = 0 if self.proposers == "first" else 1
-        outcomes, gains = map(list, zip(*(efficient(*table.profiles) for table in tables), strict=True))
-        for link, table in enumerate(tables):
-            for side, tactic in enumerate(table.tactics):
+    def _match_parties(
+        self, tables: Sequence[Table], capacities: Sequence[float], lots: Sequence[int]
+    ) -> None:
+        """Close each session with its stable deal, or without a deal."""
+        outcomes, gains = [], []  # by link, with the shapes (k,) and (seats, k) for k efficient outcomes
+        for table in tables:
+            link_outcomes, link_gains = find_efficient_outcomes(*table.profiles)
+            for seat, tactic in enumerate(table.tactics):
                 if isinstance(tactic, Lying) and is_always_silent(tactic.conduct):
-                    table.answered(side, "leave")
-                    gains[link] = gains[link][:, :0]
-        deals = stable_deals([table.nodes for table in tables], gains, capacities, lots, seat)
+                    table.answered(seat, "leave")
+                    link_gains = link_gains[:, :0]  # no outcome is possible with a silent party
+            outcomes.append(link_outcomes)
+            gains.append(link_gains)
+
+        proposer = 0 if self.proposers == "first" else 1
+        deals = find_stable_deals([table.nodes for table in tables], gains, capacities, lots, proposer)
+
         for link, table in enumerate(tables):
             if link in deals:
                 outcome = int(outcomes[link][deals[link]])
-                table.offered(0, seat, outcome)
-                table.answered(1 - seat, "accept", outcome)
+                table.offered(0, proposer, outcome)
+                table.answered(1 - proposer, "accept", outcome)
                 table.closed(Ending.AGREED, 0, outcome)
             else:
                 table.closed(Ending.OUTBID if gains[link].size else Ending.LEFT, 0)

@@ -64,25 +64,25 @@ class MonotonicConcession(Stepwise):
         if any(act is Answer.LEAVE for act in acts):
             table.closed(Ending.LEFT, number)
             return
-        offers = [
-            act
-            if not standing
-            or table.worth(seat, act) < table.worth(seat, standing[seat])
-            or not table.pays(seat, standing[seat], number)
-            else standing[seat]
-            for seat, act in enumerate(acts)
-            if isinstance(act, int)
-        ]
+
+        offers = [act for act in acts if isinstance(act, int)]
+        for seat, previous in enumerate(standing):
+            is_concession = table.worth(seat, offers[seat]) < table.worth(seat, previous)
+            if not is_concession and table.pays(seat, previous, number):
+                offers[seat] = previous
         for seat, offer in enumerate(offers):
             table.offered(number, seat, offer)
-        one, other = offers
-        good = [
-            offer
-            for seat, offer, theirs in ((0, other, one), (1, one, other))
-            if table.worth(seat, offer) >= table.worth(seat, theirs)
-        ]
-        if good:
-            table.closed(Ending.AGREED, number, good[int(table.luck() * len(good))])
+
+        first_offer, second_offer = offers
+        accepted = []
+        if table.worth(0, second_offer) >= table.worth(0, first_offer):
+            accepted.append(second_offer)
+        if table.worth(1, first_offer) >= table.worth(1, second_offer):
+            accepted.append(first_offer)
+
+        if accepted:
+            outcome = accepted[int(table.luck() * len(accepted))]
+            table.closed(Ending.AGREED, number, outcome)
         elif offers == standing:
             table.closed(Ending.STUCK, number)
         elif table.goes_on(number):

@@ -72,13 +72,24 @@ class SealedOffers(Stepwise):
         if any(isinstance(act, Answer) for act in acts) or len(table.space.shape) > 1:
             table.closed(Ending.LEFT, 0)
             return True
-        one, other = (int(act) for act in acts if isinstance(act, int))
-        for seat, offer in enumerate((one, other)):
-            table.offered(0, seat, offer)
-        agreed = table.worth(0, other) >= table.worth(0, one) and table.worth(1, one) >= table.worth(1, other)
-        price = round(self.k * one + (1 - self.k) * other)
+
+        first_offer, second_offer = (int(act) for act in acts if isinstance(act, int))
+        table.offered(0, 0, first_offer)
+        table.offered(0, 1, second_offer)
+
+        price = self._find_price(table, first_offer, second_offer)
+        table.closed(Ending.STUCK if price is None else Ending.AGREED, 0, price)
+        return True
+
+    def _find_price(self, table: Table, first_offer: int, second_offer: int) -> int | None:
+        """Return the outcome between the two offers on which the parties agree; None if there is no deal."""
+        first_agrees = table.worth(0, second_offer) >= table.worth(0, first_offer)
+        second_agrees = table.worth(1, first_offer) >= table.worth(1, second_offer)
+        if not (first_agrees and second_agrees):
+            return None
+
         # If a party accepts two prices, it accepts every price between them. For other issues, this can be false, so
         # check the agreed value, too. A party that speaks is bound by its offer, even if it loses.
-        agreed = agreed and all(table.speaks[seat] or table.pays(seat, price, 0) for seat in table.seats)
-        table.closed(*((Ending.AGREED, 0, price) if agreed else (Ending.STUCK, 0)))
-        return True
+        price = round(self.k * first_offer + (1 - self.k) * second_offer)
+        is_acceptable = all(table.speaks[seat] or table.pays(seat, price, 0) for seat in table.seats)
+        return price if is_acceptable else None

@@ -50,17 +50,23 @@ class SingleText(Stepwise):
     def play(self, table: Table) -> None:
         """Play one round. The session ends if too many successive changes are rejected, or no further round follows."""
         space, state = table.space, table.state
-        number, text, refused = state if isinstance(state, _State) else (0, int(table.luck() * space.size), 0)
+        if not isinstance(state, _State):
+            state = _State(round=0, text=int(table.luck() * space.size), refused=0)
+        number, text, refused = state
+
         change = _change_issue(space, text, table.luck(), table.luck())
         table.offered(number, MEDIATOR, change)
         votes = [table.approves(seat, change, text, number) for seat in table.seats]
         if all(votes):
-            text, refused = change, 0
+            text = change
+            refused = 0
         else:
             refused += 1
+
         if refused < self.patience and table.goes_on(number):
             table.state = _State(number + 1, text, refused)
         elif table.ending is not Ending.BROKEN_OFF:
+            # At the deadline, `goes_on` has closed the session. The decision about the text replaces that result.
             agreed = all(table.pays(seat, text, number) for seat in table.seats)
             table.closed(Ending.AGREED if agreed else Ending.STUCK, number, text if agreed else None)
 
@@ -71,9 +77,9 @@ def _change_issue(space: Space, text: int, which: float, how: float) -> int:
     The uniform random numbers `which` and `how` choose the issue and its new value.
     """
     levels = list(space.levels(text))
-    open_to_change = [issue for issue, many in enumerate(space.shape) if many > 1]
+    open_to_change = [issue for issue, size in enumerate(space.shape) if size > 1]
     if open_to_change:
         issue = open_to_change[int(which * len(open_to_change))]
         other = int(how * (space.shape[issue] - 1))
-        levels[issue] = other + (other >= levels[issue])
+        levels[issue] = other if other < levels[issue] else other + 1  # skips the present value
     return int(np.ravel_multi_index(levels, space.shape))

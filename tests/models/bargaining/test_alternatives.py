@@ -74,7 +74,7 @@ def test_no_party_exceeds_its_capacity_and_no_honest_party_loses(seed):
 
 
 def test_the_judge_sees_a_party_with_too_many_deals(monkeypatch):
-    monkeypatch.setattr(Alternatives, "update", lambda self, index: ())
+    monkeypatch.setattr(Alternatives, "note_round", lambda self, index: ())
     assert run().verdict.violated == ("within_capacity",)
 
 

@@ -10,7 +10,7 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.models import Negotiation
 from accord.models.bargaining.bargain import Bargain
-from accord.models.bargaining.deal_quality import POINTS, gained, solve_bargain
+from accord.models.bargaining.deal_quality import POINTS, measure_session, solve_bargain
 from accord.models.bargaining.session import Table
 from accord.models.bargaining.stability import realised_efficiency
 from accord.models.deals.deal import Ending
@@ -47,18 +47,18 @@ def test_frontier_and_solutions_as_points() -> None:
 
 
 def test_a_deal_beside_theory() -> None:
-    told = gained(table(3))
+    told = measure_session(table(3))
     assert told["frontier_distance"] == pytest.approx(hypot(0.2, 0.5))
     assert told["nash_distance"] == pytest.approx(hypot(0.5, 0.4))
     assert told["utilitarian_distance"] == pytest.approx(hypot(0.8, 0.15))
     assert told["efficiency"] == pytest.approx(0.4 / 1.35)
     assert (told["utility"], told["rival_utility"], told["welfare"]) == (0.2, 0.2, 0.4)
     assert (told["nash_product"], told["share"]) == (pytest.approx(0.04), 0.5)
-    assert gained(table(1))["nash_distance"] == gained(table(1))["frontier_distance"] == 0
+    assert measure_session(table(1))["nash_distance"] == measure_session(table(1))["frontier_distance"] == 0
 
 
 def test_gains_are_counted_from_no_deal_and_fade() -> None:
-    told = gained(table(1, number=2, reservation=0.1, discount=0.9))
+    told = measure_session(table(1, number=2, reservation=0.1, discount=0.9))
     assert told["utility"] == pytest.approx(0.7 * 0.81)
     assert told["nash_product"] == pytest.approx((0.6 * 0.81) * (0.5 * 0.81))
     assert told["share"] == pytest.approx(0.6 / 1.1)
@@ -66,7 +66,7 @@ def test_gains_are_counted_from_no_deal_and_fade() -> None:
 
 
 def test_without_a_deal_there_is_no_deal_to_measure() -> None:
-    told = gained(table(None, reservation=0.3))
+    told = measure_session(table(None, reservation=0.3))
     assert (told["utility"], told["rival_utility"], told["welfare"], told["nash_product"]) == (
         0.3,
         0.3,
@@ -78,7 +78,7 @@ def test_without_a_deal_there_is_no_deal_to_measure() -> None:
 
 
 def test_no_deal_loses_value_with_time() -> None:
-    told = gained(table(None, number=2, reservation=0.3, discount=0.9))
+    told = measure_session(table(None, number=2, reservation=0.3, discount=0.9))
     assert (told["utility"], told["welfare"]) == (pytest.approx(0.243), pytest.approx(0.486))
 
 
@@ -86,7 +86,7 @@ def test_without_a_zone_only_the_greatest_sum_is_left() -> None:
     theory = solve_bargain(bargain(reservation=0.9))
     assert not theory.zone
     assert [point is None for point in theory.points] == [True, True, True, False]
-    assert isnan(gained(table(0, reservation=0.9))["nash_distance"])
+    assert isnan(measure_session(table(0, reservation=0.9))["nash_distance"])
 
 
 def test_worthless_outcomes_have_no_efficiency() -> None:
@@ -95,7 +95,7 @@ def test_worthless_outcomes_have_no_efficiency() -> None:
     )
     made = Table((0, 1), worthless, (Stubborn(), Stubborn()), deadline=9, informed=False, luck=lambda: nan)
     made.closed(Ending.AGREED, 0, 1)
-    told = gained(made)
+    told = measure_session(made)
     assert isnan(told["efficiency"])
     assert isnan(told["share"])
     assert not np.isnan(told["frontier_distance"])
@@ -133,7 +133,10 @@ def test_the_realised_efficiency_is_about_gains_that_all_parties_accept() -> Non
 )
 def test_shares_at_the_edges(utilities: Any, reservation: float, wanted: tuple[float, ...]) -> None:
     session = table(0, utilities=utilities, reservation=reservation)
-    found = [realised_efficiency([session]), *map(gained(session).get, ("efficiency", "advantage", "share"))]
+    found = [
+        realised_efficiency([session]),
+        *map(measure_session(session).get, ("efficiency", "advantage", "share")),
+    ]
     assert found == pytest.approx(wanted, nan_ok=True)
 
 

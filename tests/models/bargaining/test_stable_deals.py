@@ -5,7 +5,7 @@ from itertools import product
 import numpy as np
 import pytest
 from accord.agents.bargaining.profile import Profile
-from accord.models.bargaining.stable_deals import efficient, has_two_sides, stable_deals
+from accord.models.bargaining.stable_deals import find_efficient_outcomes, find_stable_deals, has_two_sides
 from scipy.optimize import linear_sum_assignment, linprog
 
 SEATS = [(0, 2), (0, 3), (0, 4), (1, 2), (1, 3)]
@@ -38,9 +38,9 @@ def test_the_result_is_stable_and_without_ties_the_best_one_for_the_proposers(ha
     rng = np.random.default_rng(1)
     for _ in range(40):
         draws = rng.integers(-1, 4, (5, 2, 3)) if has_ties else rng.uniform(-0.2, 1, (5, 2, 3))
-        gains = [efficient(*map(Profile, pair))[1] for pair in draws]
+        gains = [find_efficient_outcomes(*map(Profile, pair))[1] for pair in draws]
         capacities, lots = rng.integers(1, 3, 5).tolist(), rng.permutation(5).tolist()
-        found = [stable_deals(SEATS, gains, capacities, lots, seat) for seat in (0, 1)]
+        found = [find_stable_deals(SEATS, gains, capacities, lots, seat) for seat in (0, 1)]
         assert all(is_stable(deals, gains, capacities) for deals in found)
         if not has_ties:
             places = product(*(range(-1, pair.shape[1]) for pair in gains))
@@ -57,7 +57,7 @@ def test_the_marriages_of_gale_and_shapley() -> None:
     pairs = list(product(range(3), repeat=2))
     seats = [(one, 3 + other) for one, other in pairs]
     gains = [np.array([[3.0 - (other - one) % 3], [1.0 + (other - one) % 3]]) for one, other in pairs]
-    found = [sorted(stable_deals(seats, gains, [1] * 6, range(9), seat)) for seat in (0, 1)]
+    found = [sorted(find_stable_deals(seats, gains, [1] * 6, range(9), seat)) for seat in (0, 1)]
     assert found == [[0, 4, 8], [2, 3, 7]]
 
 
@@ -65,11 +65,11 @@ def test_the_marriages_of_gale_and_shapley() -> None:
 @pytest.mark.parametrize("seat", [0, 1])
 def test_the_higher_lot_wins_a_price_war(lots: list[int], winner: int, seat: int) -> None:
     gains = [np.array([[2.0, 1, 0], [0, 1, 2]])] * 2
-    assert stable_deals([(0, 2), (1, 2)], gains, [1, 1, 1], lots, seat) == {winner: 2}
+    assert find_stable_deals([(0, 2), (1, 2)], gains, [1, 1, 1], lots, seat) == {winner: 2}
 
 
 def test_the_partner_breaks_ties_and_rounding_does_not() -> None:
-    outcomes, _ = efficient(Profile([0.1 + 0.2, 0.3, 0.1, -1, 0.2]), Profile([1, 2, 3, 9, 2]))
+    outcomes, _ = find_efficient_outcomes(Profile([0.1 + 0.2, 0.3, 0.1, -1, 0.2]), Profile([1, 2, 3, 9, 2]))
     assert outcomes.tolist() == [1, 2]
     assert has_two_sides(SEATS)
     assert not has_two_sides([(0, 1), (1, 2)])
@@ -96,7 +96,10 @@ def test_random_marriages_equal_those_of_the_textbook_algorithm() -> None:
             [likes[:, man, woman, None] for man, woman in pairs],
         )
         first, second = (
-            {pairs[link] for link in stable_deals(seats, gains, [1] * (men + women), range(len(pairs)), seat)}
+            {
+                pairs[link]
+                for link in find_stable_deals(seats, gains, [1] * (men + women), range(len(pairs)), seat)
+            }
             for seat in (0, 1)
         )
         assert first == gale_shapley(*likes)
@@ -110,9 +113,12 @@ def test_proposing_buyers_get_their_best_point_of_the_core() -> None:
         values, costs = rng.uniform(30, 100, (buyers, sellers)), rng.uniform(0, 60, sellers)
         seats = list(product(range(buyers), range(buyers, buyers + sellers)))
         limits = zip(values.ravel(), np.tile(costs, buyers), strict=True)
-        gains = [efficient(Profile(value - prices), Profile(prices - cost))[1] for value, cost in limits]
+        gains = [
+            find_efficient_outcomes(Profile(value - prices), Profile(prices - cost))[1]
+            for value, cost in limits
+        ]
         found, surplus = np.zeros(buyers + sellers), np.maximum(values - costs, 0)
-        for link, place in stable_deals(seats, gains, [1] * len(found), range(len(seats)), 0).items():
+        for link, place in find_stable_deals(seats, gains, [1] * len(found), range(len(seats)), 0).items():
             found[list(seats[link])] += gains[link][:, place]
         # in the core, the parties share the greatest total gain, and each pair gets at least its surplus
         pairs, total = np.eye(len(found))[seats].sum(axis=1), surplus[linear_sum_assignment(-surplus)].sum()
