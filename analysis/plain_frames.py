@@ -1,6 +1,7 @@
 """Plain frames: the tables of a sweep in the form that `Result.to_pandas` documents."""
 
-from typing import Any
+from collections.abc import Mapping
+from typing import Any, TypedDict
 
 import pandas as pd
 
@@ -12,7 +13,7 @@ from .runs.level_names import name_levels
 from .statistics.carried_steps import carry_steps
 from .sweep_plots.factor_labels import factor_labels
 
-__all__ = ["build_frame"]
+__all__ = ["build_frame", "build_summary_frame", "describe_plain_factor"]
 
 _RENAMED = {
     "dispatch": {"events": "grid_events"},
@@ -23,10 +24,20 @@ _RENAMED = {
 """New names for the columns whose name has another type in other models, by model."""
 
 
+class PlainFactor(TypedDict):
+    """The form of a factor in plain frames. It is a dict because pandas saves the `attrs` of a summary as JSON."""
+
+    name: str
+    labels: dict[str, str]
+    """The category for each cell of a summary, in the order of the categories; empty for numbers."""
+
+
 def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
     """Return a table of a sweep with its factors, in plain types."""
     runs = result.runs
-    factors = pd.DataFrame({name: _label_factor(result, name) for name in result.factors}, index=runs.index)
+    factors = pd.DataFrame(
+        {name: _label_factor(result, name, runs[name]) for name in result.factors}, index=runs.index
+    )
     renamed = _RENAMED.get(result.model, {})
     factors = factors.rename(columns=renamed)
     first = [f"{name}_held" if f"{name}_held" in runs else name for name in headlines(result).names]
@@ -52,11 +63,40 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
     return frame.dropna(axis=1, how="all") if len(frame) else frame
 
 
-def _label_factor(result: Result, factor: str) -> "pd.Series[Any]":
+def describe_plain_factor(result: Result, factor: str, column: str) -> PlainFactor:
+    """Return how the column of a factor in a summary becomes that of `build_frame`."""
+    levels = result.runs[factor].drop_duplicates()
+    plain = _label_factor(result, factor, levels)
+
+    labels = {}
+    if isinstance(plain.dtype, pd.CategoricalDtype):
+        plain = plain.dropna().sort_values()
+        cells = name_levels(result, factor, levels).loc[plain.index]
+        labels = dict(zip(cells, plain, strict=True))
+    return PlainFactor(name=_RENAMED.get(result.model, {}).get(column, column), labels=labels)
+
+
+def build_summary_frame(summary: pd.DataFrame, factors: Mapping[str, PlainFactor]) -> pd.DataFrame:
+    """Return a summary as a plain frame, whose factors have the same form as in `build_frame`."""
+    frame = pd.DataFrame(summary, copy=True)
+    if indexed := [name for name in factors if name in frame.index.names and name not in frame]:
+        frame = frame.reset_index(indexed)
+
+    for name, factor in factors.items():
+        if name not in frame:
+            continue
+        if factor["labels"]:
+            texts = pd.Series([factor["labels"].get(cell, cell) for cell in frame[name]], index=frame.index)
+            frame[name] = _convert_to_categories(texts, [*factor["labels"].values()])
+        elif frame[name].dtype != bool:
+            frame[name] = _simplify_type(frame[name])
+    return frame.rename(columns={name: factor["name"] for name, factor in factors.items()})
+
+
+def _label_factor(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Series[Any]":
     """Return the column of a factor: numbers, or categories in the user's words and order."""
-    column = result.runs[factor]
-    typed = result._find_words(factor, "typed")
-    if result._find_words(factor):
+    typed = result._levels.get_labels(factor)
+    if result._levels.get_names(factor):
         texts, order = name_levels(result, factor, column), [*typed.values()]
     elif pd.api.types.is_numeric_dtype(column):
         return column if column.dtype == bool else _simplify_type(column)
@@ -66,6 +106,11 @@ def _label_factor(result: Result, factor: str) -> "pd.Series[Any]":
         # only the typed order has the control in its place, but it lacks the levels that were objects
         order = [*(typed if len(typed) == len(labels) else labels).values()]
 
+    return _convert_to_categories(texts, order)
+
+
+def _convert_to_categories(texts: "pd.Series[Any]", order: list[str]) -> "pd.Series[Any]":
+    """Return texts as ordered categories. Texts that the order lacks come last."""
     categories = [*dict.fromkeys([*order, *texts.dropna().unique()])]
     return texts.astype(pd.CategoricalDtype(categories, ordered=True)).cat.remove_unused_categories()
 

@@ -174,7 +174,8 @@ class Summarised(Displayed):
             `name_inconclusive`, and `name_untested` and `name_missing`, which the mean leaves out. `name_unfinished`
             counts durations that had not ended. Their mean is a lower bound. The frame has the levels of `runs`, and
             prints them with the labels of figures. It also prints the sizes of compared networks, the conduct of
-            any traitors, the main assumptions of a core model, and the parameters that follow a factor.
+            any traitors, the main assumptions of a core model, and the parameters that follow a factor. Its method
+            ``to_pandas()`` returns a plain frame with the levels as you typed them, to merge with `to_pandas`.
 
         Raises
         ------

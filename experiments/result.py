@@ -32,6 +32,7 @@ from .folders.shards import (
 from .frames.answers import build_answers_frame
 from .frames.controls import subtract_control_runs
 from .frames.failures import describe_failed_settings, describe_first_error
+from .frames.level_table import LevelTable
 from .frames.outcomes import NO_OUTCOMES, is_ok
 from .frames.selecting import select_run_numbers
 from .frames.stored_frames import StoredFrames
@@ -157,10 +158,10 @@ class Result(StoredFrames, Summarised):
         """
         return self.only(select_run_numbers(self, levels))
 
-    def _find_words(self, factor: str, kind: str = "names") -> dict[str, str]:
-        """Return the "names" or the "typed" texts of a factor's levels, by their standard texts."""
-        pairs = self.manifest.get("wording", {}).get(factor, {}).get(kind, ())
-        return {self._layout.shown(cell): str(words) for cell, words in pairs}
+    @cached_property
+    def _levels(self) -> LevelTable:
+        """The typed texts and the names of the levels."""
+        return LevelTable(self.manifest, self._layout)
 
     def without_absolute_paths(self) -> "Result":
         """Return the same result, but its factors and frames have names of your files instead of absolute paths.
@@ -176,8 +177,8 @@ class Result(StoredFrames, Summarised):
             return self
 
         named = copy(self)
-        for frame in (*FRAMES, "counts"):
-            named.__dict__.pop(frame, None)
+        for cached in (*FRAMES, "counts", "_levels"):
+            named.__dict__.pop(cached, None)
         named._layout = replace(self._layout, names=names)
         return named
 
@@ -246,7 +247,7 @@ class Result(StoredFrames, Summarised):
         """Return two clauses about the frame of runs: where runs failed, and the first error."""
         factors = self.factors
         varied = [factor for factor, levels in factors.items() if len(levels) > 1]
-        words = {factor: self._find_words(factor, "typed") for factor in varied or factors}
+        words = {factor: self._levels.get_labels(factor) for factor in varied or factors}
         return (
             describe_failed_settings(runs, words, self.replicates),
             f"the first unsuccessful run is {describe_first_error(runs)}",

@@ -332,7 +332,7 @@ def _names(result: Result, factor: str) -> list[str]:
     if not factor:
         return [""]
     texts = level_texts(result, factor)
-    names = level_labels(texts.values()) | {name: name for name in result._find_words(factor).values()}
+    names = level_labels(texts.values()) | {name: name for name in result._levels.get_names(factor).values()}
     return [names[texts[str(each)]] for each in result.factors[factor]]
 
 

@@ -138,7 +138,7 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
                 list(fitted.kept.get(factor, ())),
                 levels,
                 lambda levels, factor=factor: keep(factor, levels),
-                names=result._find_words(factor),
+                names=result._levels.get_names(factor),
             ).key(factor)
         if chosen.kept:
             solara.Button(
@@ -173,7 +173,9 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
         pages = max(1, -(-len(runs) // MOST))
         page = min(fitted.page, pages - 1)
         cell = zip(fitted.axes, fitted.cell, strict=True)
-        where = ", ".join(f"{axis} {result._find_words(axis).get(level, level)}" for axis, level in cell)
+        where = ", ".join(
+            f"{axis} {result._levels.get_names(axis).get(level, level)}" for axis, level in cell
+        )
         cell_title = plural(len(runs), "run")
         if where:
             cell_title += f": {where}"

@@ -230,7 +230,7 @@ def worst(result: Result, selection: Selection) -> tuple[str, ...]:
 def level_texts(result: Result, factor: str) -> dict[str, str]:
     """Return a text for each level of a factor. The text shows every parameter that differs between the levels."""
     kind = find_known_model(result.manifest["plan"]["model"])
-    return spelled_out(kind, factor, map(str, result.factors[factor])) | result._find_words(factor)
+    return spelled_out(kind, factor, map(str, result.factors[factor])) | result._levels.get_names(factor)
 
 
 def places(result: Result, runs: pd.DataFrame) -> "dict[str, NDArray[np.intp]]":

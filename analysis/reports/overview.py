@@ -19,6 +19,7 @@ from ...models.files.safe_names import file_name
 from ..labels import axis_label, heading
 from ..runs.frames import finished
 from ..runs.headlines import Headlines, headlines
+from ..runs.level_names import list_names
 from ..runs.outcomes import equal_replicates, one_replicate, properties
 from ..runs.reporters import reporters, with_reporters
 from ..statistics import by_factor
@@ -34,7 +35,7 @@ from .first_screen import FirstScreen, caveats_of
 from .interactions import write_interaction
 from .methods import number_of_replicates
 from .plain_text import code, escaped
-from .short_summary import for_readers, latex_table
+from .short_summary import for_readers, latex_table, name_factors
 from .tables import markdown, write_csv
 
 __all__ = ["headline_figure", "overview"]
@@ -124,6 +125,11 @@ def _of_sample(
     )
     if found.empty:
         return first, []
+
+    level_names = list_names(result)
+    for column in ("least_at", "most_at"):
+        levels = zip(found["factor"], found[column], strict=True)
+        found[column] = [level_names.get(factor, {}).get(level) or level for factor, level in levels]
     lines = ["## Which factor changes what", "", *table_lines(found, _EXPLAINED, folder, "effects")]
     if has_pairs:
         return first, lines
@@ -148,7 +154,9 @@ def _of_sample(
 def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
     """Return the section with the means of all settings, and write its files."""
     # the file for other programs has the verdicts too
-    write_csv(summary_of(result, [*names, *properties(result), "steps"]), folder / "tables" / "means.csv")
+    columns = [*names, *properties(result), "steps"]
+    write_csv(name_factors(result, summary_of(result, columns), columns), folder / "tables" / "means.csv")
+
     names = names[:_MOST]
     table = summary_of(result, names)
     text = latex_table(result, table, names) + "\n"

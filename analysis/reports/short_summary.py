@@ -8,10 +8,12 @@ from typing import Any
 
 import pandas as pd
 
+from ...core.errors import InputError
 from ...core.printing import escape_unprintable_text
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
 from ..labels import heading, headings, number
+from ..plain_frames import build_summary_frame, describe_plain_factor
 from ..runs.headlines import headlines
 from ..runs.level_names import name_levels
 from ..runs.outcomes import one_replicate
@@ -25,7 +27,7 @@ from .circumstances import circumstances
 from .first_screen import FirstScreen
 from .tables import cells, latex
 
-__all__ = ["for_readers", "latex_of", "latex_table", "printable_summary", "short_summary"]
+__all__ = ["for_readers", "latex_of", "latex_table", "name_factors", "printable_summary", "short_summary"]
 
 _WIDTH = 110
 _RESULTS = 4
@@ -40,6 +42,15 @@ class _Summary(pd.DataFrame):
     @property
     def _constructor(self) -> type["_Summary"]:
         return _Summary
+
+    def to_pandas(self) -> pd.DataFrame:
+        """Return a plain DataFrame whose factors have the labels of `Result.to_pandas`, for a merge with it."""
+        if "plain_factors" not in self.attrs:
+            raise InputError(
+                "this table has lost the labels of its sweep; call to_pandas() on the summary before you "
+                "combine it with other tables"
+            )
+        return build_summary_frame(self, self.attrs["plain_factors"])
 
     def __repr__(self) -> str:
         rows, lines = self._printed()
@@ -94,15 +105,18 @@ def printable_summary(
     columns = [find_meant_column(result, name) for name in column_names(columns)]
     table = summary_of(result, columns, against, versus)
     names = column_names(columns) or headlines(result).names
-    table = _name_factors(result, table, names)
+    table = name_factors(result, table, names)
     labels = _labels(result, table, names)
     lines = [line.replace("`", "") for line in circumstances(result.without_absolute_paths())]
     summary = _Summary(table)
     summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": lines}
     summary.attrs["settings"] = len(table)
-    summary.attrs.update(
-        _factor_attrs(result, summary_names(list_varied_factors(result), names).factors).items()
-    )
+
+    factors = summary_names(list_varied_factors(result), names).factors
+    summary.attrs.update(_factor_attrs(result, factors).items())
+    summary.attrs["plain_factors"] = {
+        column: describe_plain_factor(result, factor, column) for factor, column in factors.items()
+    }
     return summary
 
 
@@ -140,7 +154,7 @@ def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> st
     return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
 
 
-def _name_factors(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
+def name_factors(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
     """Return a summary of these results, with the names that the user gave to its levels."""
     table = table.copy()
     for factor, column in summary_names(list_varied_factors(result), names).factors.items():
@@ -154,7 +168,7 @@ def _labels(result: Result, table: pd.DataFrame, names: Sequence[str]) -> dict[s
     labels = {
         column: {level: label for level, label in factor_labels(result, factor).items() if label != level}
         for factor, column in summary_names(list_varied_factors(result), names).factors.items()
-        if not pd.api.types.is_numeric_dtype(table[column]) and not result._find_words(factor)
+        if not pd.api.types.is_numeric_dtype(table[column]) and not result._levels.get_names(factor)
     }
     return {column: changed for column, changed in labels.items() if changed}
 
@@ -181,7 +195,7 @@ def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd
     All columns get different headings. Only the intervals and gaps of results keep endings such as `_low`.
     """
     columns = summary_names(list_varied_factors(result) or ["model"], names)
-    table = _name_factors(result, table, names)
+    table = name_factors(result, table, names)
     table = _apply_labels(table, _labels(result, table, names))
     needless = [
         *([] if list_varied_factors(result) else ["model"]),

@@ -15,7 +15,7 @@ __all__ = ["list_names", "name_columns", "name_levels", "name_text_columns"]
 
 def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Series[Any]":
     """Return a column of a factor with the names of its levels; the same column if they have none."""
-    names = result._find_words(factor)
+    names = result._levels.get_names(factor)
     if not names:
         return column
 
@@ -28,12 +28,12 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
 
 def list_names(result: Result) -> dict[str, dict[Any, str]]:
     """Return the names by factor and level, with texts in their short and long forms. A missing name is empty."""
-    if not any(map(result._find_words, result.factors)):
+    if not any(map(result._levels.get_names, result.factors)):
         return {}
 
     by_factor = {}
     for factor, levels in result.factors.items():
-        words = result._find_words(factor)
+        words = result._levels.get_names(factor)
         names = {level: words.get(str(level), "") for level in map(level_to_label, levels)}
         texts = [level for level in levels if isinstance(level, str)]
         long_forms = spelled_out(find_known_model(result.model), factor, texts)

@@ -46,7 +46,7 @@ class Factor(NamedTuple):
         """Return the levels that the runs have, or those in `order`. Numbers are sorted."""
         column = result.runs[name]
         levels = column.drop_duplicates()
-        has_numbers = column.dtype.kind in "iuf" and not result._find_words(name)
+        has_numbers = column.dtype.kind in "iuf" and not result._levels.get_names(name)
         levels = levels.sort_values() if has_numbers else levels
         is_numeric = has_numbers and bool(np.isfinite(levels.to_numpy(dtype=float, na_value=np.nan)).all())
         known = factor_labels(result, name) if name in result.factors else {}

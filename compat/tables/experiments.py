@@ -29,6 +29,11 @@ NAMES: dict[str, dict[str, Entry]] = {
         "same_level": Alias("level_to_key"),
     },
     "experiments.designs.nesting": {"nested": Alias("expand_nested_factors")},
+    "experiments.designs.wording": {
+        "collect_user_labels_of_levels": Wrapper(
+            "plans:collect_user_labels_of_levels", "Plan.remarks.wording"
+        )
+    },
     "experiments.designs.plan": {
         "Plan.blocks": Wrapper("plans:blocks", "accord.experiments.executors.scheduling.split_into_blocks"),
         "Plan.code": Alias("hash_code"),

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 
 from ...experiments.designs import plan_notes
 from ...experiments.designs.plan import Plan
+from ...experiments.designs.wording import build_wording
 from ...experiments.executors import scheduling
 from ...experiments.executors.block import Block
 from ...models.networks.network import Network
@@ -80,3 +81,8 @@ def blocks(plan: Plan, done: NDArray[np.bool_], workers: int) -> Iterator[Block]
 def waits(plan: Plan) -> NDArray[np.bool_]:
     """Call `compute_threaded_run_mask`."""
     return scheduling.compute_threaded_run_mask(plan)
+
+
+def collect_user_labels_of_levels(plan: Plan, unsized: object, sources: object) -> dict[str, Any]:
+    """Return the wording of a plan, whose levels now carry their labels."""
+    return build_wording(plan.design)

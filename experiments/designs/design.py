@@ -22,6 +22,13 @@ from numpy.typing import ArrayLike, NDArray
 from ...core.errors import InputError, quote_value
 from ...models.networks.topologies import topologies
 from ...models.seeds import derive_seeds
+from .labelled_levels import (
+    Level,
+    adopt_label,
+    join_levels,
+    list_levels,
+    parse_levels,
+)
 from .levels import (
     PLAIN,
     are_equivalent_levels,
@@ -57,7 +64,7 @@ class Design:
     Parameters
     ----------
     levels
-        The levels of each factor, in the order given.
+        The levels of each factor, in the order given. The tuples also carry the user's labels of the levels.
     side_by_side
         False gives the full grid, in which the last factor varies fastest. True pairs the first levels of all factors,
         then the second levels, and so on.
@@ -325,12 +332,16 @@ def grid(
     """
     _check_where_is_text(where)
     read = {
-        str(factor): _import_named_classes(str(factor), expand_levels(given, str(factor)))
+        str(factor): _import_named_classes(str(factor), parse_levels(given, str(factor)))
         for factor, given in factors.items()
     }
     for factor, level in _read_control_levels(read, control or {}).items():
-        others = (other for other in read[factor] if not are_equivalent_levels(other, level))
-        read[factor] = (*others, level)
+        others = (
+            other
+            for other in list_levels(read[factor])
+            if not are_equivalent_levels(other.value, level.value)
+        )
+        read[factor] = join_levels([*others, level])
     return Design(
         read, where=where, control=tuple(control or ()), named=select_factors_with_named_levels(factors)
     )
@@ -343,7 +354,7 @@ def _check_where_is_text(where: Any) -> None:
         )
 
 
-def _read_control_levels(read: Mapping[str, tuple[Any, ...]], control: Mapping[str, Any]) -> dict[str, Any]:
+def _read_control_levels(read: Mapping[str, tuple[Any, ...]], control: Mapping[str, Any]) -> dict[str, Level]:
     """Return the level of each factor of the control. Each of these factors must also have another level."""
     found = {}
     for factor, given in control.items():
@@ -351,14 +362,15 @@ def _read_control_levels(read: Mapping[str, tuple[Any, ...]], control: Mapping[s
             raise InputError(
                 f"control={quote_value(factor)} is not a factor; the factors are {_quote_factors(read)}"
             )
-        (level, *more) = _import_named_classes(factor, expand_levels(given, f"control {factor}"))
+        (level, *more) = list_levels(_import_named_classes(factor, parse_levels(given, f"control {factor}")))
         if more:
             raise InputError(f"the control has {len(more) + 1} levels of {factor}; give one level")
-        if all(are_equivalent_levels(other, level) for other in read[factor]):
+        if all(are_equivalent_levels(other, level.value) for other in read[factor]):
             raise InputError(
-                f"{factor}={level_to_label(level)} is the control and the only level; add another level of {factor}"
+                f"{factor}={level_to_label(level.value)} is the control and the only level; "
+                f"add another level of {factor}"
             )
-        found[factor] = level
+        found[factor] = adopt_label(level, read[factor])
     return found
 
 
@@ -384,7 +396,7 @@ def paired(
     """
     _check_where_is_text(where)
     read = {
-        str(factor): _import_named_classes(str(factor), expand_levels(given, str(factor), distinct=False))
+        str(factor): _import_named_classes(str(factor), parse_levels(given, str(factor), distinct=False))
         for factor, given in factors.items()
     }
 
@@ -407,22 +419,24 @@ def paired(
 
 
 def _add_control_points(
-    read: Mapping[str, tuple[Any, ...]], control: Mapping[str, Any]
+    read: Mapping[str, tuple[Any, ...]], control: Mapping[str, Level]
 ) -> dict[str, tuple[Any, ...]]:
     """Return paired levels with the control point of each point. The control points come last, each of them once."""
     size = max(map(len, read.values()))
-    treated: list[tuple[Any, ...]] = []
-    untreated: dict[tuple[str, ...], tuple[Any, ...]] = {}
-    full_columns = [given if len(given) == size else given * size for given in read.values()]
+    treated: list[tuple[Level, ...]] = []
+    untreated: dict[tuple[str, ...], tuple[Level, ...]] = {}
+    full_columns = [
+        given if len(given) == size else [*given] * size for given in map(list_levels, read.values())
+    ]
     for point in zip(*full_columns, strict=True):
         without = tuple(control.get(factor, level) for factor, level in zip(read, point, strict=True))
-        name = [level_to_key(level) for level in without]
+        name = [level_to_key(level.value) for level in without]
         untreated.setdefault(tuple(name), without)
-        if name != [level_to_key(level) for level in point]:
+        if name != [level_to_key(level.value) for level in point]:
             treated.append(point)
 
     columns = zip(*treated, *untreated.values(), strict=True)
-    extended = dict(zip(read, columns, strict=True))
+    extended = dict(zip(read, map(join_levels, columns), strict=True))
     single = [factor for factor, given in read.items() if len(given) == 1]
     constant = {factor: read[factor] for factor in single if factor not in control}
     return extended | constant

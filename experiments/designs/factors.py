@@ -20,6 +20,13 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.mesa_model.constructor import ClassAddress
 from .design import Design
+from .labelled_levels import (
+    DefaultLevels,
+    join_levels,
+    list_added_parameters,
+    list_levels,
+    replace_values,
+)
 from .levels import PLAIN, WRONG_RANGE, check_levels_are_distinct, level_to_json
 
 __all__ = [
@@ -41,7 +48,8 @@ def add_control_defaults(
     given = {str(factor): levels for factor, levels in factors.items()}
     for factor in control:
         if factor not in given and factor in fields:
-            given[factor] = [fields[factor].get_default(call_default_factory=True)]
+            default = fields[factor].get_default(call_default_factory=True)
+            given[factor] = DefaultLevels([default])
     return given
 
 
@@ -73,7 +81,7 @@ def build_levels(model: type[AgreementModel], design: Design) -> dict[str, tuple
             raise InputError(f"{factor} is also set in a level of {part}; set it in one place")
         _reject_mistyped_ranges(factor, levels, find_field_of_factor(model, design, factor))
         if part == factor and not set(map(type, levels)) <= PLAIN:
-            levels = tuple(build_part(fields[factor], level) for level in levels)
+            levels = replace_values(levels, [build_part(fields[factor], level) for level in levels])
             if not design.side_by_side:
                 check_levels_are_distinct(factor, levels)
         built[factor] = levels
@@ -112,7 +120,9 @@ def add_network_sizes(design: Design, resized: Mapping[int, Parameters]) -> Desi
         if len(own) > 1
     ]
     return replace(
-        design, levels={**design.levels, "network": tuple(sized)}, sources=(*design.sources, *notes)
+        design,
+        levels={**design.levels, "network": replace_values(levels, sized)},
+        sources=(*design.sources, *notes),
     )
 
 
@@ -164,8 +174,18 @@ def _apply_network_options(
             )
 
     read = {key: build_network(level, fixed) for key, level in given.items()}
+    added = {}
+    if fixed:
+        added = {
+            key: list_added_parameters(build_part(field, level), read[key]) for key, level in given.items()
+        }
+
+    networks = []
+    for level in list_levels(levels["network"]):
+        key = id(level.value)
+        networks.append(level.refine_value(read[key], added.get(key) or {}))
     kept = {factor: values for factor, values in levels.items() if factor not in fixed}
-    return {**kept, "network": tuple(read[id(level)] for level in levels["network"])}
+    return {**kept, "network": join_levels(networks)}
 
 
 def find_field_of_factor(model: type[AgreementModel], design: Design, factor: str) -> FieldInfo | None:

@@ -6,19 +6,30 @@ A factor such as `network.n` needs no condition, because the levels of `network`
 """
 
 from collections.abc import Iterable, Mapping
+from itertools import product
 from typing import Any
 
 import numpy as np
+from pydantic.fields import FieldInfo
 
 from ...core.errors import InputError, quote_value
 from ...core.parameters import Parameters
 from ...models.agreement import AgreementModel
 from .design import Design, grid
 from .factors import build_part, check_names
+from .labelled_levels import (
+    Level,
+    join_levels,
+    list_added_parameters,
+    list_levels,
+    replace_values,
+)
 from .levels import MOST_LEVELS, level_to_label
 from .reach import Reach
 
 __all__ = ["expand_nested_factors"]
+
+_Point = dict[str, Level]
 
 
 def expand_nested_factors(
@@ -41,17 +52,20 @@ def expand_nested_factors(
     >>> from accord.models import Averaging
     >>> nested = {"network == 'ring'": {"network.n": [8, 16]}}
     >>> levels = expand_nested_factors(Averaging, {"network": ["karate", "ring"]}, nested)
-    >>> [str(each) for each in levels["network"]]
+    >>> [str(network) for network in levels["network"]]
     ['karate', 'ring(n=8)', 'ring(n=16)']
     """
-    whole = grid({factor: _parts(model, factor, each) for factor, each in grid(factors).levels.items()})
-    points = [whole.point(number) for number in range(_check_size(len(whole)))]
+    outer = grid(factors).levels
+    whole = grid({factor: _build_parts(model, factor, levels) for factor, levels in outer.items()})
     reach = reach or Reach()
-    reached: list[dict[str, Any]] = []
-    for point in points:
-        reached += [{**point, **added} for added in reach.at(point)]
-        _check_size(len(reached))
-    points = reached
+
+    points: list[_Point] = []
+    for point in _list_points(whole):
+        for added in reach.at({factor: level.value for factor, level in point.items()}):
+            reached = {factor: Level(value) for factor, value in added.items()}
+            points.append(point | reached)
+        _check_size(len(points))
+
     for condition, given in inner.items():
         if not isinstance(given, Mapping):
             raise InputError(
@@ -61,42 +75,60 @@ def expand_nested_factors(
             )
         below = grid(given)
         check_names(model, {**whole.levels, **below.levels})
-        expanded = []
-        chosen = _where(points, condition)
-        _check_size(len(points) + int(chosen.sum()) * (len(below) - 1))
-        for point, is_chosen in zip(points, chosen, strict=True):
-            if twice := next((each for each in below.levels if is_chosen and each in point), None):
-                named = ", ".join(f"{factor}={level_to_label(each)}" for factor, each in point.items())
-                raise InputError(
-                    f"the nested factor {twice} under {quote_value(condition)} already has a level at {named}; "
-                    "give it in "
-                    "one place, or change the condition"
-                )
-            added = [below.point(number) for number in range(len(below))] if is_chosen else [{}]
-            expanded += [{**point, **each} for each in added]
-        points = expanded
+        points = _nest_grid(points, condition, below)
+
     names = [name for given in (reach.factors, *inner.values()) for name in given]
-    return _complete(model, points, dict.fromkeys(names))
+    return _build_columns(model, points, names)
 
 
-def _check_size(size: int) -> int:
+def _list_points(design: Design) -> list[_Point]:
+    """Return all points of a full grid."""
+    _check_size(len(design))
+    combinations = product(*map(list_levels, design.levels.values()))
+    return [dict(zip(design.levels, levels, strict=True)) for levels in combinations]
+
+
+def _nest_grid(points: list[_Point], condition: str, below: Design) -> list[_Point]:
+    """Return the points. Those that meet the condition are combined with each point of the grid `below`."""
+    chosen = _evaluate_condition(points, condition)
+    _check_size(len(points) + int(chosen.sum()) * (len(below) - 1))
+    inner_points = _list_points(below)
+
+    expanded = []
+    for point, is_chosen in zip(points, chosen, strict=True):
+        if not is_chosen:
+            expanded.append(point)
+            continue
+        if twice := next((factor for factor in below.levels if factor in point), None):
+            named = ", ".join(f"{factor}={level_to_label(level.value)}" for factor, level in point.items())
+            raise InputError(
+                f"the nested factor {twice} under {quote_value(condition)} already has a level at {named}; "
+                "give it in one place, or change the condition"
+            )
+        expanded += [point | inner for inner in inner_points]
+    return expanded
+
+
+def _check_size(size: int) -> None:
     if size > MOST_LEVELS:
         raise InputError(
             f"a design with nested factors can have at most {MOST_LEVELS} points; split the sweep"
         )
-    return size
 
 
-def _parts(model: type[AgreementModel], factor: str, given: tuple[Any, ...]) -> list[Any]:
+def _build_parts(model: type[AgreementModel], factor: str, given: tuple[Any, ...]) -> tuple[Any, ...]:
     """Return the levels, with objects in place of texts such as "ring(n=9)", because conditions compare their names."""
     field = model.Scenario.model_fields.get(factor)
-    return [*given] if field is None else [build_part(field, each) for each in given]
+    return given if field is None else replace_values(given, [build_part(field, level) for level in given])
 
 
-def _where(points: list[dict[str, Any]], condition: str) -> np.ndarray[Any, np.dtype[np.bool_]]:
+def _evaluate_condition(points: list[_Point], condition: str) -> np.ndarray[Any, np.dtype[np.bool_]]:
     """Return whether a condition is true at each point. A factor that a point lacks is a missing value."""
     names = dict.fromkeys(factor for point in points for factor in point)
-    columns = {factor: tuple(point.get(factor) for point in points) for factor in names}
+    columns = {
+        factor: tuple(point[factor].value if factor in point else None for point in points)
+        for factor in names
+    }
     chosen = np.zeros(len(points), dtype=bool)
     try:
         chosen[Design(columns, side_by_side=True, where=condition).kept] = True
@@ -105,29 +137,33 @@ def _where(points: list[dict[str, Any]], condition: str) -> np.ndarray[Any, np.d
     return chosen
 
 
-def _complete(
-    model: type[AgreementModel], points: list[dict[str, Any]], inner: Iterable[str]
+def _build_columns(
+    model: type[AgreementModel], points: list[_Point], inner: Iterable[str]
 ) -> dict[str, tuple[Any, ...]]:
     """Return the levels of each factor at all points. Nested factors get their defaults where they have no level."""
     fields = model.Scenario.model_fields
-    parts = {}
-    for factor in inner:
-        part, _, parameter = factor.partition(".")
-        if parameter:
-            parts[factor] = part, parameter
-    columns: dict[str, list[Any]] = {
-        name: [] for name in dict.fromkeys(parts.get(each, (each,))[0] for point in points for each in point)
-    }
+    # a nested factor with a dot has no column of its own, but changes the column of its part
+    parts = {factor: factor.partition(".")[0] for factor in inner if factor.partition(".")[2]}
+    names = dict.fromkeys(parts.get(factor, factor) for point in points for factor in point)
+
+    columns: dict[str, list[Level]] = {name: [] for name in names}
     for point in points:
         for name, column in columns.items():
-            level = point[name] if name in point else fields[name].get_default(call_default_factory=True)
-            changes = {parts[each][1]: point[each] for each in point if parts.get(each, ("",))[0] == name}
-            if changes:
-                level = build_part(fields[name], level)
-                if not isinstance(level, Parameters):
-                    raise InputError(
-                        f"{name}={level_to_label(level)} has no {' or '.join(changes)}; change the condition"
-                    )
-                level = level.but(**changes)
-            column.append(level)
-    return {name: tuple(column) for name, column in columns.items()}
+            level = point.get(name) or Level(fields[name].get_default(call_default_factory=True))
+            dotted = [factor for factor in point if parts.get(factor) == name]
+            changes = {factor.partition(".")[2]: point[factor].value for factor in dotted}
+            column.append(_change_part(name, fields[name], level, changes) if changes else level)
+    return {name: join_levels(column) for name, column in columns.items()}
+
+
+def _change_part(factor: str, field: FieldInfo, level: Level, changes: dict[str, Any]) -> Level:
+    """Return a level whose part has the parameters that nested factors set."""
+    part = build_part(field, level.value)
+    if not isinstance(part, Parameters):
+        raise InputError(
+            f"{factor}={level_to_label(part)} has no {' or '.join(changes)}; change the condition"
+        )
+
+    changed = part.but(**changes)
+    added = list_added_parameters(part, changed)
+    return level.refine_value(changed, changes if added is None else added)

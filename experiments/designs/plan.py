@@ -259,7 +259,7 @@ class Plan:
         texts = []
         for factor, levels in factors.items():
             if "." in factor and factor.partition(".")[0] in own:
-                texts.append(levels)
+                texts.append(tuple(levels))  # labels must not change the checksum
         return ReadValues(self.model, objects.values(), texts)
 
     def description(self) -> dict[str, Any]:

@@ -19,7 +19,7 @@ class Remarks:
     reach: Reach = field(default_factory=Reach)
     """The factors with a dot that miss some levels."""
     wording: Mapping[str, Any] = field(default_factory=dict)
-    """The user's words for the levels, from `collect_user_labels_of_levels`."""
+    """The user's words for the levels, from `build_wording`."""
 
 
 @dataclass(frozen=True)

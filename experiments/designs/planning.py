@@ -29,6 +29,11 @@ from ..user_code.loading import load_model
 from .design import Design, paired
 from .draws import check_random_network_can_fit
 from .factors import add_control_defaults, add_network_sizes, find_field_of_factor
+from .labelled_levels import (
+    join_levels,
+    list_levels,
+    parse_levels,
+)
 from .levels import are_equivalent_levels, expand_levels
 from .listed_seeds import add_listed_seeds, read_listed_seeds
 from .nesting import expand_nested_factors
@@ -39,7 +44,13 @@ from .reach import SIZE, Reach
 from .rounding import round_sample
 from .sampling import METHODS, draw_sample, read_range
 from .tables import is_table, read_table_points
-from .wording import collect_user_labels_of_levels, prepare_factors, resolve_control_level_names
+from .wording import (
+    build_wording,
+    label_finished_design,
+    parse_control,
+    prepare_factors,
+    resolve_control_level_names,
+)
 
 __all__ = ["DESIGNS", "build_plan"]
 
@@ -86,7 +97,6 @@ def build_plan(
         replicates = len(listed_seeds)
         seed = 0
 
-    sources: list[Mapping[str, Any]] = []
     if isinstance(factors, Mapping):
         factors = prepare_factors(model, factors)
         if control:
@@ -96,9 +106,8 @@ def build_plan(
                 condition: prepare_factors(model, below) if isinstance(below, Mapping) else below
                 for condition, below in nested.items()
             }
-        sources = [factors, *(nested or {}).values(), control or {}]
     elif isinstance(factors, Design):
-        sources = [{**factors.levels, **factors.named}]
+        factors = label_finished_design(factors.repeat_levels())  # a manifest stores one level for each point
 
     table = _check_design_and_get_table(design, points, nested)
     is_grid = table is None and design == "grid"
@@ -111,7 +120,14 @@ def build_plan(
                 import_classes_and_rename_levels,  # this module needs designs itself
             )
 
-            factors = dict(import_classes_and_rename_levels(factors))
+            # the import shortens the paths, so the typed texts must be read first
+            factors = dict(import_classes_and_rename_levels(_parse_factors(factors)))
+            if nested:
+                nested = {
+                    condition: _parse_factors(below) if isinstance(below, Mapping) else below
+                    for condition, below in nested.items()
+                }
+            control = control and parse_control(control, factors)
             nested, control = import_classes_and_rename_levels((nested, control))
         reach = _find_factors_to_nest(model, factors, nested, where, control, sizes_in_levels)
         if SIZE in factors and SIZE not in reach.factors:
@@ -121,8 +137,7 @@ def build_plan(
             )  # fmt: skip
         factors = {name: values for name, values in factors.items() if name not in reach.factors}
 
-    # a manifest stores one level for each point
-    whole: Mapping[str, Any] | Design = factors.repeat_levels() if isinstance(factors, Design) else factors
+    whole: Mapping[str, Any] | Design = factors
     if not is_grid or nested or reach.factors:
         if not isinstance(factors, Mapping):
             raise InputError(
@@ -137,12 +152,13 @@ def build_plan(
         given = add_control_defaults(model_class, factors, control or {})
         notes: tuple[str, ...] = ()
         if nested or reach.factors:
-            given = expand_nested_factors(model_class, given, nested, reach)
+            outer = _parse_factors(given)
+            given = expand_nested_factors(model_class, outer, nested, reach)
+            control = control and parse_control(control, outer)
         elif table is not None:
             listed = read_table_points(table, model_class.Scenario.model_fields)
             given = _add_constant_factors(listed, given)
             notes = listed.notes
-            sources.insert(0, listed)
 
         if table is None and design in METHODS:
             whole = _build_sample_design(model_class, given, where, control or {}, points, design, seed)
@@ -157,11 +173,9 @@ def build_plan(
     plan = replace(plan, history=replace(plan.history, build_former=former))
     check_random_network_can_fit(plan)
 
-    unsized = plan.design
     if plan.points.resized:
         plan = replace(plan, design=add_network_sizes(plan.design, plan.points.resized))
-    wording = collect_user_labels_of_levels(plan, unsized, sources)
-    plan = replace(plan, remarks=Remarks(reach, wording))
+    plan = replace(plan, remarks=Remarks(reach, build_wording(plan.design)))
 
     if most is not None:
         check_integer("most", most, 1)
@@ -170,6 +184,10 @@ def build_plan(
     if until is not None:
         plan = replace(plan, until=Precision.of(until, replicates, most))
     return add_listed_seeds(plan, listed_seeds) if listed_seeds else plan
+
+
+def _parse_factors(factors: Mapping[str, Any]) -> dict[str, tuple[Any, ...]]:
+    return {factor: parse_levels(given, str(factor)) for factor, given in factors.items()}
 
 
 def _check_design_and_get_table(design: Any, points: int | None, nested: Mapping[str, object] | None) -> Any:
@@ -240,17 +258,19 @@ def _build_sample_design(
     """Return the design of a sample."""
     check_seed(seed)
     spaces = {
-        factor: given if read_range(factor, given) else expand_levels(given, factor)
+        factor: given if read_range(factor, given) else parse_levels(given, factor)
         for factor, given in factors.items()
     }
+    lists = {factor: space for factor, space in spaces.items() if isinstance(space, tuple)}
+    labelled_control = parse_control(control, lists)
 
     # each point has a control run, so the sample need not contain the control
     for factor, level in control.items():
         given = spaces.get(factor)
         if isinstance(given, tuple):
-            others = [other for other in given if not are_equivalent_levels(other, level)]
+            others = [other for other in list_levels(given) if not are_equivalent_levels(other.value, level)]
             if others:
-                spaces[factor] = others
+                spaces[factor] = join_levels(others)
 
     # a parameter of a part, such as network.n, belongs to the class of the part
     listed = Design(
@@ -263,7 +283,7 @@ def _build_sample_design(
     }
 
     def build_design(columns: Mapping[str, Any]) -> Design:
-        return replace(paired(columns, where=where, control=control), own_seeds=True)
+        return replace(paired(columns, where=where, control=labelled_control), own_seeds=True)
 
     sample = draw_sample(spaces, points, method, int(seed), whole)
     ranges = {factor: read_range(factor, given, whole.get(factor)) for factor, given in spaces.items()}

@@ -15,7 +15,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
-from .levels import MOST_LEVELS, NUMBER, expand_levels
+from .labelled_levels import (
+    parse_levels,
+    pick_levels,
+)
+from .levels import MOST_LEVELS, NUMBER
 
 __all__ = ["METHODS", "Range", "draw_sample", "read_range"]
 
@@ -162,7 +166,7 @@ def draw_sample(
     if not isinstance(points, int | np.integer) or isinstance(points, bool) or not 1 <= points <= MOST_LEVELS:
         raise InputError(f"points={quote_value(points)} must be an integer from 1 to {MOST_LEVELS}")
     spaces = {
-        str(factor): read_range(factor, given, whole.get(factor)) or expand_levels(given, str(factor))
+        str(factor): read_range(factor, given, whole.get(factor)) or parse_levels(given, str(factor))
         for factor, given in factors.items()
     }
     varied = {factor: each for factor, each in spaces.items() if isinstance(each, Range) or len(each) > 1}
@@ -187,4 +191,4 @@ def draw_sample(
 def _levels_at(space: Range | tuple[Any, ...], shares: NDArray[np.float64]) -> tuple[Any, ...]:
     if isinstance(space, Range):
         return tuple(space.at(shares))
-    return tuple(space[place] for place in (shares * len(space)).astype(int))
+    return pick_levels(space, (shares * len(space)).astype(int))

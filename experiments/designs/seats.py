@@ -15,6 +15,9 @@ from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, paired
+from .labelled_levels import (
+    pick_levels,
+)
 from .levels import level_to_key
 
 __all__ = ["SEATS", "add_traitor_seats_to_controls", "list_seating_notes"]
@@ -39,11 +42,12 @@ def add_traitor_seats_to_controls(design: Design, scenario_at: Callable[[int], S
         return replace(design, levels={**design.levels, **added})
     places = design.find_level_indices(points)
     levels = {
-        factor: [own[place] for place in places[factor]] if len(own) > 1 else [*own]
+        factor: pick_levels(own, places[factor]) if len(own) > 1 else own
         for factor, own in design.levels.items()
     }
-    last = design.point(int(design.find_control_points(points)[0]))
-    whole = paired(levels | added, control={factor: [last[factor]] for factor in design.control})
+    last = design.find_level_indices(design.find_control_points(points[:1]))
+    control = {factor: pick_levels(design.levels[factor], last[factor]) for factor in design.control}
+    whole = paired(levels | added, control=control)
     return replace(design, levels=whole.levels, side_by_side=True, where=None, chosen=None)
 
 

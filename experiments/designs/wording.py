@@ -4,24 +4,25 @@ The frame of runs has one standard text for each level, such as "quorum" for "qu
 texts with the user's words. The words are only shown: they are never parsed, and do not identify the sweep.
 """
 
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from ...core.errors import InputError, quote_value
-from ...core.parameters import Parameters
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies import Topology
 from ..user_code.loading import load_model
 from .design import Design, paired
 from .factors import build_part
-from .levels import PLAIN, expand_levels, level_to_key, level_to_label, levels_to_labels
+from .labelled_levels import LabelledLevels, Level, adopt_label, join_levels, list_levels, parse_levels
+from .levels import PLAIN, expand_levels, level_to_label, level_to_manifest, levels_to_labels
 from .named_levels import NamedLevels, named, select_factors_with_named_levels
-from .plan import Plan
 
 __all__ = [
-    "collect_user_labels_of_levels",
+    "build_wording",
+    "label_finished_design",
     "list_given_names",
+    "parse_control",
     "prepare_factors",
     "prepare_search",
     "resolve_control_level_names",
@@ -80,87 +81,62 @@ def _read_parts(model: type[AgreementModel], factor: str, given: Iterable[Any]) 
     return [level if field is None else build_part(field, level) for level in imported]
 
 
-def collect_user_labels_of_levels(
-    plan: Plan, unsized: Design, sources: Iterable[Mapping[str, Any]]
-) -> dict[str, Any]:
-    """Return for each factor its `typed` texts and its `names`, as pairs of a standard text and the user's words.
+def parse_control(control: Mapping[str, Any], factors: Mapping[str, tuple[Any, ...]]) -> dict[str, Any]:
+    """Return a control whose levels have the labels that they have among the parsed factors."""
+    parsed = {}
+    for factor, given in control.items():
+        levels = list_levels(parse_levels(given, f"control {factor}"))
+        parsed[factor] = join_levels(adopt_label(level, factors.get(factor, ())) for level in levels)
+    return parsed
 
-    `unsized` is the design before the model chose the sizes of networks, and `sources` are the user's dicts of levels.
-    """
-    lists = defaultdict(list)
-    for source in sources:
-        for factor, given in source.items():
-            lists[str(factor)].append(given)
-    absorbed = {factor.partition(".")[0] for factor in lists if factor not in unsized.levels}
 
-    wording: dict[str, Any] = {}
-    for factor, used in unsized.levels.items():
-        has_names = any(isinstance(given, NamedLevels) for given in lists[factor])
-        if not has_names and set(map(type, used)) <= PLAIN:
-            continue
-        cells = [str(level_to_label(level)) for level in plan.format_levels_for_manifest(factor)]
-        by_cell = dict(zip(cells, used, strict=True))
-        typed: dict[str, str] = {}
-        names: dict[str, str] = {}
-        for given in lists[factor]:
-            for cell, words in _match_levels(plan, factor, given, by_cell, is_changed=factor in absorbed):
-                typed.setdefault(cell, words)
-                if isinstance(given, NamedLevels) and names.setdefault(cell, words) != words:
-                    raise InputError(
-                        f"{factor}: {quote_value(names[cell])} and {quote_value(words)} name the same level; "
-                        "give it one name"
-                    )
-        wording[factor] = {"typed": [*map(list, typed.items())], "names": [*map(list, names.items())]}
+def label_finished_design(design: Design) -> Design:
+    """Return a design that the caller has built, with labels in its own order and with the names in `design.named`."""
+    levels = {factor: tuple(values) for factor, values in design.levels.items()}
+    for factor in design.named.keys() & levels.keys():
+        listed = paired({factor: design.named[factor]}).levels[factor]
+        distinct = {id(value): value for value in levels[factor]}  # a sample repeats its objects often
+        labelled = {key: adopt_label(Level(value), listed) for key, value in distinct.items()}
+        levels[factor] = join_levels(labelled[id(value)] for value in levels[factor])
+    return replace(design, levels=levels)
+
+
+def build_wording(design: Design) -> dict[str, Any]:
+    """Return for each factor its `typed` texts and its `names`, as pairs of a standard text and the user's words."""
+    wording = {}
+    for factor, values in design.levels.items():
+        has_names = isinstance(values, LabelledLevels) and any(level.name for level in values.levels)
+        if has_names or not set(map(type, values)) <= PLAIN:
+            wording[factor] = _pair_cells_with_words(factor, values)
     return wording
 
 
-def _match_levels(
-    plan: Plan, factor: str, given: Any, by_cell: Mapping[str, Any], *, is_changed: bool
-) -> Iterator[tuple[str, str]]:
-    """Yield the standard text and the user's words for the levels that came from a list. Objects have no words.
+def _pair_cells_with_words(factor: str, values: tuple[Any, ...]) -> dict[str, list[list[str]]]:
+    """Return the wording of one factor, in the user's order. Raise InputError if a level has two names."""
+    cells = [str(level_to_label(stored)) for stored in levels_to_labels(values, level_to_manifest)]
+    levels = list_levels(values)
+    # "ring" no longer describes one level if another factor has made ring(n=5) and ring(n=7) of it
+    refined = {level.rank for level in levels if level.added}
 
-    `is_changed` says that a factor such as `network.n` has become a part of the levels.
-    """
-    read = expand_levels(given, factor, distinct=False)
-    is_named = isinstance(given, NamedLevels)
-    if is_named:
-        by_words = dict(zip(given.names, read, strict=True))
-    else:
-        by_words = {str(level): level for level in read if isinstance(level, str) or type(level) in PLAIN}
-    if not by_words:
-        return
-
-    cells = {level_to_key(level): cell for cell, level in by_cell.items()}
-    parts = _read_parts(plan.model, factor, by_words.values())
-    keeps_order = not plan.design.side_by_side and factor not in plan.design.control
-    for place, (words, part) in enumerate(zip(by_words, parts, strict=True)):
-        variants = _find_variants(part, parts, by_cell) if is_changed else {}
-        if any(variants.values()):
-            if is_named:
-                yield from (
-                    (cell, f"{words} ({added})" if added else words) for cell, added in variants.items()
-                )
-        elif (key := level_to_key(part)) in cells:
-            yield cells[key], words
-        elif is_named and keeps_order and len(by_cell) >= len(parts):
-            # a factor such as `network.weight` has changed how a graph is read
-            yield [*by_cell][place], words
+    typed: dict[str, str] = {}
+    named_levels: dict[str, Level] = {}
+    for level, cell in sorted(zip(levels, cells, strict=True), key=lambda pair: pair[0].rank):
+        if level.name is not None:
+            chosen = _choose_name(factor, named_levels.get(cell, level), level)
+            if named_levels.get(cell, chosen).name != chosen.name:  # the cell takes the place of its new name
+                del named_levels[cell], typed[cell]
+            named_levels[cell] = chosen
+            typed[cell] = f"{chosen.name} ({chosen.added})" if chosen.added else str(chosen.name)
+        elif level.typed is not None and level.rank not in refined:
+            typed.setdefault(cell, level.typed)
+    return {"typed": [*map(list, typed.items())], "names": [[cell, typed[cell]] for cell in named_levels]}
 
 
-def _find_variants(part: Any, parts: Sequence[Any], by_cell: Mapping[str, Any]) -> dict[str, str]:
-    """Return the added parameters of each level that is closer to this part than to the other parts."""
-    variants = {}
-    for cell, level in by_cell.items():
-        origins = [other for other in parts if _extends_part(level, other)]
-        if origins and max(origins, key=lambda origin: len(origin.model_fields_set)) is part:
-            added = sorted(level.model_fields_set - part.model_fields_set)
-            variants[cell] = ", ".join(f"{name}={getattr(level, name)}" for name in added)
-    return variants
-
-
-def _extends_part(level: Any, part: Any) -> bool:
-    """Return whether a level has the class of a part, and all parameters that were given to it."""
-    if not isinstance(part, Parameters) or type(level) is not type(part):
-        return False
-    values = ((getattr(level, name), getattr(part, name)) for name in part.model_fields_set)
-    return all(getattr(one, "digest", one) == getattr(other, "digest", other) for one, other in values)
+def _choose_name(factor: str, first: Level, second: Level) -> Level:
+    """Return the one of two equal levels to which other factors have added less."""
+    if first.name != second.name and not (first.added or second.added):
+        raise InputError(
+            f"{factor}: {quote_value(first.name)} and {quote_value(second.name)} name the same level; "
+            "give it one name"
+        )
+    return min(first, second, key=lambda level: len(level.added))

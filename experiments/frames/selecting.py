@@ -46,7 +46,7 @@ def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np
 
 def _resolve_level_names(result: "Result", factor: str, given: Any) -> Any:
     """Return one or several levels of a factor, with the levels themselves in the place of their names."""
-    names = dict(result.manifest.get("wording", {}).get(factor, {}).get("names", ()))
+    names = {row.stored: row.name for row in result._levels.get_rows(factor) if row.name}
     if not names:
         return given
     by_name = {names.get(str(level_to_label(level))): level for level in result.design.levels[factor]}

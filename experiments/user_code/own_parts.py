@@ -28,6 +28,7 @@ from ...core.errors import InputError
 from ...core.parameters import OWN_NAME, Parameters
 from ...core.permissions import is_existing_permitted_file
 from ...core.shell import format_shell_command
+from ..designs.labelled_levels import LabelledLevels, replace_values
 from .loading import file_address, from_here, imported, make_address_absolute, relative
 from .model_source import ModelSource, locate_source_copies
 
@@ -100,6 +101,8 @@ def import_classes_and_rename_levels(levels: Any, folder: Path | None = None) ->
             import_classes_and_rename_levels(key, folder): import_classes_and_rename_levels(each, folder)
             for key, each in levels.items()
         }
+    if isinstance(levels, LabelledLevels):
+        return replace_values(levels, import_classes_and_rename_levels([*levels], folder))
     if isinstance(levels, list | tuple):
         return type(levels)(import_classes_and_rename_levels(each, folder) for each in levels)
     return levels

@@ -6,6 +6,7 @@ from typing import Any
 import accord
 import mesa
 import networkx as nx
+import pandas as pd
 import pytest
 
 
@@ -21,6 +22,7 @@ def test_typed_levels_survive_growing_and_resuming(tmp_path: Path) -> None:
     assert list_categories(result) == result.to_pandas()["network"].tolist() == typed
     assert "contains 'complete' for complete(n=10)" in repr(result.summary())
 
+    result = accord.Result.open(tmp_path)
     del result.manifest["wording"]  # as in a folder of an earlier version
     assert list_categories(result) == ["ring(n=7)", "complete(n=10)", "star(n=5)"]
 
@@ -71,3 +73,43 @@ def test_wrong_names_and_functions_are_refused() -> None:
         accord.named({"": 1})
     with pytest.raises(accord.InputError, match="no networkx graph"):
         accord.sweep("averaging", network=lambda seed: 3)
+
+
+def test_a_name_survives_the_replacement_of_a_parameter() -> None:
+    networks = {"Circle": "ring(n=6)", "Club": "karate"}
+    nested = {"network != 'karate'": {"network.n": [5, 7]}}
+    result = accord.sweep("averaging", network=networks, nested=nested, max_steps=1)
+    assert list_categories(result) == ["Circle (n=5)", "Circle (n=7)", "Club"]
+
+
+def test_a_plain_summary_merges_with_all_runs() -> None:
+    factors = {
+        "network": ["star(5)", "complete(n=10)"],
+        "traitors": accord.named({"Two": 2, "Nobody": 0}),
+        "max_steps": [1, 2],
+    }
+    result = accord.sweep("averaging", factors)
+    summary = result.summary("nodes")
+    plain = summary.to_pandas()
+    assert type(plain) is pd.DataFrame
+    assert not plain.attrs
+    assert set(summary["network"]) == {"star(n=5)", "complete"}
+
+    merged = result.to_pandas().merge(plain, on=[*factors])
+    assert merged["nodes_y"].tolist() == [5] * 4 + [10] * 4
+    assert merged["traitors"].cat.categories.tolist() == ["Two", "Nobody"]
+    assert summary.set_index("network").tail(1).to_pandas()["network"].tolist() == ["complete(n=10)"]
+    with pytest.raises(accord.InputError, match="lost the labels"):
+        pd.concat([summary, plain]).to_pandas()
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_the_tables_of_a_report_have_the_names_of_graphs(tmp_path: Path) -> None:
+    networks = {"Offices": nx.wheel_graph(8), "Shops": nx.ladder_graph(4)}
+    result = accord.sweep(
+        "averaging", network=networks, max_steps="2..9", design="sobol", points=4, record=()
+    )
+    report = result.report(tmp_path)
+    assert set(pd.read_csv(tmp_path / "tables" / "means.csv")["network"]) == {*networks}
+    assert "Offices" in (tmp_path / "tables" / "effects.csv").read_text(encoding="utf-8")
+    assert not [path.name for path in report.parent.glob("tables/*") if "given#" in path.read_text("utf-8")]
