@@ -173,6 +173,7 @@ MOVED = {
     "models.exchange_terms": "models.exchange.encounters",
     "models.floor": "models.market.session",
     "models.lying": "models.bargaining.liars",
+    "models.market.interface": "models.market.scenario",
     "models.market_monitors": "models.market.judge",
     "models.meetings": "models.exchange.pairs",
     "models.message_model": "models.messages.base",

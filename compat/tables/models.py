@@ -137,6 +137,8 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Terms.meetings": Alias("pairs"),
     },
     "models.exchange.pairs": {"Meetings": Wrapper("exchange:Meetings", "accord.models.exchange.pairs.Pairs")},
+    "models.market.acting": {"PeriodModel": Alias("models.catalogue.market:Market")},
+    "models.market.batch": {"fits": Alias("can_run_together"), "play": Alias("simulate_runs")},
     "models.market.frame": {"transactions": Alias("build_transaction_columns")},
     "models.market.institutions": {"Auction.trade": _FLOOR, "Institution.trade": _FLOOR},
     "models.market.institutions.call_auction": {"CallAuction.trade": _FLOOR},
@@ -147,6 +149,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "MarketAccount": Wrapper("market:MarketAccount", "accord.models.market.judge.Account"),
         "judged": Alias("judge"),
     },
+    "models.market.minds": {"Minds": Alias("TraderPopulation"),"TraderPopulation.begin": Alias("begin_period"),"TraderPopulation.end": Alias("end_period"),"TraderPopulation.widen": Alias("widen_range"),"TraderPopulation.forms": Alias("compile_strategies"),"TraderPopulation.remember": Alias("restore_memories"),},
     "models.market.order_book": {"Meeting": Alias("Match")},
     "models.market.results": {
         "Benchmark.mean_price": Wrapper("market:mean_price", "Results.outcomes()['equilibrium_price']"),
@@ -161,12 +164,13 @@ NAMES: dict[str, dict[str, Entry]] = {
             for name in ("due", "price", "surplus")
         },
     },
-    # `floor.Floor` is another class: the base of `Session`
     "models.market.scenario": {
         "MarketScenario.everybody": Alias("build_all_to_all_network"),
         "MarketScenario.own_strategies": Alias("find_individual_strategies"),
+        "MarketScenarioLike": Alias("MarketScenario"),
     },
-    "models.market.session": {"Floor": Alias("Session")},
+    # `floor.Floor` is another class: a base of `Session`
+    "models.market.session": {"Floor": Alias("Session"), "Session.forms": Alias("compile_strategies"), "Session.minds": Alias("population"), "Session.play": Alias("run_compiled_period"),},
     "models.market.setup": {"seated": Alias("seat_traders_and_name_nodes")},
     "models.market.strategies": {"assigned": Alias("assign_strategies")},
     "models.matching.balanced": {"offers": Keywords({"told": "claimed"})},

@@ -29,7 +29,7 @@ from ..deals.deal import Deal
 from ..deals.frame import build_deal_columns
 from ..declarations import Theory
 from ..market import batch
-from ..market.acting import ActingSession, PeriodModel
+from ..market.acting import ActingSession
 from ..market.community import Community
 from ..market.frame import DEAL_OUTCOMES, OFFER_OUTCOMES, build_offer_columns, build_transaction_columns
 from ..market.judge import PROPERTIES, Account, check_deals, judge, select_honoured_deals
@@ -112,7 +112,7 @@ class Market(DealingModel[MarketScenario]):
         "offers": OFFER_OUTCOMES,
     }
 
-    stage: DealStage[PeriodModel] | None
+    stage: "DealStage[Market] | None"
 
     def setup(self) -> None:
         """Build supply, demand and the network, and place the traders."""
@@ -218,6 +218,7 @@ class Market(DealingModel[MarketScenario]):
         self.running = self.clock < self.scenario.periods
 
     def _run_trading_period(self) -> None:
+        """Open a period, let the institution trade, and close it. `market/session.py` explains these stages."""
         periods = self._periods
         finished = periods.forgotten.periods + len(self.closes)
         if finished - periods.summed.periods == STRETCH:
@@ -226,7 +227,7 @@ class Market(DealingModel[MarketScenario]):
                 self.gains(), checked, keeps_steps=Detail.STEPS in self.record
             )
 
-        if self.session.period == finished:
+        if self.session.period == finished:  # otherwise, `upcoming_units` has opened it
             self._open_period()
         self._rules.trade(self.session)
         if self.community is not None:
@@ -235,6 +236,7 @@ class Market(DealingModel[MarketScenario]):
         periods.close()
 
     def _open_period(self) -> None:
+        """Apply new values and costs, if there are any, and start the next period."""
         if self._periods.changes:
             schedules = self.schedules.at(self.session.period + 1)
             if schedules is not self._periods.schedules:

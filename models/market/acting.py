@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 from math import isfinite, nan
 from numbers import Real
-from typing import Any, Protocol, cast
+from typing import TYPE_CHECKING, Any, cast
 
 import numpy as np
 
@@ -16,9 +16,14 @@ from ...agents.trader import Buyer, Seller
 from ...core.errors import InputError, NoEffectWarning, quote_value
 from ..deals.deal import Catch, new_tuple
 from ..networks.network import Network
-from .session import Amounts, Match, Session, Values
+from .back_office import Match
+from .inventory import Amounts
+from .session import Session, Values
 
-__all__ = ["ActingSession", "PeriodModel", "wrong_side"]
+if TYPE_CHECKING:
+    from ..catalogue.market import Market
+
+__all__ = ["ActingSession", "wrong_side"]
 
 
 def wrong_side(kind: type) -> InputError:
@@ -29,17 +34,10 @@ def wrong_side(kind: type) -> InputError:
     )
 
 
-class _PeriodScenario(ConductScenario, Protocol):
-    @property
-    def held_periods(self) -> int: ...
 
 
-class PeriodModel(StageModel, Protocol):
-    """A model that holds a known number of trading periods."""
 
-    @property
-    def scenario(self) -> _PeriodScenario:
-        """The model's parameters."""
+
 
 
 class ActingSession(Session):
@@ -55,7 +53,7 @@ class ActingSession(Session):
 
     def __init__(
         self,
-        stage: DealStage[PeriodModel],
+        stage: "DealStage[Market]",
         network: Network,
         *,
         traders: list[Any],
@@ -63,7 +61,9 @@ class ActingSession(Session):
         **settings: Any,
     ) -> None:
         self.stage = stage
-        self._mind = cast("Any", _AgentsMind(self))  # it has all that `Minds` needs of a `Trader`
+        
+        # The agents count as one more strategy. It has all that the population needs of a `Trader`.
+        self._mind = cast("Any", _AgentsMind(self))
         types = types.copy()
         types[[*stage.followers]] = len(traders)
         super().__init__(network, traders=[*traders, self._mind], types=types, **settings)
@@ -71,6 +71,7 @@ class ActingSession(Session):
             if isinstance(agent, Seller if self.buys[agent.node] else Buyer):
                 raise wrong_side(type(agent))
         self.steered.update(node for node, liar in stage.liars.items() if liar.defines("name_price"))
+
         self.names: Sequence[int] = range(len(self.buys))
         self.choosers = {agent.node for agent in stage.everybody if agent.defines("deals_with")}
         self._answers: dict[tuple[int, int], bool] = {}  # by node and by the name of its partner
@@ -78,19 +79,21 @@ class ActingSession(Session):
         self._remembering = [
             [agent for agent in stage.at(node) if agent.defines("remember_deal")] for node in self.names
         ]
+
         self._prices = _Prices()  # of all deals
         self.heard = {node: self._prices if self.public else _Prices() for node in stage.followers}
 
     def endow(self, worths: Amounts, signals: Amounts = ()) -> None:
-        self._known = signals or worths  # with common values, a trader does not know the true value
+        self._known_worths = signals or worths  # with common values, a trader does not know the true value
         super().endow(worths, signals)
 
     def refused_by(self, node: int) -> set[int]:
         """Return the names of the partners that a node's agents refuse. They are asked once a period for each name."""
-        names, answers = [self.names[partner] for partner in self.opposite[node]], self._answers
-        agents = self.stage.at(node)
-        for name in (name for name in names if (node, name) not in answers):
-            answers[node, name] = all(call(agent, "deals_with", name, otherwise=True) for agent in agents)
+        names = [self.names[partner] for partner in self.opposite[node]]
+        agents, answers = self.stage.at(node), self._answers
+        for name in names:
+            if (node, name) not in answers:
+                answers[node, name] = all(call(agent, "deals_with", name, otherwise=True) for agent in agents)
         return {name for name in names if not answers[node, name]}
 
     def close(self) -> None:
@@ -98,16 +101,25 @@ class ActingSession(Session):
         self._answers.clear()
         for agent in self._stepping:
             self.stage.call(agent, type(agent).step)
+
         if self.period == self.stage.model.scenario.held_periods:
             self.stage.check_names()
-            for kind in (kind for kind, has_quoted in self._mind.has_quoted.items() if not has_quoted):
+            self._warn_of_silent_classes()
+
+    def _warn_of_silent_classes(self) -> None:
+        for kind, has_quoted in self._mind.has_quoted.items():
+            if not has_quoted:
                 sentence = f"{kind.__name__}.name_price never returned a price; return an amount of money"
                 self.stage.names.tell(sentence, NoEffectWarning)
 
-    def _known_deal(self, node: int, partner: int, price: float, broken: Sequence[int] = ()) -> KnownDeal:
+    def _describe_deal(self, node: int, partner: int, price: float, broken: Sequence[int] = ()) -> KnownDeal:
         """Return the sale of a trader's next unit as this trader knows it."""
-        name, paid, tax = self.names[partner], self.accounts.amount(price), self.interventions.tax
-        worth, broke = self._known[node][self._traded[node]], (node in broken, partner in broken)
+        name = self.names[partner]
+        paid = self.accounts.amount(price)
+        tax = self.interventions.tax
+        worth = self._known_worths[node][self._units_traded[node]]
+        broke = node in broken, partner in broken
+
         deal = sold(name, paid, worth, broke, buys=self._buys[node], escrow=self.escrow, tax=tax)
         if not self.deposit:
             return deal
@@ -115,19 +127,19 @@ class ActingSession(Session):
             deposit=self.deposit, stake=self.stake(node, partner), fines=self.accounts.fined(node)
         )
 
-    def _payment(self, node: int, partner: int, price: float) -> KnownDeal:
+    def _describe_payment(self, node: int, partner: int, price: float) -> KnownDeal:
         """Return the payment of a losing bidder as one side knows it."""
         paid = self.accounts.amount(price)
         gain = -paid if self._buys[node] else paid
         deal = KnownDeal(self.names[partner], {"price": paid}, gain, ending="paid")
-        return deal._replace(
-            deposit=self.deposit, fines=self.accounts.fined(node)
-        )  # nobody accuses for a payment
+        # there is no stake, because nobody accuses for a payment
+        return deal._replace(deposit=self.deposit, fines=self.accounts.fined(node))
 
-    def _breaches(self, node: int, partner: int, price: float, *, gets_unit: bool = True) -> bool:
-        refuses = super()._breaches(node, partner, price, gets_unit=gets_unit)
+    def _refuses_deal(self, node: int, partner: int, price: float, *, gets_unit: bool = True) -> bool:
+        refuses = super()._refuses_deal(node, partner, price, gets_unit=gets_unit)
         if node in self.stage.liars:
-            deal = (self._known_deal if gets_unit else self._payment)(node, partner, price)
+            describe = self._describe_deal if gets_unit else self._describe_payment
+            deal = describe(node, partner, price)
             if not call(self.stage.liars[node], "honours", deal, otherwise=True):
                 self._catch(node, Catch.SETTLEMENT)
                 return True
@@ -138,37 +150,42 @@ class ActingSession(Session):
         super().pay(buyer, seller, price)
         if not price:
             return
+
+        is_refused = len(self.payments) == before
         for node, partner in ((buyer, seller), (seller, buyer)):
-            payment = self._payment(node, partner, price)
-            if len(self.payments) == before:
+            payment = self._describe_payment(node, partner, price)
+            if is_refused:
                 payment = payment._replace(gain=0.0, ending="breached", cheated=node == seller)
             for agent in self._remembering[node]:
                 self.stage.call(agent, type(agent).remember_deal, payment)
 
-    def _record(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
+    def _settle_deal(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
+        # The agents hear of the deal first, because settlement moves on to their next units.
         for node, partner in ((buyer, seller), (seller, buyer)):
             for agent in self._remembering[node]:
                 self.stage.call(
-                    agent, type(agent).remember_deal, self._known_deal(node, partner, price, broken)
+                    agent, type(agent).remember_deal, self._describe_deal(node, partner, price, broken)
                 )
-        super()._record(buyer, seller, price, at, broken)
+        super()._settle_deal(buyer, seller, price, at, broken)
+
         if self.public:
             self._prices._amounts.append(self.deals[-1].outcome)
             return
         for node in self.heard.keys() & {*self._hearers[buyer], *self._hearers[seller]}:
             self.heard[node]._amounts.append(self.deals[-1].outcome)
 
-    def _record_kept(self, matches: Iterable[Match]) -> None:
+    def _settle_safe_deals(self, matches: Iterable[Match]) -> None:
         if self.public and self.escrow and not self.deposit:
-            super()._record_kept(self._told_first(matches))
+            super()._settle_safe_deals(self._report_matches(matches))
         else:
             for buyer, seller, price in matches:
                 self.deal(buyer, seller, price, makers=())
 
-    def _told_first(self, matches: Iterable[Match]) -> Iterator[Match]:
-        """Yield each match after its agents have heard of it. This is a shortcut for the usual case of `_record`."""
-        ask, names, known, traded = self.stage.call, self.names, self._known, self._traded
+    def _report_matches(self, matches: Iterable[Match]) -> Iterator[Match]:
+        """Yield each match after its agents have heard of it. This is a shortcut for `_settle_deal`."""
+        ask, names, known, traded = self.stage.call, self.names, self._known_worths, self._units_traded
         remembering, tax, amount = self._remembering, self.interventions.tax, cache(self.accounts.amount)
+
         for match in matches:
             buyer, seller, price = match
             paid = amount(price)
@@ -223,25 +240,32 @@ class _AgentsMind:
         return self
 
     def prices(self, asked: Asked) -> Values:
-        session, named = self._session, []
+        session = self._session
         stage, amount, has_book = session.stage, session.accounts.amount, session.book is not None
         low, high, period = amount(asked.low), amount(asked.high), session.period
         agents, heard, deposit, has_quoted = stage.followers, session.heard, session.deposit, self.has_quoted
+
         if (key := asked.limits.tobytes()) != self._limits:  # most periods repeat the previous request
             self._limits, self._values = key, [*map(amount, asked.limits.tolist())]
+
+        named = []
         for node, buys, value in zip(asked.parties.tolist(), asked.buys.tolist(), self._values, strict=True):
             if value != value:  # NaN: no units are left
                 named.append(nan)
                 continue
-            kind = type(agent := agents[node])
+
+            agent = agents[node]
+            kind = type(agent)
             best = session.best_quote(node) if has_book else None
             fines = session.accounts.fined(node) if deposit else 0.0
             turn = new_tuple(MarketTurn, (value, buys, low, high, best, heard[node], period, fines))
+
             price = stage.call(agent, kind.name_price, turn)
             if not (type(price) is float and isfinite(price)):
                 _check_price(kind, price)
             has_quoted[kind] = price is not None or has_quoted.get(kind, False)
             named.append(price)
+
         ticks = np.array(named, dtype=float) / session.tick  # None becomes NaN
         # each price is its own limit: it is rounded in the agent's favour, but a loss is not corrected
         limits = ticks + np.where(asked.buys, ROUNDING, -ROUNDING)

@@ -3,18 +3,22 @@
 If a market has few traders, the auction itself takes less time than the creation of a Mesa model, the checks of the
 deals and the results. A compiled loop therefore runs all markets, and the deals of all runs are checked at once on
 arrays. Each run uses its own random numbers, so its results are exactly those of a single run.
+
+`run_columns` is the entry. It draws the units of all runs, holds the auctions, checks the deals, and compares them with
+the equilibria. If one of these stages finds something that only a `Session` can handle, the result is None, and the
+model simulates the runs one by one. In the shapes of arrays, n counts the traders, and u the most units of a trader.
 """
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from math import inf, nan
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.market.stream import begin, read, write
-from ...agents.market.traders import Seats, Trader
+from ...agents.market.traders import Form, Seats, Trader
 from ...core.compiled import expect_work, is_worthwhile
 from ...core.loop_cache import Loops
 from ..networks.built import build
@@ -32,7 +36,7 @@ from .theft import NO_THEFT
 from .ticks import digits, limits, padded, permitted
 from .valuations import Valuation
 
-__all__ = ["Runs", "fits", "has_room", "play", "run_columns"]
+__all__ = ["Runs", "can_run_together", "has_room", "simulate_runs", "run_columns"]
 
 Values = NDArray[np.float64]
 Pairs = list[tuple[int, ...]]
@@ -60,7 +64,8 @@ class Runs:
 
     def outcomes(self) -> dict[str, Any]:
         """Return the columns of the frame `runs`, except the verdict. A column has one value, or one for each run."""
-        gained, due = self.results.gained, self.results.benchmark.due[:, 0]
+        gained = self.results.gained
+        due = self.results.benchmark.due.squeeze(axis=1)  # in one period, (runs, n)
         _, periods, n = gained.shape
         return {
             "nodes": n,
@@ -95,19 +100,39 @@ class Runs:
         ]
 
 
+class _CompiledTraders(NamedTuple):
+    """The strategies of both sides, with their memories and random numbers. The first axis of each array is the run."""
+
+    buying: Form
+    selling: Form
+    buyer_memories: Values
+    seller_memories: Values
+    coins: NDArray[np.uint64]
+
+
+class _Tape(NamedTuple):
+    """What the compiled loop has recorded."""
+
+    deals: Values  # (runs, periods, most deals, fields); `loops.period` lists the fields
+    deal_counts: NDArray[np.intp]  # (runs, periods); later rows of `deals` are undefined
+    shout_counts: NDArray[np.intp]  # (runs, periods)
+
+
 def run_columns(
     scenario: MarketScenario, seeds: Sequence[Seed], record: Collection[str]
 ) -> RunColumns | None:
     """Return the columns of a scenario's runs, or None if they cannot be simulated together."""
-    if not (len(seeds) > 1 and fits(scenario, len(seeds), record)):
+    if not (len(seeds) > 1 and can_run_together(scenario, len(seeds), record)):
         return None
     first = build(scenario.valuation, seeds[0].stream(Purpose.INITIAL))
     if not has_room(first, len(seeds) * scenario.periods):
         return None
+
     scenario.check_schedules(first)
-    runs = play(scenario, first, seeds)
+    runs = simulate_runs(scenario, first, seeds)
     if runs is None:
         return None
+
     steps = runs.results.step_columns()
     judged = runs.judge(steps, scenario.periods, scenario.tolerance)
     outcomes = {"steps": steps["step"].shape[1] - 1, **runs.outcomes()}
@@ -117,7 +142,7 @@ def run_columns(
     return RunColumns(columns, steps if Detail.STEPS in record else {})
 
 
-def fits(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:
+def can_run_together(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:
     """Return whether runs of a scenario can be simulated together, and whether this saves time."""
     is_plain = (
         type(scenario.institution) is ContinuousDoubleAuction
@@ -127,11 +152,12 @@ def fits(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:
         and not scenario.valuation.redraws
         and scenario.parties is None
         and not scenario.agent_classes
-        and all(type(each).facing is Trader.facing and not each.needs_briefing for each in scenario.sides)
+        and all(type(strategy).facing is Trader.facing and not strategy.needs_briefing for strategy in scenario.sides)
         and not set(record) - {Detail.STEPS}
     )
     if not is_plain:
         return False
+
     expect_work(runs * scenario.estimate_loop_savings()[Loops.MARKETS], Loops.MARKETS)
     return is_worthwhile(0, Loops.MARKETS)  # without a batch, each period counts its own time
 
@@ -141,68 +167,98 @@ def has_room(schedules: Schedules, periods: int) -> bool:
     return (len(schedules.demand) + len(schedules.supply)) * periods <= _MOST_UNITS
 
 
-def play(scenario: MarketScenario, first: Schedules, seeds: Sequence[Seed]) -> Runs | None:
+def simulate_runs(scenario: MarketScenario, first: Schedules, seeds: Sequence[Seed]) -> Runs | None:
     """Run a scenario once for each seed. `first` is the supply and demand of the first run.
 
     Return None if the runs cannot be simulated together, or if a deal was not valid. Single runs then show what
     happened.
     """
-    from .loops import Rules, markets
-
     if first.signals or first.shocks:
         return None
     if any(seed.number >= 2**64 or seed.replicate >= 2**32 for seed in seeds):  # see `begin`
         return None
-    tick, buys = scenario.tick, np.arange(first.n) < first.buyers
-    worths = _worths(scenario.valuation, first, buys, seeds)
+
+    tick = scenario.tick
+    buys = np.arange(first.n) < first.buyers
+    worths = _draw_worths(scenario.valuation, first, buys, seeds)  # (runs, n, u + 1)
     if worths is None:
         return None
-    claims, prices = limits(worths, buys, tick), permitted(first.low, first.high, tick)
-    drawn = _prepare_traders(scenario.sides, Seats(buys, *prices), seeds)
-    if drawn is None:
+
+    claims = limits(worths, buys, tick)
+    price_range = permitted(first.low, first.high, tick)
+    most_deals = min(len(first.demand), len(first.supply))
+    tape = _hold_auctions(scenario, Seats(buys, *price_range), claims, seeds, most_deals)
+    if tape is None:
         return None
-    functions, memories, turns, coins = drawn
-    rules = Rules(
-        *functions,
-        is_shared=scenario.sides[0] == scenario.sides[1],
-        learns=any(each.learns for each in scenario.sides),
-        clear=cast("ContinuousDoubleAuction", scenario.institution).clear,
+
+    deals = _Deals(tape, worths, buys, tick)
+    if not deals.are_valid(claims, price_range, scenario.sides):
+        return None
+
+    revenue_in_ticks = np.bincount(deals.run, weights=deals.ticks, minlength=len(seeds))
+    results = Results(
+        paid=deals.paid,
+        trades=tape.deal_counts,
+        gained=deals.accumulate_gains(),
+        benchmark=_find_equilibria(worths, buys, first.low, first.high),
+        shouted=tape.shout_counts.sum(axis=1),
+        revenue=np.round(revenue_in_ticks * tick, digits(tick)),
+        early=early_periods(scenario.held_periods),
         buys=buys,
-        low=prices[0],
-        high=prices[1],
-        most=scenario.shouts,
-        block=BLOCK,
     )
-    most = min(len(first.demand), len(first.supply))  # deals in a period
-    made = np.empty((len(seeds), scenario.held_periods, most, 6))
-    counts = markets(rules, *memories, claims, turns, coins, made)
-    deals = _Deals(made, counts[:, :, 1], worths, buys, tick)
-    if not deals.are_valid(claims, prices, [each.is_constrained for each in scenario.sides]):
+    pairs = _find_gainful_pairs(worths, deals.count_last_units(), buys, tick)
+    return Runs(results, pairs, deals.find_first_losses())
+
+
+def _hold_auctions(
+    scenario: MarketScenario, seats: Seats, claims: Values, seeds: Sequence[Seed], most_deals: int
+) -> _Tape | None:
+    """Hold all periods of all runs, with room for `most_deals` in a period. Return None without compiled traders."""
+    from . import loops
+
+    traders = _compile_traders(scenario.sides, seats, seeds)
+    if traders is None:
         return None
-    demand = np.sort(_units(worths[:, buys], -inf))[:, ::-1]
-    low, high, quantity, _, surplus = crossings(
-        demand, np.sort(_units(worths[:, ~buys], inf)), first.low, first.high
+
+    buying, selling = scenario.sides
+    rules = loops.Rules(
+        quote_bid=traders.buying.quote, hear_bid=traders.buying.hear,
+        quote_ask=traders.selling.quote, hear_ask=traders.selling.hear,
+        is_shared=buying == selling, learns=buying.learns or selling.learns,
+        clear=cast("ContinuousDoubleAuction", scenario.institution).clear,
+        buys=seats.buys, low=seats.low, high=seats.high, most=scenario.shouts, block=BLOCK,
     )
-    price = (low + high) / 2
-    due = all_dues(worths, buys, price)[:, None]
-    left = np.take_along_axis(worths, deals.traded()[:, :, None], axis=2)[:, :, 0]
-    return Runs(
-        Results(
-            deals.paid,
-            counts[:, :, 1],
-            deals.gained(),
-            Benchmark(due, price[:, None], quantity[:, None], surplus[:, None], surplus[:, None]),
-            counts[:, :, 0].sum(axis=1),
-            np.round(np.bincount(deals.run, deals.ticks, len(seeds)) * tick, digits(tick)),
-            early=early_periods(scenario.held_periods),
-            buys=buys,
-        ),
-        (could_gain(worths[:, :, 0], buys, tick), could_gain(left, buys, tick)),
-        deals.losses(),
+
+    turns = _start_streams(seeds, Purpose.SCHEDULE, 1)
+    deals = np.empty((len(seeds), scenario.held_periods, most_deals, loops.DEAL_FIELDS))
+    counts = loops.markets(rules, traders.buyer_memories, traders.seller_memories, claims, turns, traders.coins, deals)
+    shout_counts, deal_counts = np.moveaxis(counts, -1, 0)
+    return _Tape(deals, deal_counts, shout_counts)
+
+
+def _find_equilibria(worths: Values, buys: NDArray[np.bool_], low: float, high: float) -> Benchmark:
+    """Return the competitive equilibrium of each run, for prices from `low` to `high`."""
+    # missing units get a value or cost at which they never trade
+    demand = np.sort(_pool_units(worths[:, buys], -inf))[:, ::-1]
+    supply = np.sort(_pool_units(worths[:, ~buys], inf))
+    lowest, highest, quantity, _, surplus = crossings(demand, supply, low, high)
+    price = (lowest + highest) / 2
+
+    # all periods have the same equilibrium, so their axis has length 1
+    return Benchmark(
+        due=all_dues(worths, buys, price)[:, None], price=price[:, None], quantity=quantity[:, None],
+        surplus=surplus[:, None], greatest=surplus[:, None],
     )
 
 
-def _worths(
+def _find_gainful_pairs(worths: Values, traded: NDArray[np.intp], buys: NDArray[np.bool_], tick: float) -> tuple[Pairs, Pairs]:
+    """Return who could gain from a deal before and after a period. `traded` counts its units, (runs, n)."""
+    first_units = worths[:, :, 0]
+    next_units = np.take_along_axis(worths, traded[:, :, None], axis=2).squeeze(axis=2)
+    return could_gain(first_units, buys, tick), could_gain(next_units, buys, tick)
+
+
+def _draw_worths(
     valuation: Valuation, first: Schedules, buys: NDArray[np.bool_], seeds: Sequence[Seed]
 ) -> Values | None:
     """Return the values or costs of the units of each trader in the form of `padded`, (runs, n, u + 1).
@@ -212,21 +268,16 @@ def _worths(
     own = padded((*first.values, *first.costs))
     if not valuation.is_random:
         return np.repeat(own[None], len(seeds), axis=0)
-    if type(valuation).draw is Valuation.draw:
-        schedules = [first, *(valuation.build(seed.stream(Purpose.INITIAL)) for seed in seeds[1:])]
-        units = [padded((*each.values, *each.costs)) for each in schedules]
-        kinds = zip(schedules, units, strict=True)
-        alike = {(each.buyers, each.low, each.high, *one.shape) for each, one in kinds}
-        return (
-            np.stack(units)
-            if len(alike) == 1 and not any(each.signals or each.shocks for each in schedules)
-            else None
-        )
+    if type(valuation).draw is Valuation.draw:  # it cannot draw bare numbers, which is faster
+        later = [valuation.build(seed.stream(Purpose.INITIAL)) for seed in seeds[1:]]
+        return _stack_worths([first, *later])
+
     rng = np.random.default_rng()
     drawn: list[Any] = []
     for stream in _start_streams(seeds, Purpose.INITIAL, 1):
         write(stream, rng)
         drawn.append(valuation.draw(rng))
+
     # buyers start with the highest value, sellers with the lowest cost
     signs = np.where(buys, -1, 1)[:, None]
     ordered = np.sort(signs * np.stack(drawn)) * signs
@@ -235,7 +286,18 @@ def _worths(
     return worths if np.array_equal(worths[0], own, equal_nan=True) else None
 
 
-def _units(worths: Values, missing: float) -> Values:
+def _stack_worths(markets: Sequence[Schedules]) -> Values | None:
+    """Return the values or costs of several markets, (runs, n, u + 1); None if they differ in anything else."""
+    if any(market.signals or market.shocks for market in markets):
+        return None
+
+    worths = [padded((*market.values, *market.costs)) for market in markets]
+    shapes = {units.shape for units in worths}
+    settings = {(market.buyers, market.low, market.high) for market in markets}
+    return np.stack(worths) if len(shapes) == len(settings) == 1 else None
+
+
+def _pool_units(worths: Values, missing: float) -> Values:
     """Return the values or costs of the units of all traders, (runs, units)."""
     return np.where(np.isnan(worths), missing, worths).reshape(len(worths), -1)
 
@@ -245,33 +307,36 @@ def _start_streams(seeds: Sequence[Seed], purpose: Purpose, most: int) -> NDArra
     return begin([(seed.number, seed.replicate, purpose) for seed in seeds], most)
 
 
-def _prepare_traders(
-    sides: tuple[Trader, Trader], seats: Seats, seeds: Sequence[Seed]
-) -> tuple[tuple[Any, Any, Any, Any], tuple[Values, Values], Any, Any] | None:
-    """Return the functions of the traders for `Rules`, their memories, and the two streams of random numbers.
-
-    The memories and the streams have one entry for each run. Return None if the traders have no compiled forms.
-    """
+def _compile_traders(sides: tuple[Trader, Trader], seats: Seats, seeds: Sequence[Seed]) -> _CompiledTraders | None:
+    """Return the traders at the start of each run; None if the compiled loop cannot run their strategies."""
     buying, selling = sides
-    most = 2 * seats.n if buying.learns or selling.learns else 1
-    forms: list[Any] = []
+    draws_at_a_time = 2 * seats.n if buying.learns or selling.learns else 1  # see `Form.hear`
+
+    forms: list[Any] = []  # of both sides, for each run
     coins: Any = []
     for seed in seeds:
-        luck = seed.stream(Purpose.COIN)
-        mind: Any = buying.mind(seats, luck)
-        minds = mind, mind if selling == buying else selling.mind(seats, luck)
-        forms.append([each.form() if hasattr(each, "form") else None for each in minds])
+        rng = seed.stream(Purpose.COIN)
+        buyer_mind: Any = buying.mind(seats, rng)
+        seller_mind: Any = buyer_mind if selling == buying else selling.mind(seats, rng)
+        minds = buyer_mind, seller_mind
+        forms.append([mind.form() if hasattr(mind, "form") else None for mind in minds])
         if None in forms[-1] or any(map(follows_periods, minds)):
             return None
-        if minds == sides:  # traders without a state, which are the same in all runs
+
+        if minds == sides:  # a strategy without a state is its own mind, and is the same in all runs
             forms *= len(seeds)
-            coins = _start_streams(seeds, Purpose.COIN, most)
+            coins = _start_streams(seeds, Purpose.COIN, draws_at_a_time)
             break
-        coins.append(read(luck, most))
-    bid, ask = forms[0]
-    memories = np.stack([each[0].memory for each in forms]), np.stack([each[1].memory for each in forms])
-    turns = _start_streams(seeds, Purpose.SCHEDULE, 1)
-    return (bid.quote, bid.hear, ask.quote, ask.hear), memories, turns, np.asarray(coins)
+        coins.append(read(rng, draws_at_a_time))
+
+    buyer_forms, seller_forms = zip(*forms, strict=True)
+    return _CompiledTraders(
+        buying=buyer_forms[0],
+        selling=seller_forms[0],
+        buyer_memories=np.stack([form.memory for form in buyer_forms]),
+        seller_memories=np.stack([form.memory for form in seller_forms]),
+        coins=np.asarray(coins),
+    )
 
 
 class _Deals:
@@ -291,52 +356,64 @@ class _Deals:
         The gains of the buyers and of the sellers.
     """
 
-    def __init__(
-        self, made: Values, counts: NDArray[np.intp], worths: Values, buys: NDArray[np.bool_], tick: float
-    ) -> None:
-        is_made = np.arange(made.shape[2]) < counts[:, :, None]
+    def __init__(self, tape: _Tape, worths: Values, buys: NDArray[np.bool_], tick: float) -> None:
+        runs, periods, most_deals, _ = tape.deals.shape
+        self._shape = runs, periods, len(buys)
+        self._buys = buys
+        self._tick = tick
+
+        is_made = np.arange(most_deals) < tape.deal_counts[:, :, None]
         self.run, self.period, _ = np.nonzero(is_made)
-        taker, maker, self.ticks, _, taken, given = made[is_made].T
+        taker, maker, self.ticks, _, taker_unit, maker_unit = tape.deals[is_made].T
         taker_buys = buys[taker.astype(np.intp)]
         self.parties = np.where(taker_buys, [taker, maker], [maker, taker]).astype(np.intp)
-        self.units = np.where(taker_buys, [taken, given], [given, taken]).astype(np.intp)
-        different, places = np.unique(self.ticks, return_inverse=True)
-        places_of_decimals = digits(tick)
-        self.paid = np.array([round(each * tick, places_of_decimals) for each in different.tolist()])[places]
-        own = worths[self.run, self.parties, self.units]
-        self.gains = np.stack([own[0] - self.paid, self.paid - own[1]])
-        self._shape, self._buys, self._tick = (*counts.shape, len(buys)), buys, tick
+        self.units = np.where(taker_buys, [taker_unit, maker_unit], [maker_unit, taker_unit]).astype(np.intp)
 
-    def are_valid(self, claims: Values, prices: tuple[float, float], constrained: Sequence[bool]) -> bool:
+        # Single runs use Python's `round`, which can differ from numpy's. It is slow, so each price is rounded once.
+        distinct, places = np.unique(self.ticks, return_inverse=True)
+        decimals = digits(tick)
+        amounts = np.array([round(price * tick, decimals) for price in distinct.tolist()])
+        self.paid = amounts[places]
+
+        values, costs = worths[self.run, self.parties, self.units]
+        self.gains = np.stack([values - self.paid, self.paid - costs])
+
+    def are_valid(self, claims: Values, price_range: tuple[float, float], sides: tuple[Trader, Trader]) -> bool:
         """Return whether all deals have the property `validity` of `judge.PROPERTIES`."""
         buyer, seller = self.parties
         highest, lowest = claims[self.run, self.parties, self.units]  # NaN if a party had no units left
         valid = self._buys[buyer] & ~self._buys[seller] & ~np.isnan(highest) & ~np.isnan(lowest)
-        valid &= (self.ticks >= prices[0]) & (self.ticks <= prices[1])
-        if constrained[0]:
+
+        low, high = price_range
+        valid &= (self.ticks >= low) & (self.ticks <= high)
+
+        buying, selling = sides
+        if buying.is_constrained:
             valid &= self.ticks <= highest
-        if constrained[1]:
+        if selling.is_constrained:
             valid &= self.ticks >= lowest
         return bool(valid.all())
 
-    def gained(self) -> Values:
+    def accumulate_gains(self) -> Values:
         """Return the total gain of each trader at the end of each period, (runs, periods, n)."""
         runs, periods, n = self._shape
-        gained, total = np.empty(self._shape), np.zeros((runs, n))
+        gained = np.empty(self._shape)
+        total = np.zeros((runs, n))
         for period in range(periods):
             now = self.period == period
             np.add.at(total, (self.run[now], self.parties[:, now]), self.gains[:, now])
             gained[:, period] = total
         return gained
 
-    def traded(self) -> NDArray[np.intp]:
+    def count_last_units(self) -> NDArray[np.intp]:
         """Return the number of units that each trader traded in the last period, (runs, n)."""
         runs, periods, n = self._shape
-        traded, now = np.zeros((runs, n), dtype=np.intp), self.period == periods - 1
+        traded = np.zeros((runs, n), dtype=np.intp)
+        now = self.period == periods - 1
         np.add.at(traded, (self.run[now], self.parties[:, now]), 1)
         return traded
 
-    def losses(self) -> dict[int, tuple[int, int]]:
+    def find_first_losses(self) -> dict[int, tuple[int, int]]:
         """Return, for each run with losses, the period and the node of the first trader that made a loss."""
         lost = -self.gains > ROUNDING * self._tick
         found: dict[int, tuple[int, int]] = {}

@@ -15,7 +15,7 @@ from .interventions import Interventions
 __all__ = ["Floor"]
 
 
-class _Public(Mapping[int, float]):
+class _PublicQuote(Mapping[int, float]):
     """A price that all n traders hear, by listener. Unlike a dict, it needs no entry for each trader."""
 
     __slots__ = ("_n", "_price")
@@ -46,9 +46,6 @@ class Floor:
         The lowest and the highest permitted price, in ticks.
     reserve : float
         The lowest price of a deal, in ticks. Without a reserve price, it equals `low`.
-    limits : (n,) array
-        The claimed value or cost of each trader's next unit, in ticks; NaN if the trader has no units left.
-        `Session.open` creates the array.
     period : int
         Number of the current period, from 1; 0 before the first period.
     opposite : list of lists
@@ -59,6 +56,7 @@ class Floor:
         The period, the number of earlier deals, the trader, the listener and the price of each offer, if recorded.
     """
 
+    # The other parts of the session set these attributes.
     limits: NDArray[np.float64]
     deals: list[Deal]
 
@@ -74,52 +72,66 @@ class Floor:
         lies: np.random.Generator,
         catch: Callable[[int, Catch], None],
     ) -> None:
-        self.network, self.public, self.buys, self.interventions = network, public, buys, interventions
+        self.network = network
+        self.public = public
+        self.buys = buys
+        self._audiences, self.opposite = self._list_audiences_and_partners()
+        self.reach = self.opposite  # the same object, until somebody refuses a partner
+        self._cached_hearers = self._audiences
+
+        self.interventions = interventions
         low, high, self.tick = prices
-        self._permit(low, high)
+        self._set_price_range(low, high)
+
         self._traitors = frozenset(traitors.tolist())
-        self._honest = np.ones(len(buys), dtype=bool)
-        self._honest[traitors] = False
-        self._conduct, self._lies, self._catch = conduct, lies, catch
+        self._is_honest = np.ones(len(buys), dtype=bool)
+        self._is_honest[traitors] = False
+        self._conduct = conduct
         self.conducts = map_nodes_to_conducts(conduct, traitors)
+        self._conduct_rng = lies
+        self._catch = catch
         self._is_whispered = not public or (bool(self._traitors) and conduct.quotes)
+
         self.period = 0
         self.offers: list[tuple[int, int, int, int, float]] | None = None
-        self._first: dict[int, float] = {}
-        self._told: dict[int, Mapping[int, float]] = {}
-        self._around, self.opposite = self._who_hears()
-        self.reach, self._hearing = self.opposite, self._around
+        self._opening_prices: dict[int, float] = {}  # by traitor
+        self._latest_quotes: dict[int, Mapping[int, float]] = {}  # by speaker and listener
 
-    def _permit(self, low: float, high: float) -> None:
+    def _set_price_range(self, low: float, high: float) -> None:
         """Set the permitted prices, given the range of the valuation in money."""
         self.low, self.reserve, self.high = self.interventions.prices(low, high, self.tick)
-        self._believed = low, high
+        self._valuation_range = low, high
 
-    def _who_hears(self) -> tuple[list[list[int]], list[list[int]]]:
+    def _list_audiences_and_partners(self) -> tuple[list[list[int]], list[list[int]]]:
         """Return two lists for each trader: who sees its quotes (including itself), and with whom it can deal."""
-        if self.public:
-            everybody = list(range(len(self.buys)))
-            sides = [np.flatnonzero(self.buys == side).tolist() for side in (True, False)]
-            return [everybody] * len(everybody), [sides[int(buys)] for buys in self.buys.tolist()]
-        near = [self.network.neighbours(node).tolist() for node in range(self.network.n)]
-        return (
-            [[node, *each] for node, each in enumerate(near)],
-            [[one for one in each if self.buys[one] != self.buys[node]] for node, each in enumerate(near)],
-        )
+        buys = self.buys.tolist()
+        if self.public:  # the traders share their lists, which would otherwise need n * n entries
+            everybody = list(range(len(buys)))
+            buyers = np.flatnonzero(self.buys).tolist()
+            sellers = np.flatnonzero(~self.buys).tolist()
+            return [everybody] * len(buys), [sellers if is_buyer else buyers for is_buyer in buys]
+
+        audiences, partners = [], []
+        for node in range(self.network.n):
+            neighbours = self.network.neighbours(node).tolist()
+            audiences.append([node, *neighbours])
+            partners.append([other for other in neighbours if buys[other] != buys[node]])
+        return audiences, partners
 
     def restrict(self, reach: list[list[int]]) -> None:
         """Let traders deal only with these partners. Those who refuse each other do not see each other's quotes."""
         if reach != self.reach:
-            self.reach, self._hearing = reach, []
+            self.reach = reach
+            self._cached_hearers = []
 
     @property
     def _hearers(self) -> list[list[int]]:
         """For each trader, who sees its quotes. Sealed orders need no such lists, so they are made on demand."""
-        if not self._hearing:
-            for around, opposite, reach in zip(self._around, self.opposite, self.reach, strict=True):
+        if not self._cached_hearers:
+            for audience, opposite, reach in zip(self._audiences, self.opposite, self.reach, strict=True):
                 refused = len(reach) < len(opposite) and set(opposite).difference(reach)
-                self._hearing.append([each for each in around if each not in refused] if refused else around)
-        return self._hearing
+                self._cached_hearers.append([hearer for hearer in audience if hearer not in refused] if refused else audience)
+        return self._cached_hearers
 
     def lies(self, node: int) -> bool:
         """Return whether a trader may quote false prices."""
@@ -148,42 +160,46 @@ class Floor:
         aloud
             Whether listeners can compare the prices that they hear.
         """
-        if price != price:
+        if price != price:  # NaN: no quote
             return {}
         if self.offers is not None and not self.lies(node):
             self.note([node], [price])
         if not self.is_whispered:
-            return _Public(len(self.buys), price)
+            return _PublicQuote(len(self.buys), price)
+
         if not self.lies(node):
             quotes: Mapping[int, float] = dict.fromkeys(self._hearers[node], price)
         else:
             listeners = self.reach[node]
-            prices = self._quoted(node, price, listeners)
-            quotes = {each: one for each, one in zip(listeners, prices, strict=True) if one == one}
+            prices = self._falsify_quote(node, price, listeners)
+            quotes = {listener: lie for listener, lie in zip(listeners, prices, strict=True) if not isnan(lie)}
             if self.offers is not None:
                 for listener in quotes:
                     self.note([node], [quotes[listener]], listener)
-            if aloud and self._differ(quotes):
+            if aloud and self._can_expose_lie(quotes):
                 self._catch(node, Catch.COMPARISON)
-        self._told[node] = quotes
+
+        self._latest_quotes[node] = quotes
         return quotes
 
     def seal(self, node: int, price: float) -> float:
         """Return the price that a trader submits to an auctioneer in a sealed order; NaN if it submits no order."""
-        order = self._quoted(node, price, [node])[0] if self.lies(node) and price == price else price
+        order = self._falsify_quote(node, price, [node])[0] if self.lies(node) and not isnan(price) else price
         if self.offers is not None:
             self.note([node], [order])
         return order
 
-    def _quoted(self, node: int, price: float, listeners: list[int]) -> list[float]:
+    def _falsify_quote(self, node: int, price: float, listeners: list[int]) -> list[float]:
         """Return the prices that a traitor's conduct quotes instead of `price`, one for each listener, in ticks."""
         count = len(listeners)
         if not count:
             return []
-        limits = self.limits[self._honest & ~np.isnan(self.limits)] * self.tick
+
+        # A conduct sees amounts of money, and takes the limit prices for the opinions of the traders.
+        limits = self.limits[self._is_honest & ~np.isnan(self.limits)] * self.tick
         conduct = self.conducts[node]
-        low, high = self._believed
-        opening = self._first.setdefault(node, price)
+        low, high = self._valuation_range
+        opening = self._opening_prices.setdefault(node, price)
         heard = np.nan_to_num(self.limits[listeners] * self.tick, nan=low)
         view = View(
             step=self.period,
@@ -196,8 +212,10 @@ class Floor:
             honest_high=np.full(count, limits.max(initial=low)),
             honest_mean=np.full(count, limits.mean() if len(limits) else (low + high) / 2),
             turn=np.linspace(0, 1, count) if count > 1 else np.zeros(1),
-            luck=self._lies.random(count) if conduct.needs_luck else np.zeros(count),
+            luck=self._conduct_rng.random(count) if conduct.needs_luck else np.zeros(count),
         )
+
+        # Even a lie must be a permitted price.
         quoted = np.round(np.clip(conduct.quote(view), low, high) / self.tick)
         quoted = np.clip(quoted, self.low if self.buys[node] else self.reserve, self.high)
         if np.isnan(quoted).all():
@@ -205,12 +223,12 @@ class Floor:
         quotes: list[float] = quoted.tolist()
         return quotes
 
-    def _differ(self, quotes: Mapping[int, float]) -> bool:
+    def _can_expose_lie(self, quotes: Mapping[int, float]) -> bool:
         """Return whether two listeners who can talk to each other received different prices."""
         if self.public:
             return len(set(quotes.values())) > 1
         return any(
             other in quotes and quotes[other] != price
-            for each, price in quotes.items()
-            for other in self._around[each]
+            for listener, price in quotes.items()
+            for other in self._audiences[listener]
         )

@@ -1,5 +1,8 @@
 """Conducts that cannot act in a market, because of its values, strategies, institution or reputation system."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 from collections.abc import Iterator
 from math import inf
 
@@ -19,17 +22,19 @@ from ..networks.built import build
 from .institutions import Auction
 from .institutions.call_auction import CallAuction
 from .institutions.english import English
-from .interface import MarketScenarioLike
 from .supply_demand import Schedules, Units
+
+if TYPE_CHECKING:
+    from .scenario import MarketScenario
 
 __all__ = ["hinders", "idle_defences", "largest_ring"]
 
 
-def hinders(scenario: MarketScenarioLike, conduct: Conduct) -> str:
+def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
     """Return why a single conduct cannot act in any run, with a fix; empty if it can act."""
     only_claims = conduct.defines("claim") and not conduct.quotes and not conduct.defines("honours")
     if only_claims and all(
-        type(each) is ZeroIntelligence and not each.constrained for each in scenario.used_strategies
+        type(strategy) is ZeroIntelligence and not strategy.constrained for strategy in scenario.used_strategies
     ):
         return "it changes values and costs, which traders without a constraint ignore; use conduct=extreme"
     if isinstance(conduct, Misreport) and scenario.placement.is_fixed:
@@ -49,19 +54,19 @@ def hinders(scenario: MarketScenarioLike, conduct: Conduct) -> str:
     return ""
 
 
-def idle_defences(scenario: MarketScenarioLike) -> Iterator[str]:
+def idle_defences(scenario: MarketScenario) -> Iterator[str]:
     """Yield a sentence for each defence without an attack, and for each attack on a defence that is not there."""
     rule, singles = scenario.reputation, scenario.conduct.singles
     active = singles if scenario.traitors else ()
-    breaks = any(each.defines("honours") or each.defines("keeps") or each.needs_briefing for each in active)
+    breaks = any(conduct.defines("honours") or conduct.defines("keeps") or conduct.needs_briefing for conduct in active)
     if not (scenario.accidents or breaks):
         fix = "add traitors with conduct=breach, or accidents"
         if not scenario.escrow:
             yield f"escrow has no effect if nobody breaks a deal; {fix}"
         is_known = scenario.remembers and is_of_accord(type(rule))  # a user's rule can refuse for any reason
-        if is_known and not any(each.defines("accuses") for each in active):
+        if is_known and not any(conduct.defines("accuses") for conduct in active):
             yield f"reputation has no effect if nobody breaks a deal; {fix}"
-    if not rule.takes_accusations and any(isinstance(each, Slander) for each in singles):
+    if not rule.takes_accusations and any(isinstance(conduct, Slander) for conduct in singles):
         yield "conduct=slander has no effect without accusations; use reputation=accusers or conduct=breach"
     is_unlimited = isinstance(rule, Accusers) and rule.quota is None
     for option in ("prey", "careful", "defenceless", "drain"):
@@ -75,11 +80,11 @@ def idle_defences(scenario: MarketScenarioLike) -> Iterator[str]:
     if not (scenario.gang or scenario.remembers or scenario.conduct.schemes):
         yield "gang has no effect if traitors choose no partners and nobody remembers; add a reputation, or omit gang"
     remembers = scenario.remembers or scenario.agent_classes
-    if not remembers and any(isinstance(each, Breach) and each.rename is not None for each in singles):
+    if not remembers and any(isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles):
         yield "rename has no effect if traders remember nothing; use reputation=own, or omit rename"
 
 
-def largest_ring(scenario: MarketScenarioLike) -> float:
+def largest_ring(scenario: MarketScenario) -> float:
     """Return the greatest number of units that the traitors on one side can have."""
     if _schedules(scenario).shocks:
         return inf
@@ -88,7 +93,7 @@ def largest_ring(scenario: MarketScenarioLike) -> float:
     )
 
 
-def _repeats_its_quote(scenario: MarketScenarioLike) -> bool:
+def _repeats_its_quote(scenario: MarketScenario) -> bool:
     """Return whether a traitor would always name the same price if it were honest."""
     institution, schedules = scenario.institution, _schedules(scenario)
     # each unit on sale has its own auction, and bidders in an English auction bid several times
@@ -98,27 +103,27 @@ def _repeats_its_quote(scenario: MarketScenarioLike) -> bool:
         and len(schedules.supply) == 1
     )
     quotes_once = scenario.periods == 1 and (is_one_lot or isinstance(institution, CallAuction))
-    is_constant = all(type(each) in (Truthful, Shaded) for each in scenario.used_strategies)
+    is_constant = all(type(strategy) in (Truthful, Shaded) for strategy in scenario.used_strategies)
     if schedules.shocks or scenario.valuation.redraws or not (is_constant or quotes_once):
         return False
     return all(len(units) == 1 for side in _possible_units(scenario) for units in side)
 
 
-def _possible_units(scenario: MarketScenarioLike) -> tuple[Units, Units]:
+def _possible_units(scenario: MarketScenario) -> tuple[Units, Units]:
     """Return the values of the buyers and the costs of the sellers that can be traitors, in all periods."""
     schedules = _schedules(scenario)
     nodes = None
     if scenario.topology is None and scenario.placement.is_fixed:  # on a network, traders get random nodes
         nodes = scenario.placement.fixed(scenario.build_all_to_all_network(schedules), scenario.traitors)
     values, costs = list[tuple[float, ...]](), list[tuple[float, ...]]()
-    for each in schedules.stages:
-        units = (*each.values, *each.costs)
-        for node in range(each.n) if nodes is None else nodes:
-            (values if node < each.buyers else costs).append(units[node])
+    for stage in schedules.stages:
+        units = (*stage.values, *stage.costs)
+        for node in range(stage.n) if nodes is None else nodes:
+            (values if node < stage.buyers else costs).append(units[node])
     return tuple(values), tuple(costs)
 
 
-def _schedules(scenario: MarketScenarioLike) -> Schedules:
+def _schedules(scenario: MarketScenario) -> Schedules:
     """Return supply and demand, or an example if the valuation is random."""
     schedules: Schedules = build(scenario.valuation, np.random.default_rng(0))
     return schedules

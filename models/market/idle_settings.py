@@ -1,5 +1,8 @@
 """Settings that a market accepts, but that cannot change its runs."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 from collections.abc import Iterator
 
 import numpy as np
@@ -10,13 +13,15 @@ from ..networks.built import build
 from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction
 from .institutions.uniform_price import UniformPrice
-from .interface import MarketScenarioLike
 from .supply_demand import Schedules
+
+if TYPE_CHECKING:
+    from .scenario import MarketScenario
 
 __all__ = ["idle_settings"]
 
 
-def idle_settings(scenario: MarketScenarioLike) -> Iterator[str]:
+def idle_settings(scenario: MarketScenario) -> Iterator[str]:
     """Yield one sentence for each setting of a `MarketScenario` that has no effect, with a fix."""
     if not scenario.institution.counts_shouts and scenario.shouts != scenario.default_of("shouts"):
         yield (
@@ -50,7 +55,7 @@ def idle_settings(scenario: MarketScenarioLike) -> Iterator[str]:
         yield from _strategies(scenario, schedules)
 
 
-def _has_one_price(scenario: MarketScenarioLike, schedules: Schedules) -> bool:
+def _has_one_price(scenario: MarketScenario, schedules: Schedules) -> bool:
     """Return whether all deals of the last period must have the same price."""
     auction = scenario.institution
     if type(auction) is UniformPrice:
@@ -62,7 +67,7 @@ def _has_one_price(scenario: MarketScenarioLike, schedules: Schedules) -> bool:
     return min(len(last.demand), len(last.supply)) == 1
 
 
-def _strategies(scenario: MarketScenarioLike, schedules: Schedules) -> Iterator[str]:
+def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]:
     """Yield the sentences about strategies that `mix` and `traders` replace, and about shares without a trader."""
     own = scenario.traders.by_name
     labels = _labels(scenario, schedules)
@@ -81,7 +86,7 @@ def _strategies(scenario: MarketScenarioLike, schedules: Schedules) -> Iterator[
         used.append([*named, *(strategy for strategy, count in counts if count)])
     buyers, sellers = used
     if any(
-        share and each not in buyers + sellers for each, share in zip(mix.strategies, mix.shares, strict=True)
+        share and strategy not in buyers + sellers for strategy, share in zip(mix.strategies, mix.shares, strict=True)
     ):
         yield "a share of mix has no effect, because it is rounded to no trader; raise it, or add traders"
     if scenario.sellers is not None and scenario.sellers not in sellers:
@@ -108,7 +113,7 @@ def _strategies(scenario: MarketScenarioLike, schedules: Schedules) -> Iterator[
                 )
 
 
-def _labels(scenario: MarketScenarioLike, schedules: Schedules) -> tuple[str, ...]:
+def _labels(scenario: MarketScenario, schedules: Schedules) -> tuple[str, ...]:
     """Return the names of the traders, buyers first. On a network, their nodes can have other names."""
     if scenario.topology is None and scenario.parties is not None:
         return tuple(scenario.build_all_to_all_network(schedules).node_labels)

@@ -1,6 +1,9 @@
 """Compiled loops for the continuous double auction. A period equals `ContinuousDoubleAuction.trade`.
 
 All traders must be honest and see all quotes. Import this module only if `accord.core.compiled.is_fast` returns true.
+
+The *maker* of a deal owns the standing quote, and the *taker* accepts it. The loop draws its random numbers in the same
+order as the institution: first the traders of a block of shouts, and then one number for each of their prices.
 """
 
 from typing import Any, NamedTuple
@@ -11,9 +14,12 @@ from ...agents.market.stream import enable, following, integer
 from ...core.compiled import callable_in_loops, compiled
 from .order_book import Standing, find_best, find_match, take_best
 
-__all__ = ["Rules", "markets", "period"]
+__all__ = ["DEAL_FIELDS", "Rules", "markets", "period"]
 
-_NAMED = 8  # number of prices that traders name at a time
+DEAL_FIELDS = 6
+_TAKER, _MAKER, _PRICE, _SHOUT, _TAKER_UNIT, _MAKER_UNIT = range(DEAL_FIELDS)
+
+_PRICES_AT_A_TIME = 8
 
 enable()
 callable_in_loops(find_best, find_match, take_best)
@@ -72,36 +78,45 @@ def period(
         The values or costs of the units of each trader, in ticks. NaN marks the end of each row.
     turns, coins
         The streams of random numbers for the order of traders, and for everything else.
-    deals : (units, 6)
+    deals : (units, DEAL_FIELDS)
         The loop stores the taker, the maker, the price and the number of the shout of each deal here, and the number of
         units that the taker and the maker had traded before.
     """
     quote_bid, hear_bid, quote_ask, hear_ask, is_shared, learns, clear, buys, low, high, most, block = rules
     n = len(buys)
-    traded, limits = np.zeros(n, np.intp), claims[:, 0].copy()
-    able, left = np.arange(n), n  # the first `left` entries are the traders who still have units
+    traded = np.zeros(n, np.intp)
+    limits = claims[:, 0].copy()
+    active = np.arange(n)  # the first `active_count` entries are the traders who still have units
+    active_count = n
     standing = Standing(
-        buys,
-        np.flatnonzero(~buys),
-        np.flatnonzero(buys),
-        np.full(n, np.nan),
-        np.zeros(n, np.intp),
-        np.array([np.inf, -np.inf]),
-        np.full(2, -1),
+        buys=buys,
+        sellers=np.flatnonzero(~buys),
+        buyers=np.flatnonzero(buys),
+        quotes=np.full(n, np.nan),
+        since=np.zeros(n, np.intp),
+        best=np.array([np.inf, -np.inf]),
+        owners=np.full(2, -1),
     )
-    order, prices, luck = np.empty(block, np.intp), np.empty(block), np.empty(block)
-    shouts = count = 0
+
+    # the trader, the price and the random number of each shout in a block
+    order = np.empty(block, np.intp)
+    prices = np.empty(block)
+    luck = np.empty(block)
+
+    shouts = deal_count = 0
     is_open = True
     while shouts < most and is_open:
         size = 1 if learns else min(block, most - shouts)
         for at in range(size):
-            order[at] = able[integer(turns, left)]
+            order[at] = active[integer(turns, active_count)]
         for at in range(size):
             luck[at] = following(coins)
-        at, maker = 0, -1
+        
+        at = 0
+        maker = -1  # no deal so far
         while at < size:
             # a deal changes later prices, so traders name only a few at a time
-            end = min(at + _NAMED, size)
+            end = min(at + _PRICES_AT_A_TIME, size)
             for now in range(at, end):
                 party = order[now]
                 if buys[party]:
@@ -111,33 +126,40 @@ def period(
             at = find_match(standing, clear, order, prices, at, end, shouts)
             if at == end:
                 continue
-            party = order[at]
-            maker, price = take_best(standing, clear, party)
-            deals[count, 0], deals[count, 1] = party, maker
-            deals[count, 2], deals[count, 3] = price, shouts + at + 1
-            deals[count, 4], deals[count, 5] = traded[party], traded[maker]
-            count += 1
-            for each in (party, maker):
-                traded[each] += 1
-                limits[each] = claims[each, traded[each]]
+
+            taker = order[at]
+            maker, price = take_best(standing, clear, taker)
+            deals[deal_count, _TAKER] = taker
+            deals[deal_count, _MAKER] = maker
+            deals[deal_count, _PRICE] = price
+            deals[deal_count, _SHOUT] = shouts + at + 1
+            deals[deal_count, _TAKER_UNIT] = traded[taker]
+            deals[deal_count, _MAKER_UNIT] = traded[maker]
+            deal_count += 1
+            for trader in (taker, maker):
+                traded[trader] += 1
+                limits[trader] = claims[trader, traded[trader]]
+
             # numpy's functions would take as long as all other parts of this loop together
-            left = buyers = 0
-            for each in range(n):
-                if not np.isnan(limits[each]):
-                    able[left] = each
-                    left += 1
-                    buyers += buys[each]
-            is_open = 0 < buyers < left
+            active_count = buyers = 0
+            for trader in range(n):
+                if not np.isnan(limits[trader]):
+                    active[active_count] = trader
+                    active_count += 1
+                    buyers += buys[trader]
+            is_open = 0 < buyers < active_count
             if not is_open:
-                size = at + 1
+                size = at + 1  # the rest of the block is never shouted
                 break
+
             at += 1
-            for each in (party, maker):  # other parties get the turns of a party without units
-                if np.isnan(limits[each]):
+            for trader in (taker, maker):  # other parties get the turns of a party without units
+                if np.isnan(limits[trader]):
                     for later in range(at, size):
-                        if order[later] == each:
-                            order[later] = able[integer(turns, left)]
+                        if order[later] == trader:
+                            order[later] = active[integer(turns, active_count)]
         shouts += size
+
         # traders who learn hear each shout, because their blocks have only one
         if learns and not np.isnan(prices[0]):
             speaker, heard, taken = (order[0], prices[0], False) if maker < 0 else (maker, price, True)
@@ -146,7 +168,7 @@ def period(
                 memory_ask = memory_bid
             else:
                 memory_ask = hear_ask(memory_ask, coins, speaker, buys[speaker], heard, taken, limits)
-    return shouts, count, memory_bid, memory_ask
+    return shouts, deal_count, memory_bid, memory_ask
 
 
 @compiled
@@ -163,8 +185,8 @@ def markets(
         memory_bid = memories_bid[run]
         memory_ask = memory_bid if rules.is_shared else memories_ask[run]
         for number in range(deals.shape[1]):
-            shouts, count, memory_bid, memory_ask = period(
+            shouts, deal_count, memory_bid, memory_ask = period(
                 rules, memory_bid, memory_ask, claims[run], turns[run], coins[run], deals[run, number]
             )
-            counts[run, number, 0], counts[run, number, 1] = shouts, count
+            counts[run, number, 0], counts[run, number, 1] = shouts, deal_count
     return counts

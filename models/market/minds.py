@@ -1,4 +1,8 @@
-"""The minds of a market: one for each strategy. They name the prices of their traders, and hear the quotes."""
+"""The population of a market: it passes requests for prices, quotes and reports to the traders' strategies.
+
+A `Trader` has only the parameters of a strategy. Its `Mind` has the state in one run, such as the profit margins of
+ZIP traders. All traders with equal strategies share one mind, so that it can compute their prices on arrays.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -10,14 +14,15 @@ from ...agents.market.traders import Asked, Form, Mind, OwnDeal, Report, Seats, 
 from ...agents.market.traders.truthful import Truthful
 from ...core.parameters import is_of_accord
 
-__all__ = ["Minds", "follows_periods"]
+__all__ = ["TraderPopulation", "follows_periods"]
 
 Values = NDArray[np.float64]
-Share = tuple[
-    Mind, NDArray[np.intp], NDArray[np.bool_]
-]  # a mind, the places of its requests, and their sides
 
-_SHORT, _STORED = 8, 1_000  # the greatest length and number of stored requests
+_MAX_STORED_LENGTH = 8  # traders in a request whose split is stored
+_MAX_STORED_SPLITS = 1_000
+
+Share = tuple[Mind, NDArray[np.intp], NDArray[np.bool_]]
+"""A mind, the positions of its traders in a request, and whether these traders buy."""
 
 
 def follows_periods(mind: Mind) -> bool:
@@ -25,7 +30,7 @@ def follows_periods(mind: Mind) -> bool:
     return hasattr(mind, "period_begins") or hasattr(mind, "period_ends")
 
 
-class Minds:
+class TraderPopulation:
     """The minds of all traders. Traders with equal strategies share a mind.
 
     Parameters
@@ -35,7 +40,7 @@ class Minds:
     seats
         The traders' sides and the permitted prices.
     rng
-        The random numbers of the minds. Minds are created in the order of `strategies`.
+        The random numbers of the minds. TraderPopulation are created in the order of `strategies`.
 
     Attributes
     ----------
@@ -57,43 +62,47 @@ class Minds:
             if strategies[index] not in used:
                 used.append(strategies[index])
             places[index] = used.index(strategies[index])
-        self._of, self._seats = places[types], seats
-        self.all: list[Mind] = [each.mind(seats, rng) for each in used]
-        self.learns = any(each.learns for each in used)
+        self._mind_index = places[types]  # for each trader, an index into `all`
+        self._seats = seats
+        self.all: list[Mind] = [strategy.mind(seats, rng) for strategy in used]
+
+        self.learns = any(strategy.learns for strategy in used)
         self._listening = [
             mind for mind in self.all if getattr(type(mind), "hear", None) is not Unlearning.hear
         ]
         self.listen = self.learns and bool(self._listening)
+
         # A user's mind that is not told of periods may count its requests instead, so it also gets the empty ones.
-        self._always = [mind for mind in self.all if not (is_of_accord(type(mind)) or follows_periods(mind))]
-        self._nothing = Asked(self._of[:0], seats.buys[:0], np.empty(0), seats.low, seats.high, np.empty(0))
+        self._always_asked = [mind for mind in self.all if not (is_of_accord(type(mind)) or follows_periods(mind))]
+        self._empty_request = Asked(self._mind_index[:0], seats.buys[:0], np.empty(0), seats.low, seats.high, np.empty(0))
         self._splits: dict[tuple[int, ...] | None, list[Share]] = {}
-        self._truthful: dict[int, tuple[float, float]] = {}  # the latest limit and price of each such trader
-        self._beginning = [mind.period_begins for mind in self.all if hasattr(mind, "period_begins")]
-        self._ending = [
-            (mind.period_ends, np.flatnonzero(self._of == place).tolist())
+        self._truthful_quotes: dict[int, tuple[float, float]] = {}  # the latest limit and price
+
+        self._begin_hooks = [mind.period_begins for mind in self.all if hasattr(mind, "period_begins")]
+        self._end_hooks = [
+            (mind.period_ends, np.flatnonzero(self._mind_index == place).tolist())
             for place, mind in enumerate(self.all)
             if hasattr(mind, "period_ends")
         ]
-        self.take_reports = bool(self._ending)
+        self.take_reports = bool(self._end_hooks)
 
-    def widen(self, low: float, high: float) -> None:
+    def widen_range(self, low: float, high: float) -> None:
         """Tell the minds that more prices are permitted from now on. The prices are in ticks."""
         self._seats = replace(self._seats, low=low, high=high)
-        self._nothing = replace(self._nothing, low=low, high=high)
-        self._truthful.clear()
+        self._empty_request = replace(self._empty_request, low=low, high=high)
+        self._truthful_quotes.clear()
         for mind in self.all:
             if hasattr(mind, "range_widens"):
                 mind.range_widens(low, high)
 
-    def begin(self, period: int) -> None:
+    def begin_period(self, period: int) -> None:
         """Tell the minds that a period begins."""
-        for tell in self._beginning:
+        for tell in self._begin_hooks:
             tell(period)
 
-    def end(self, period: int, gains: Sequence[float], deals: Sequence[OwnDeal]) -> None:
+    def end_period(self, period: int, gains: Sequence[float], deals: Sequence[OwnDeal]) -> None:
         """Tell each mind the gains and the deals of its own parties in the period that has ended."""
-        for tell, parties in self._ending:
+        for tell, parties in self._end_hooks:
             own = {party: gains[party] for party in parties}
             tell(Report(period, own, [deal for deal in deals if deal.party in own]))
 
@@ -102,10 +111,13 @@ class Minds:
         low, high = self._seats.low, self._seats.high
         if len(self.all) == 1:
             return self.all[0].prices(Asked(parties, self._seats.buys[parties], limits, low, high, luck))
-        shares = self._split(parties)
-        if len(shares) == 1 and not self._always:
+
+        # Splits are stored, so each mind gets a copy of `buys` that it may change.
+        shares = self._split_request(parties)
+        if len(shares) == 1 and not self._always_asked:
             mind, _, buys = shares[0]
             return np.asarray(mind.prices(Asked(parties, buys.copy(), limits, low, high, luck)), float)
+
         prices = np.empty(len(parties))
         for mind, own, buys in shares:
             if len(buys) == len(parties):
@@ -113,33 +125,38 @@ class Minds:
             elif len(buys):
                 prices[own] = mind.prices(Asked(parties[own], buys.copy(), limits[own], low, high, luck[own]))
             else:
-                mind.prices(self._nothing)
+                mind.prices(self._empty_request)
         return prices
 
-    def _split(self, parties: NDArray[np.intp]) -> list[Share]:
+    def _split_request(self, parties: NDArray[np.intp]) -> list[Share]:
         """Divide requests among the minds. Auctions repeat the same few requests, so short ones are stored."""
-        key = tuple(parties.tolist()) if len(parties) <= _SHORT else None
+        key = tuple(parties.tolist()) if len(parties) <= _MAX_STORED_LENGTH else None
         if stored := self._splits.get(key):
             return stored
-        minds, shares = self._of[parties], []
+
+        minds = self._mind_index[parties]
+        shares = []
         for place, mind in enumerate(self.all):
             own = np.flatnonzero(minds == place)
-            if len(own) or any(mind is each for each in self._always):
+            if len(own) or any(mind is counting for counting in self._always_asked):
                 shares.append((mind, own, self._seats.buys[parties[own]]))
-        if key is not None and len(self._splits) < _STORED:
+
+        if key is not None and len(self._splits) < _MAX_STORED_SPLITS:
             self._splits[key] = shares
         return shares
 
     def price(self, party: int, limit: float, luck: float) -> float:
         """Return the price that one trader names."""
-        last = self._truthful.get(party)
-        if last is not None and last[0] == limit:
-            for mind in self._always:
-                mind.prices(self._nothing)
-            return last[1]
+        if party in self._truthful_quotes:  # its price changes only with its limit
+            last_limit, last_price = self._truthful_quotes[party]
+            if last_limit == limit:
+                for mind in self._always_asked:
+                    mind.prices(self._empty_request)
+                return last_price
+
         price = float(self.prices(np.array([party]), np.array([limit]), np.array([luck]))[0])
-        if type(self.all[self._of[party]]) is Truthful:
-            self._truthful[party] = limit, price
+        if type(self.all[self._mind_index[party]]) is Truthful:
+            self._truthful_quotes[party] = limit, price
         return price
 
     def hear(self, shout: Shout) -> None:
@@ -147,20 +164,23 @@ class Minds:
         for mind in self._listening:
             mind.hear(shout)
 
-    def _by_side(self) -> list[Mind]:
+    def _find_minds_of_sides(self) -> list[Mind]:
         """Return the mind of the buyers and that of the sellers; empty if a side has several minds."""
-        sides = self._of[self._seats.buys], self._of[~self._seats.buys]
-        return [self.all[each[0]] for each in sides] if all((each == each[0]).all() for each in sides) else []
+        buying = self._mind_index[self._seats.buys]
+        selling = self._mind_index[~self._seats.buys]
+        if (buying != buying[0]).any() or (selling != selling[0]).any():
+            return []
+        return [self.all[buying[0]], self.all[selling[0]]]
 
-    def forms(self) -> tuple[Form, Form] | None:
+    def compile_strategies(self) -> tuple[Form, Form] | None:
         """Return the compiled forms of the buyers' and of the sellers' mind.
 
         The result is None if a side has several minds, or if a mind has no such form.
         """
-        found = [mind.form() for mind in self._by_side() if hasattr(mind, "form")]
+        found = [mind.form() for mind in self._find_minds_of_sides() if hasattr(mind, "form")]
         return None if None in found or len(found) < 2 else (found[0], found[1])
 
-    def remember(self, memories: Sequence[Values]) -> None:
+    def restore_memories(self, memories: Sequence[Values]) -> None:
         """Continue with the memories of the buyers and of the sellers that a compiled loop returns."""
-        for mind, memory in zip(self._by_side(), memories, strict=True):
+        for mind, memory in zip(self._find_minds_of_sides(), memories, strict=True):
             mind.remember(memory)  # type: ignore[attr-defined]

@@ -1,5 +1,8 @@
 """Warnings about a network that decides more in a market than who can deal with whom."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 from collections.abc import Iterator
 
 import numpy as np
@@ -7,13 +10,15 @@ import numpy as np
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
 from .institutions.call_auction import CallAuction
-from .interface import MarketScenarioLike
 from .setup import seating_names
+
+if TYPE_CHECKING:
+    from .scenario import MarketScenario
 
 __all__ = ["network_cautions"]
 
 
-def network_cautions(scenario: MarketScenarioLike) -> Iterator[str]:
+def network_cautions(scenario: MarketScenario) -> Iterator[str]:
     """Yield a sentence if the network of a `MarketScenario` changes its price rule, or needs roles."""
     if scenario.network is None:
         return
@@ -34,7 +39,7 @@ def _has_usual_clearing(auction: CallAuction) -> bool:
     return type(auction).trade is CallAuction.trade and type(auction).trades is CallAuction.trades
 
 
-def _random_seats(scenario: MarketScenarioLike, network: Network) -> Iterator[str]:
+def _random_seats(scenario: MarketScenario, network: Network) -> Iterator[str]:
     degrees = network.degrees
     if network.m == network.n * (network.n - 1) // 2:
         return

@@ -4,6 +4,9 @@ Most strategies start from the ends of the range. If the values that can trade f
 these values span few ticks, rounding decides the prices. `docs/markets.md` has the measurements behind the limits.
 """
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 from collections.abc import Iterator
 from functools import lru_cache, reduce
 from math import floor, log10
@@ -15,12 +18,14 @@ from ...agents.market.traders import ROUNDING
 from ...agents.market.traders.truthful import Truthful
 from ..deals.ranges import range_text
 from ..networks.built import Same, build
-from .interface import MarketScenarioLike
 from .supply_demand import Schedules
 from .ticks import digits
 from .valuations import Valuation
 from .valuations._table import Tabulated
 from .valuations.given import Given
+
+if TYPE_CHECKING:
+    from .scenario import MarketScenario
 
 __all__ = ["LEAST_SHARE", "Spread", "price_ranges", "range_cautions", "spreads"]
 
@@ -91,7 +96,7 @@ def _spreads(same: Same) -> tuple[Spread, ...]:
     return tuple(found.values())
 
 
-def price_ranges(scenario: MarketScenarioLike) -> list[str]:
+def price_ranges(scenario: MarketScenario) -> list[str]:
     """Return each range of permitted prices of a `MarketScenario` in words."""
     tick, ranges = scenario.tick, dict[tuple[float, float], int]()
     for stage in spreads(scenario.valuation):
@@ -102,7 +107,7 @@ def price_ranges(scenario: MarketScenarioLike) -> list[str]:
     ]
 
 
-def range_cautions(scenario: MarketScenarioLike) -> Iterator[str]:
+def range_cautions(scenario: MarketScenario) -> Iterator[str]:
     """Yield a sentence if the price range of a `MarketScenario` is too wide, and one if its tick is too coarse."""
     tick, stages = scenario.tick, [stage for stage in spreads(scenario.valuation) if stage.span > 0]
     if not stages:
@@ -125,7 +130,7 @@ def range_cautions(scenario: MarketScenarioLike) -> Iterator[str]:
             return
 
 
-def _find_permitted_range(scenario: MarketScenarioLike, stage: Spread) -> tuple[float, float]:
+def _find_permitted_range(scenario: MarketScenario, stage: Spread) -> tuple[float, float]:
     """Return the lowest and the highest price that traders may name, in money."""
     tick = scenario.tick
     low, _, high = scenario.interventions.prices(stage.low, stage.high, tick)
@@ -145,13 +150,13 @@ def _narrower(valuation: Valuation, tick: float) -> str:
     )
 
 
-def _is_truthful(scenario: MarketScenarioLike) -> bool:
+def _is_truthful(scenario: MarketScenario) -> bool:
     """Return whether all quotes are true values and costs, which do not depend on the range."""
     lies = scenario.traitors and scenario.conduct.lies
     return not lies and all(type(trader) is Truthful for trader in scenario.used_strategies)
 
 
-def _is_on_grid(scenario: MarketScenarioLike) -> bool:
+def _is_on_grid(scenario: MarketScenario) -> bool:
     """Return whether all values and costs are multiples of the tick."""
     stages = build(scenario.valuation, np.random.default_rng(0)).stages
     ticks = (

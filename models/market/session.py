@@ -1,19 +1,39 @@
-"""The session of a market: it connects traders, knows the value of each trader's next unit, and records the deals.
+"""The session of a market: everything that an institution needs to hold a trading period.
 
-Institutions use a session to ask traders for prices, to pass these prices to other traders, and to make deals. A tick
-is the smallest difference between two prices. Prices are whole numbers of ticks, so sums of money are exact. The
-conduct of a traitor determines the prices that it quotes to each listener, and whether it honours a deal. In all other
-respects, traitors act like honest traders with the values that they claim.
+**State.** Each trader has a list of units, which it trades in order. The *worth* of a unit is its true value or cost,
+in money. Its *claim* is the value or cost on which the trader acts; a signal, a tax or a lie can make the two differ.
+The claim of the next unit is the trader's *limit* price. Claims and prices are counted in *ticks*, the smallest
+difference between two prices. Each part of the state has its own class:
 
-The session also applies the interventions, so that they work in every institution. A tax raises the limits of the
-sellers. A ceiling and a floor narrow the permitted prices. A reserve price raises the asks that are lower.
+- `Inventory` has the units that are left, and the limit prices.
+- `Floor` knows who can deal with whom, and which price each listener hears.
+- `BackOffice` finds out who breaks a deal, settles it in the `Accounts`, and records it.
+- `TraderPopulation` has the strategies, and what they have learned.
+
+`Session` inherits the first three, so that an institution needs only one object. It connects them with the strategies.
+
+**One step** of `Market` is one trading period:
+
+1. `open` gives all traders their units again. A `Community`, if there is one, then decides who refuses whom.
+2. `Institution.trade` asks traders for bids and asks (`prices`), which are also called *shouts*. It passes them on
+   (`tell` or `seal`), lets listeners learn from them (`announce`), and matches buyers with sellers (`deal`).
+3. The community collects accusations, and `close` reports the gains to the strategies.
+
+**Invariants.** Money moves in whole ticks, so the balances of the traders, the taxes and the fines sum to exactly zero.
+A deal uses up one unit of both traders, even if it is broken. Prices follow from claims, and gains from worths. The
+order of traders, the strategies, the conduct and the accidents have separate streams of random numbers.
+
+**New rules.** A rule for matching or pricing is a file in `institutions/`, and a bidding strategy is a file in
+`agents/market/traders/`. An intervention must work in every institution, so the session applies it: the tax in `endow`
+and `Accounts.settle`, and the ceiling, the floor and the reserve price in `prices` and `price`. Compiled loops skip
+these methods, so `compile_strategies` and `batch.can_run_together` must exclude markets with a new intervention.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property
 from itertools import chain, islice
 from math import nan
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -26,26 +46,32 @@ from ...core.errors import InputError
 from ..deals.deal import Catch, Deal, Ending, new_tuple
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
-from . import floor
+from .back_office import BackOffice, Match
+from .inventory import Amounts, Inventory
 from .accounts import Accounts, Payment
 from .briefing import MarketBriefing
 from .interventions import Interventions
-from .minds import Minds
+from .minds import TraderPopulation
 from .order_book import LocalBook, OrderBook
 from .ticks import limits, padded
 
 __all__ = ["BLOCK", "Session"]
 
 Values = NDArray[np.float64]
-Amounts = Sequence[Sequence[float]]  # one for each unit of each trader
-Match = tuple[int, int, float]  # a buyer, a seller and their price in ticks
 
 BLOCK = 1024
 """Number of shouts that are drawn together in a continuous double auction if no trader learns from them."""
 
 
-class Session(floor.Floor):
-    """The session of a market. It also has the attributes and the methods of `Floor`.
+class Endowment(NamedTuple):
+    """The units of all traders in one period. `Inventory` describes the fields."""
+
+    worths: Amounts
+    claims: Amounts
+
+
+class Session(BackOffice):
+    """The session of a market. It also has the attributes and the methods of `Inventory`, `Floor` and `BackOffice`.
 
     Parameters
     ----------
@@ -83,35 +109,25 @@ class Session(floor.Floor):
 
     Attributes
     ----------
-    claims : list of lists
-        The claimed value or cost of each unit, in ticks, in the order of `worths`. Costs include the tax.
-    history : list
-        `worths` and `claims` of each period so far.
+    population : TraderPopulation
+    history : list of Endowment
+        The units of each period so far.
     ranges : list
         `reserve` and `high` of each period so far.
-    accounts : Accounts
-        Its `money`, `goods`, `gains` and `payments` are also attributes of the session.
-    deals : list of Deal
     shouted : int
         Number of shouts so far.
     book : OrderBook, LocalBook, dict or None
         The standing quotes, for language models. A dict has the asks of each seller by listener.
     last_shout : int
         The value of `shouted` at which the period ends; 0 if the institution has no such limit.
-    can_fail : bool
-        Whether traitors or accidents can break a deal.
     sellers : list of int
         The nodes of the sellers, ascending.
     turns : numpy.random.Generator
         Random numbers for the order of traders.
-    broken_by, lost : dict
-        By the index of a broken deal: the nodes that broke it, and without escrow what its only victim lost.
     lured : set
         The traitors that have ever quoted the best price for the other side.
     steered : set
         The traders whose prices were ever submitted from outside.
-    keeps : function or None
-        It replaces the conduct's `honours`, and gets the traitor, its partner, the price and a random number.
     """
 
     def __init__(
@@ -139,49 +155,48 @@ class Session(floor.Floor):
         details: str = "",
         pricing: str = "",
     ) -> None:
-        self.turns, self._coins, lies = map(seed.stream, (Purpose.SCHEDULE, Purpose.COIN, Purpose.CONDUCT))
+        self.turns = seed.stream(Purpose.SCHEDULE)
+        self._strategy_rng = seed.stream(Purpose.COIN)
         super().__init__(
-            network, public, buys, prices, interventions or Interventions(), traitors, conduct, lies, catch
+            network, public=public, buys=buys, prices=prices, interventions=interventions or Interventions(),
+            traitors=traitors, conduct=conduct, lies=seed.stream(Purpose.CONDUCT), catch=catch,
         )
-        self.shouts = shouts
-        self._is_controlled = self.interventions.controls_prices
+        self._open_accounts(seed, escrow=escrow, accidents=accidents)
+        self._has_price_controls = self.interventions.controls_prices
         self._buys: list[bool] = buys.tolist()  # a list is faster for single traders
         self.sellers: list[int] = np.flatnonzero(~buys).tolist()
-        self.accounts = accounts = Accounts(len(buys), self.tick, round(self.interventions.tax / self.tick))
-        self.money = accounts.money
-        self.goods = accounts.goods
-        self.gains = accounts.gains
-        self.payments = accounts.payments
+
         self._briefing = None
         if conduct.needs_briefing or any(trader.needs_briefing for trader in traders):
             self._briefing = MarketBriefing(
-                self, wording, periods, self._lies, bool(signals), reputation, details, pricing
+                self, wording, periods, self._conduct_rng, bool(signals), reputation, details, pricing
             )
+
+        if types is None:
+            types = np.where(buys, 0, 1)
         seats = Seats(buys, self.low, self.high, not self.is_whispered, self.tick, self._briefing)
-        self.minds = Minds(traders, np.where(buys, 0, 1) if types is None else types, seats, self._coins)
-        self.learns = self.minds.learns
-        self.deals: list[Deal] = []
-        self.history: list[tuple[Amounts, Amounts]] = []
-        self.ranges: list[tuple[float, float]] = []
+        self.population = TraderPopulation(traders, types, seats, self._strategy_rng)
+        self.learns = self.population.learns
+
+        self.shouts = shouts
         self.shouted = self.last_shout = 0
         self.book: OrderBook | LocalBook | dict[int, Mapping[int, float]] | None = None
-        self.can_fail = bool(len(traitors) or accidents)
-        self._able: tuple[NDArray[np.intp], bool] | None = np.arange(0), False  # None if it is out of date
-        self.escrow = escrow
-        self.accidents = accidents
-        self._mishaps = seed.stream(Purpose.MODEL) if accidents else None
-        self.broken_by: dict[int, tuple[int, ...]] = {}
-        self.lost: dict[int, float] = {}
-        self.keeps: Callable[[int, int, float, float], bool] | None = None
-        self._lures: Sequence[int] = ()
+        self.history: list[Endowment] = []
+        self.ranges: list[tuple[float, float]] = []
+
+        # These traders do not quote the prices of their strategies.
+        self._luring: Sequence[int] = ()
         self.lured: set[int] = set()
-        self.steered: set[int] = set()
         self._submitted: dict[int, Sequence[float]] = {}
+        self.steered: set[int] = set()
+
         self.endow(worths, signals)
+
+    # Periods ------------------------------------------------------------------------------------
 
     def lure(self, traitors: Sequence[int]) -> None:
         """Let these traitors, and no others, name the price that is best for the other side."""
-        self._lures = traitors
+        self._luring = traitors
         self.lured.update(traitors)
 
     def submit(self, prices: Mapping[int, Sequence[float]]) -> None:
@@ -191,105 +206,79 @@ class Session(floor.Floor):
 
     def widen(self, low: float, high: float) -> None:
         """Permit the prices from `low` to `high`, in money, from the next period on. They include the earlier ones."""
-        if (low, high) != self._believed:
-            self._permit(low, high)
-            self.minds.widen(self.low, self.high)
+        if (low, high) != self._valuation_range:
+            self._set_price_range(low, high)
+            self.population.widen_range(self.low, self.high)
 
     def endow(self, worths: Amounts, signals: Amounts = ()) -> None:
         """Give the traders the units that they have from the next period on, and find their claims."""
         claimed = [list(units) for units in signals or worths]
+        if self._traitors:
+            self._falsify_claims(claimed)
+
+        unit_counts = [*map(len, claimed)]
+        is_demand = np.repeat(self.buys, unit_counts)  # (units,)
+        amounts = np.fromiter(chain(*claimed), float)
+        claims = limits(amounts[:, None], is_demand, self.tick)[:, 0]
+        claims[~is_demand] += self.accounts.tax  # a seller must recover the tax from the price
+        self._set_units(worths, claims, unit_counts)
+
+    def _falsify_claims(self, claimed: list[list[float]]) -> None:
+        """Replace the values or costs of the traitors, in money, with those that their conduct claims."""
         traitors = sorted(self._traitors)
         owners = [node for node in traitors for _ in claimed[node]]
-        if owners:
-            low, high = (np.full(len(owners), bound) for bound in self._believed)
-            truth = np.array([worth for node in traitors for worth in claimed[node]])
-            asked = Claims(truth, self.buys[owners], low, high)
-            if self._briefing is None or isinstance(self._conduct, Several):
-                claims = iter(claims_of(self._conduct, owners, asked).tolist())
-            else:
-                claims = iter(self._conduct.claim_by(np.array(owners), asked, self._briefing).tolist())
-            for node in traitors:
-                claimed[node] = [next(claims) for _ in claimed[node]]
-        counts = [*map(len, claimed)]
-        buys = np.repeat(self.buys, counts)
-        ticks = limits(np.fromiter(chain(*claimed), float)[:, None], buys, self.tick)[:, 0]
-        ticks[~buys] += self.accounts.tax
-        flat = iter(ticks.tolist())
-        self.worths = worths
-        self.claims: list[list[float]] = [[*islice(flat, count)] for count in counts]
-        self._orders = np.repeat(np.arange(len(counts)), counts), ticks
-        self._firsts = np.array([units[0] for units in self.claims])
-        vars(self).pop("_units", None)
+        truth = np.array([worth for node in traitors for worth in claimed[node]])
+        low, high = (np.full(len(owners), bound) for bound in self._valuation_range)
+        request = Claims(truth, self.buys[owners], low, high)
 
-    @cached_property
-    def _units(self) -> Values:
-        """The claims in the form of `padded`. This matrix is large if one of many traders has many units."""
-        return padded(self.claims)
+        if self._briefing is None or isinstance(self._conduct, Several):
+            lies = claims_of(self._conduct, owners, request)
+        else:
+            lies = self._conduct.claim_by(np.array(owners), request, self._briefing)
+
+        remaining = iter(lies.tolist())
+        for node in traitors:
+            claimed[node] = [next(remaining) for _ in claimed[node]]
+
+
 
     def open(self) -> None:
         """Start a period, in which all traders have all their units again."""
         self.period += 1
-        self.history.append((self.worths, self.claims))
+        self.history.append(new_tuple(Endowment, (self.worths, self.claims)))
         self.ranges.append((self.reserve, self.high))
-        self._traded = [0] * len(self._buys)
-        self.limits = self._firsts.copy()
-        if self._mishaps is not None:
-            # one number for each unit, so that the accidents do not depend on the deals
-            self._fails = self._mishaps.random(self._units.shape) < self.accidents
-        self._able = None
-        self._own_deals: list[OwnDeal] = []
-        self.accounts.open()
-        self.minds.begin(self.period)
+
+        self._restock_units()
+        self._prepare_settlement()
+        self.population.begin_period(self.period)
 
     def close(self) -> None:
         """End a period, and report it to the minds."""
         self._submitted.clear()
-        self.minds.end(self.period, self.accounts.latest, self._own_deals)
+        self.population.end_period(self.period, self.accounts.latest, self._own_deals)
 
     def forget(self) -> None:
         """Delete the deals, the payments and the history so far."""
         for records in (self.deals, self.history, self.ranges, self.payments, self.broken_by, self.lost):
             records.clear()
 
-    @property
-    def able(self) -> NDArray[np.intp]:
-        """The traders with units left, ascending."""
-        return self._find_able()[0]
 
-    @property
-    def is_open(self) -> bool:
-        """Whether at least one buyer and one seller have units left."""
-        return self._find_able()[1]
 
-    def _find_able(self) -> tuple[NDArray[np.intp], bool]:
-        """Return `able` and `is_open`. Only a deal changes them, and most institutions never ask for them."""
-        if self._able is None:
-            able = np.flatnonzero(~np.isnan(self.limits))
-            buys = self.buys[able]
-            self._able = able, bool(buys.any() and not buys.all())
-        return self._able
 
-    def left(self, node: int) -> list[float]:
-        """Return the claimed values or costs of a trader's remaining units, in ticks."""
-        return self.claims[node][self._traded[node] :]
 
-    def all_left(self) -> tuple[NDArray[np.intp], Values]:
-        """Return the owner and the claim of each remaining unit, in the order of the traders and of `left`."""
-        owners, claims = self._orders
-        if not any(self._traded):
-            return owners.copy(), claims.copy()
-        is_left = np.arange(len(owners)) - owners.searchsorted(owners) >= np.array(self._traded)[owners]
-        return owners[is_left], claims[is_left]
 
-    def has_units(self, node: int) -> bool:
-        """Return whether a trader has units left. Unlike `left`, this copies nothing."""
-        return self._traded[node] < len(self.claims[node])
+
+
+
+
+
+
 
     # Quotes -------------------------------------------------------------------------------------
 
     def luck(self, number: int) -> Values:
         """Return uniform random numbers, one for each request for a price."""
-        return self._coins.random(number)
+        return self._strategy_rng.random(number)
 
     def prices(
         self, parties: NDArray[np.intp], luck: Values | None = None, limits: Values | None = None
@@ -298,31 +287,47 @@ class Session(floor.Floor):
         luck = self.luck(len(parties)) if luck is None else luck
         limits = self.limits[parties] if limits is None else limits
         if self._submitted:
-            units = {node: iter(given[self._traded[node] :]) for node, given in self._submitted.items()}
-            nodes = parties.tolist()
-            prices = np.array([next(units[node], np.nan) if node in units else np.nan for node in nodes])
-            asked = np.array([node not in units for node in nodes], dtype=bool)
-            prices[asked] = self.minds.prices(parties[asked], limits[asked], luck[asked])
+            prices = self._merge_submitted_prices(parties, limits, luck)
         else:
-            prices = self.minds.prices(parties, limits, luck)
-        if self._lures:
-            lures = np.zeros(len(self.buys), dtype=bool)
-            lures[self._lures] = True
-            best = np.where(self.buys[parties], self.high, self.low + 0.0)  # 0, and not -0
-            prices = np.where(lures[parties] & ~np.isnan(limits), best, prices)
-        if self.reserve > self.low:
+            prices = self.population.prices(parties, limits, luck)
+        if self._luring:
+            prices = self._insert_lures(parties, limits, prices)
+
+        if self.reserve > self.low:  # a reserve price binds only the sellers
             prices = np.where(self.buys[parties], prices, np.maximum(prices, self.reserve))
-        if not (self._is_controlled or self._submitted):
+        if not (self._has_price_controls or self._submitted):
             return prices
-        # a bid above the ceiling becomes a bid at the ceiling, but an ask above the ceiling is withdrawn
+
+        # A bid above the ceiling becomes a bid at the ceiling. An ask above the ceiling is withdrawn, because a lower
+        # ask could cause a loss. The floor works the other way round.
         prices = np.where(self.buys[parties], np.minimum(prices, self.high), np.maximum(prices, self.low))
         return np.where((prices >= self.low) & (prices <= self.high), prices, np.nan)
 
+    def _merge_submitted_prices(self, parties: NDArray[np.intp], limits: Values, luck: Values) -> Values:
+        """Return the prices that were submitted from outside, and ask the strategies for the others."""
+        # a trader that occurs several times gets the prices of its successive units
+        unused = {node: iter(given[self._units_traded[node] :]) for node, given in self._submitted.items()}
+        nodes = parties.tolist()
+        prices = np.array([next(unused[node], np.nan) if node in unused else np.nan for node in nodes])
+
+        is_asked = np.array([node not in unused for node in nodes], dtype=bool)
+        prices[is_asked] = self.population.prices(parties[is_asked], limits[is_asked], luck[is_asked])
+        return prices
+
+    def _insert_lures(self, parties: NDArray[np.intp], limits: Values, prices: Values) -> Values:
+        """Return the prices, with the best price for the other side wherever a luring traitor has a unit left."""
+        is_luring = np.zeros(len(self.buys), dtype=bool)
+        is_luring[self._luring] = True
+        best = np.where(self.buys[parties], self.high, self.low + 0.0)  # 0, and not -0
+        return np.where(is_luring[parties] & ~np.isnan(limits), best, prices)
+
     def price(self, node: int) -> float:
         """Return the price that one trader names."""
-        if self._lures or self._is_controlled or self._submitted:
+        if self._luring or self._has_price_controls or self._submitted:
             return float(self.prices(np.array([node]))[0])
-        price = self.minds.price(node, self.limits.item(node), self._coins.random())
+
+        # This is a shortcut for `prices`, whose arrays are slow for a single trader.
+        price = self.population.price(node, self.limits.item(node), self._strategy_rng.random())
         if self.reserve > self.low and price < self.reserve and not self._buys[node]:
             return self.reserve
         return price
@@ -336,17 +341,18 @@ class Session(floor.Floor):
 
     def announce(self, node: int, price: float) -> None:
         """Let the traders who hear a standing quote learn from it."""
-        if not self.minds.listen or price != price:
+        if not self.population.listen or price != price:  # NaN: no quote
             return
-        hearers: Any = slice(None)
+
+        hearers: Any = slice(None)  # everybody
         heard: Any = price
         if self.is_whispered:
-            quotes = self._told[node]
+            quotes = self._latest_quotes[node]
             if not quotes:
                 return
             hearers = np.array(list(quotes))
             heard = np.array(list(quotes.values()))
-        self.minds.hear(Shout(node, self._buys[node], heard, False, hearers, self.limits))
+        self.population.hear(Shout(node, self._buys[node], heard, False, hearers, self.limits))
 
     # Deals --------------------------------------------------------------------------------------
 
@@ -368,133 +374,88 @@ class Session(floor.Floor):
         at
             Number of the shout that led to the deal; None means the latest shout.
         """
-        buyer, seller = self._sides(one, other)
-        if self.reach is not self.opposite and seller not in self.reach[buyer]:
+        buyer, seller = self._put_buyer_first(one, other)
+        has_refusals = self.reach is not self.opposite
+        if has_refusals and seller not in self.reach[buyer]:
             raise InputError(
                 f"the institution made a deal between the traders {buyer} and {seller}, who do not deal with each "
                 "other; choose partners from session.reach, or use reputation=none"
             )
-        broken = []
-        if self._traitors or self.accidents:
-            for node, partner in ((buyer, seller), (seller, buyer)):
-                is_refused = self._breaches(node, partner, price)
-                if is_refused or (self.accidents and self._fails[node, self._traded[node]]):
-                    broken.append(node)
-        self._record(buyer, seller, price, self.shouted if at is None else at, broken)
+
+        broken = self._find_defaulters(buyer, seller, price) if self.can_fail else ()
+        self._settle_deal(buyer, seller, price, self.shouted if at is None else at, broken)
+
         for node in (buyer, seller):
             units = self.claims[node]
-            traded = self._traded[node]
+            traded = self._units_traded[node]
             self.limits[node] = units[traded] if traded < len(units) else nan
-        self._able = None
-        if self.minds.listen:
-            hearers: Any = slice(None)
+        self._active = None
+
+        if self.population.listen:
+            hearers: Any = slice(None)  # everybody
             if self.is_whispered:
                 hearers = np.unique(self._hearers[buyer] + self._hearers[seller])
             for maker in makers:
                 shout = Shout(maker, self._buys[maker], price, True, hearers, self.limits, bool(broken))
-                self.minds.hear(shout)
+                self.population.hear(shout)
 
     def deal_all(self, matches: Iterable[Match]) -> None:
         """Make a `deal` for each buyer, seller and price in ticks. Both traders have quoted the price."""
-        if self.can_fail or self.minds.listen or self.minds.take_reports or self.reach is not self.opposite:
+        if self.can_fail or self.population.listen or self.population.take_reports or self.reach is not self.opposite:
             for buyer, seller, price in matches:
                 self.deal(buyer, seller, price, makers=(buyer, seller))
         else:
-            self._record_kept(matches)
+            self._settle_safe_deals(matches)
 
-    def _record_kept(self, matches: Iterable[Match]) -> None:
-        """Settle and record deals that nobody can break, and that no mind hears of."""
-        worths, traded, settle, agreed = self.worths, self._traded, self.accounts.settle, Ending.AGREED
-        for buyer, seller, price in matches:
-            paid = settle(buyer, seller, price, worths[buyer][traded[buyer]], worths[seller][traded[seller]])
-            self.deals.append(new_tuple(Deal, ((buyer, seller), paid, self.shouted, agreed)))
-            for node in (buyer, seller):
-                units, place = self.claims[node], traded[node] + 1
-                traded[node], self.limits[node] = place, units[place] if place < len(units) else nan
-        self._able = None
 
-    def pay(self, buyer: int, seller: int, price: float) -> None:
-        """Let a buyer pay a number of ticks to a seller without getting a unit, as in an all-pay auction."""
-        if not (price and self._breaches(buyer, seller, price, gets_unit=False)):
-            self.accounts.pay(Payment(self.period, buyer, seller, int(price)))
 
-    def _breaches(self, node: int, partner: int, price: float, *, gets_unit: bool = True) -> bool:
-        """Return whether a trader refuses to deliver or to pay what it owes. It is then caught."""
-        if node not in self._traitors:
-            return False
-        if self.keeps is not None and not self.conducts[node].needs_briefing:
-            refuses = not self.keeps(node, partner, self.accounts.amount(price), self._lies.random())
-        elif self._briefing is None:
-            refuses = not self.conducts[node].honours(self._lies.random(1))[0]
-        else:
-            deal = self._briefing.promise(node, price, self._traded[node] if gets_unit else None)
-            refuses = not self.conducts[node].honours_by(node, deal, self._briefing)
-        if refuses:
-            self._catch(node, Catch.SETTLEMENT)
-        return refuses
 
-    def forms(self) -> tuple[Form, Form] | None:
-        """Return the compiled forms of the buyers' and of the sellers' minds.
 
-        The result is None if `Minds.forms` has none, or with traitors, accidents, private quotes, price controls
-        or recorded offers.
-        """
-        is_plain = not (self._traitors or self.accidents or self.is_whispered or self._is_controlled)
-        return self.minds.forms() if is_plain and self.offers is None else None
 
-    def play(self, forms: tuple[Form, Form], *, clear: bool) -> None:
-        """Run a period of the continuous double auction in a compiled loop. See `loops.period`."""
-        from .loops import Rules, period
 
-        bid, ask = forms
-        rules = Rules(
-            *(bid.quote, bid.hear, ask.quote, ask.hear),
-            is_shared=len(self.minds.all) == 1,
-            learns=self.learns,
-            clear=clear,
-            buys=self.buys,
-            low=self.low,
-            high=self.high,
-            most=self.shouts,
-            block=BLOCK,
-        )
-        turns, coins = read(self.turns, 1), read(self._coins, 2 * len(self.buys))
-        deals = np.empty((self._units.size, 6))
-        shouts, count, *memories = period(rules, bid.memory, ask.memory, self._units, turns, coins, deals)
-        write(turns, self.turns)
-        write(coins, self._coins)
-        self.minds.remember(memories)
-        for taker, maker, price, at, *_ in deals[:count].tolist():
-            buyer, seller = self._sides(int(taker), int(maker))
-            self._record(buyer, seller, price, self.shouted + int(at))
-        self.shouted += shouts
-        self.limits = self._units[np.arange(len(self.buys)), self._traded]
-        self._able = None
-
-    def _sides(self, one: int, other: int) -> tuple[int, int]:
+    def _put_buyer_first(self, one: int, other: int) -> tuple[int, int]:
         """Return the buyer and the seller of a deal."""
         return (one, other) if self._buys[one] else (other, one)
 
-    def _record(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
-        """Record and settle a deal that the nodes in `broken` break."""
-        paid = self.accounts.amount(price)
-        place = len(self.deals)
-        if broken:
-            self.broken_by[place] = tuple(broken)
-        if not broken or (len(broken) == 1 and not self.escrow):
-            value = self.worths[buyer][self._traded[buyer]]
-            cost = self.worths[seller][self._traded[seller]]
-            if not broken:
-                self.accounts.settle(buyer, seller, price, value, cost)
-            elif broken[0] == buyer:
-                self.accounts.deliver(buyer, seller, value, cost)
-                self.lost[place] = cost
-            else:
-                self.accounts.transfer(buyer, seller, int(price))
-                self.lost[place] = paid
-        self.deals.append(Deal((buyer, seller), paid, at, Ending.BREACHED if broken else Ending.AGREED))
-        if self.minds.take_reports:
-            terms = float(price), tuple(broken)
-            self._own_deals += OwnDeal(buyer, seller, *terms), OwnDeal(seller, buyer, *terms)
-        self._traded[buyer] += 1
-        self._traded[seller] += 1
+    # Compiled loops -----------------------------------------------------------------------------
+
+    def compile_strategies(self) -> tuple[Form, Form] | None:
+        """Return the compiled forms of the buyers' and of the sellers' minds.
+
+        The result is None if the population has none, or with traitors, accidents, private quotes, price controls
+        or recorded offers.
+        """
+        is_plain = not (self._traitors or self.accidents or self.is_whispered or self._has_price_controls)
+        return self.population.compile_strategies() if is_plain and self.offers is None else None
+
+    def run_compiled_period(self, forms: tuple[Form, Form], *, clear: bool) -> None:
+        """Run a period of the continuous double auction in a compiled loop. See `loops.period`."""
+        from . import loops
+
+        buying, selling = forms
+        rules = loops.Rules(
+            quote_bid=buying.quote, hear_bid=buying.hear, quote_ask=selling.quote, hear_ask=selling.hear,
+            is_shared=len(self.population.all) == 1, learns=self.learns, clear=clear, buys=self.buys,
+            low=self.low, high=self.high, most=self.shouts, block=BLOCK,
+        )
+        claims = self._padded_claims
+        deals = np.empty((claims.size, loops.DEAL_FIELDS))
+
+        # The loop draws from copies of the generators, which must then continue where it has stopped.
+        turns = read(self.turns, 1)
+        coins = read(self._strategy_rng, 2 * len(self.buys))  # see `Form.hear`
+        shouts, deal_count, *memories = loops.period(rules, buying.memory, selling.memory, claims, turns, coins, deals)
+        write(turns, self.turns)
+        write(coins, self._strategy_rng)
+        self.population.restore_memories(memories)
+
+        for taker, maker, price, shout, *_ in deals[:deal_count].tolist():
+            buyer, seller = self._put_buyer_first(int(taker), int(maker))
+            self._settle_deal(buyer, seller, price, self.shouted + int(shout))
+        self.shouted += shouts
+        self.limits = claims[np.arange(len(self.buys)), self._units_traded]
+        self._active = None
+
+
+
+

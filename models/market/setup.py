@@ -1,5 +1,8 @@
 """The seats of a market: the node of each trader in the network."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 import numpy as np
 from numpy.typing import NDArray
 
@@ -8,8 +11,10 @@ from ..networks.attributes import values
 from ..networks.everybody import Everybody
 from ..networks.names import with_names
 from ..networks.network import Network
-from .interface import MarketScenarioLike
 from .supply_demand import Schedules
+
+if TYPE_CHECKING:
+    from .scenario import MarketScenario
 
 __all__ = ["everybody", "seat_traders_and_name_nodes", "seating_names"]
 
@@ -38,7 +43,7 @@ def _sides(network: Network, attribute: str, schedules: Schedules) -> list[NDArr
     return sides
 
 
-def seating_names(network: Network, schedules: Schedules, scenario: MarketScenarioLike) -> tuple[str, ...]:
+def seating_names(network: Network, schedules: Schedules, scenario: MarketScenario) -> tuple[str, ...]:
     """Return the names by which traders can find their nodes; empty if the traders are only numbered."""
     is_listed = scenario.parties is not None and scenario.roles is None
     if is_listed and set(network.node_labels) == set(schedules.labels):
@@ -47,7 +52,7 @@ def seating_names(network: Network, schedules: Schedules, scenario: MarketScenar
 
 
 def seat_traders_and_name_nodes(
-    network: Network, schedules: Schedules, scenario: MarketScenarioLike, rng: np.random.Generator
+    network: Network, schedules: Schedules, scenario: MarketScenario, rng: np.random.Generator
 ) -> tuple[Network, NDArray[np.intp]]:
     """Return the network with the names of the traders, and the node of each trader.
 

@@ -86,38 +86,46 @@ class ContinuousDoubleAuction(Institution):
     def trade(self, session: Session) -> None:
         """Process one shout after another."""
         spent = self.estimate_period_microseconds(session.shouts, len(session.buys), learns=session.learns)
-        if is_worthwhile(spent, Loops.MARKETS) and (forms := session.forms()):
-            session.play(forms, clear=self.clear)
-            return
+        if is_worthwhile(spent, Loops.MARKETS) and (forms := session.compile_strategies()):
+            session.run_compiled_period(forms, clear=self.clear)
+        else:
+            _process_shouts(session, self._create_book(session))
+
+    def _create_book(self, session: Session) -> LocalBook | OrderBook:
         buys = session.buys.tolist()
-        book: LocalBook | OrderBook = (
-            LocalBook(buys, session.tell, clear=self.clear)
-            if session.is_whispered
-            else OrderBook(buys, clear=self.clear)
-        )
-        session.book = book
-        notes = session.offers is not None and not session.is_whispered  # a local book tells its quotes
-        session.last_shout = end = session.shouted + session.shouts
-        while session.shouted < end and session.is_open:
-            turns = _Turns(session, 1 if session.learns else min(BLOCK, end - session.shouted))
-            at = 0
-            while meeting := book.put(turns.parties, turns.prices, at):
-                if notes:
-                    session.note(turns.parties[at : meeting.at + 1], turns.prices[at : meeting.at + 1])
-                at, maker, price = meeting.at + 1, meeting.maker, meeting.price
-                taker = turns.parties[meeting.at]
-                session.deal(taker, maker, price, makers=(maker,), at=session.shouted + at)
-                if not session.is_open:
-                    break
-                for party in (taker, maker):
-                    turns.renew(party, at)
-            else:
-                if notes:
-                    session.note(turns.parties[at:], turns.prices[at:])
-                if session.learns and not at:
-                    session.announce(turns.parties[0], turns.prices[0])
-                at = len(turns.parties)
-            session.shouted += at
+        if session.is_whispered:
+            return LocalBook(buys, session.tell, clear=self.clear)
+        return OrderBook(buys, clear=self.clear)
+
+
+def _process_shouts(session: Session, book: LocalBook | OrderBook) -> None:
+    """Put shouts into the book and make their deals until the period ends. `loops.period` must do the same."""
+    session.book = book
+    session.last_shout = end = session.shouted + session.shouts
+    notes_offers = session.offers is not None and not session.is_whispered  # a local book does this itself
+
+    while session.shouted < end and session.is_open:
+        # a trader that learns must hear each shout before it names its next price
+        turns = _Turns(session, 1 if session.learns else min(BLOCK, end - session.shouted))
+        done = 0  # shouts of this block
+        while match := book.put(turns.parties, turns.prices, done):
+            if notes_offers:
+                session.note(turns.parties[done : match.at + 1], turns.prices[done : match.at + 1])
+            done = match.at + 1
+
+            taker, maker = turns.parties[match.at], match.maker
+            session.deal(taker, maker, match.price, makers=(maker,), at=session.shouted + done)
+            if not session.is_open:
+                break
+            for party in (taker, maker):
+                turns.renew_shouts(party, done)
+        else:  # the rest of the block led to no deal
+            if notes_offers:
+                session.note(turns.parties[done:], turns.prices[done:])
+            if session.learns and not done:
+                session.announce(turns.parties[0], turns.prices[0])
+            done = len(turns.parties)
+        session.shouted += done
 
 
 class _Turns:
@@ -125,16 +133,16 @@ class _Turns:
 
     def __init__(self, session: Session, number: int) -> None:
         self._session = session
-        self._order = self._drawn(number)
+        self._order = self._draw_traders(number)
         self._luck = session.luck(number)
         self.parties: list[int] = self._order.tolist()
         self.prices: list[float] = session.prices(self._order, self._luck).tolist()
 
-    def _drawn(self, number: int) -> NDArray[np.intp]:
+    def _draw_traders(self, number: int) -> NDArray[np.intp]:
         able = self._session.able
         return able[self._session.turns.integers(len(able), size=number)]
 
-    def renew(self, party: int, start: int) -> None:
+    def renew_shouts(self, party: int, start: int) -> None:
         """Update a party's shouts from index `start`, after it has traded a unit.
 
         The party's later shouts are for its next unit. If it has no unit left, other parties get these turns.
@@ -142,8 +150,9 @@ class _Turns:
         at = start + np.flatnonzero(self._order[start:] == party)
         if not len(at):
             return
+
         if np.isnan(self._session.limits[party]):
-            self._order[at] = self._drawn(len(at))
+            self._order[at] = self._draw_traders(len(at))
         prices = self._session.prices(self._order[at], self._luck[at]).tolist()
-        for each, trader, price in zip(at.tolist(), self._order[at].tolist(), prices, strict=True):
-            self.parties[each], self.prices[each] = trader, price
+        for shout, trader, price in zip(at.tolist(), self._order[at].tolist(), prices, strict=True):
+            self.parties[shout], self.prices[shout] = trader, price

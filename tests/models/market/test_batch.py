@@ -25,9 +25,9 @@ SEEDS = [Seed(3, replicate) for replicate in range(4)]
 def are_played_together(monkeypatch: pytest.MonkeyPatch, **parameters: Any) -> bool:
     """Compare runs together with single runs. Return whether they were simulated together."""
     played = []
-    play = batch.play
+    play = batch.simulate_runs
     monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
-    monkeypatch.setattr(batch, "play", lambda *given: played.append(play(*given)) or played[-1])
+    monkeypatch.setattr(batch, "simulate_runs", lambda *given: played.append(play(*given)) or played[-1])
     settings = {
         "valuation": "uniform(buyers=5, sellers=6, units=2)",
         "tick": 0.05,

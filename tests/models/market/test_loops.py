@@ -46,7 +46,7 @@ def test_all_traders_do_the_same(
         played(monkeypatch, fast=each, trader=trader, sellers=sellers, institution=institution)
         for each in (False, True)
     )
-    assert fast.session.forms()
+    assert fast.session.compile_strategies()
     assert len(plain.deals) > 5
     assert plain.deals == fast.deals
     assert plain.recorded() == fast.recorded()
@@ -81,7 +81,7 @@ class Generous(Truthful):
 )
 def test_other_markets_use_numpy(monkeypatch: pytest.MonkeyPatch, parameters: dict[str, Any]) -> None:
     plain, fast = (played(monkeypatch, fast=each, **parameters) for each in (False, True))
-    assert fast.session.forms() is None
+    assert fast.session.compile_strategies() is None
     assert plain.recorded() == fast.recorded()
 
 

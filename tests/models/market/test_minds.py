@@ -8,13 +8,13 @@ import pytest
 from accord.agents.market.traders import Asked, Seats, traders
 from accord.agents.market.traders.truthful import Truthful
 from accord.models import Market
-from accord.models.market.minds import Minds
+from accord.models.market.minds import TraderPopulation
 
 
-def minds(*types: int) -> Minds:
+def minds(*types: int) -> TraderPopulation:
     strategies = [traders.choose(each) for each in ("truthful", "zero-intelligence", "truthful", "zip")]
     seats = Seats(np.array([True, True, False, False]), 0, 100)
-    return Minds(strategies, np.array(types), seats, np.random.default_rng(1))
+    return TraderPopulation(strategies, np.array(types), seats, np.random.default_rng(1))
 
 
 def test_each_trader_quotes_by_its_strategy() -> None:
@@ -31,7 +31,7 @@ def test_only_different_strategies_in_use_have_minds() -> None:
 
 
 def test_a_side_with_two_strategies_has_no_compiled_form() -> None:
-    assert minds(0, 1, 1, 1).forms() is None
+    assert minds(0, 1, 1, 1).compile_strategies() is None
 
 
 def test_a_mind_without_requests_gets_empty_arrays() -> None:
@@ -43,7 +43,7 @@ def test_a_mind_without_requests_gets_empty_arrays() -> None:
             return asked.limits + 1
 
     seats = Seats(np.array([True, False, False]), 0, 100)
-    both = Minds([Counting(), Truthful()], np.array([0, 1, 1]), seats, np.random.default_rng(1))
+    both = TraderPopulation([Counting(), Truthful()], np.array([0, 1, 1]), seats, np.random.default_rng(1))
     asked = [(1, 40), (1, 40), (1, 50), (1, 30), (0, 60), (0, 60)]
     assert [both.price(party, limit, 0.5) for party, limit in asked] == [40, 40, 50, 30, 61, 61]
     assert sizes == [{0}] * 4 + [{1}] * 2

@@ -23,7 +23,7 @@ DISTURBING = {
 def test_a_disturbed_market_names_its_cause_and_runs_alone(name: str, value: Any) -> None:
     scenario = MarketScenario(**{name: value})
     assert (scenario.disturbed, MarketScenario().disturbed) == (name, "")
-    assert not batch.fits(scenario, 10**6, ())
+    assert not batch.can_run_together(scenario, 10**6, ())
 
 
 @pytest.mark.parametrize("valuation", ["smith", "uniform"])

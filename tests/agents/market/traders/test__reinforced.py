@@ -30,7 +30,7 @@ def test_buyers_and_sellers_trade_and_learn_with_a_fine_tick(name: str, institut
     market = Market(valuation=valuation, institution=institution, trader=name, tick=1e-9, periods=30, rng=1)
     assert market.run().outcome()["trades"] > 0
     assert institution == "all-pay" or (market.gains() >= 0).all()
-    scores = market.session.minds.all[0].scores
+    scores = market.session.population.all[0].scores
     assert [len(each) for each in scores.values()] == [19] * 5
     assert all(len(set(each)) > 1 for each in scores.values())
 
@@ -42,7 +42,7 @@ def test_works_in_a_mix_on_a_network_with_theft_and_a_tax(name: str) -> None:
         reputation="own", tax=0.1, ceiling=2.5, periods=10, rng=1,
     ).run()  # fmt: skip
     assert market.outcome()["stolen"] > 0
-    (mind,) = (each for each in market.session.minds.all if hasattr(each, "scores"))
+    (mind,) = (each for each in market.session.population.all if hasattr(each, "scores"))
     assert set(mind.scores) <= {node for node, kind in enumerate(market.types) if kind == name} != set()
 
 

@@ -45,8 +45,8 @@ def test_a_single_buyer_finds_the_only_bid_that_wins() -> None:
         trader="roth-erev(prices=3)", sellers="truthful", periods=1000, rng=1,
     ).run()  # fmt: skip
     # only this bid has rewards, so its share of the propensities tends to 1 - experimentation
-    assert market.session.minds.all[0].scores[0] / np.sum(
-        market.session.minds.all[0].scores[0]
+    assert market.session.population.all[0].scores[0] / np.sum(
+        market.session.population.all[0].scores[0]
     ) == pytest.approx([0.1, 0.1, 0.8])
     assert len(market.deals) == pytest.approx(800, abs=50)  # four standard deviations
 

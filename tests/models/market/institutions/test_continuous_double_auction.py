@@ -165,7 +165,7 @@ class Listener(Truthful):
 @pytest.mark.parametrize("network", [None, "ring(n=22)"])
 def test_every_quote_is_heard_once_left_or_taken(network: str | None) -> None:
     model = market(trader=Listener(), network=network, tick=0.25, periods=1, shouts=100)
-    heard = model.session.minds.all[0].heard
+    heard = model.session.population.all[0].heard
     assert sum(shout.taken for shout in heard) == len(model.deals) > 0
     # each shout is heard as it is left, but for those that take a quote, of which the taken quote is heard
     assert len(heard) == model.outcome()["shouts_made"]
