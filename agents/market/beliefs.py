@@ -132,7 +132,7 @@ class Common:
     @property
     def formats(self) -> tuple[Format, ...]:
         """The formats for which `bids` is an equilibrium."""
-        return tuple(each for each in Format if each is not Format.ALL_PAY)
+        return tuple(auction for auction in Format if auction is not Format.ALL_PAY)
 
     def bids(self, auction: Format, signals: Values) -> Values:
         """Return the equilibrium bid for each signal.

@@ -49,21 +49,23 @@ _LEFT, _RIGHT = np.uint64(0xCA01F9DD), np.uint64(0x4973F715)
 @cache
 def enable() -> None:
     """Let compiled loops call `integer`, `following`, `uniform` and `skip`."""
-    callable_in_loops(_product, _sum, _after, _bits, _next_bits, _half, _fraction)
+    callable_in_loops(
+        _multiply_128, _add_128, _jump_state, _state_to_bits, _next_bits, _next_half, _bits_to_fraction
+    )
     callable_in_loops(integer, following, uniform, skip)
 
 
 @cache
 def _compiled_prepare() -> Callable[[Stream], None]:
     enable()
-    return compiled(_prepare)
+    return compiled(_prepare_jumps)
 
 
 @cache
 def _compiled_start() -> Callable[[Any, Any], None]:
     enable()
-    callable_in_loops(_hash_word, _mix_words, _prepare)
-    return compiled(_start)
+    callable_in_loops(_hash_word, _mix_words, _prepare_jumps)
+    return compiled(_seed_streams)
 
 
 def begin(seeds: Sequence[tuple[int, int, int]], most: int) -> Stream:
@@ -106,7 +108,7 @@ def write(stream: Stream, rng: np.random.Generator) -> None:
     }
 
 
-def _product(upper: Any, lower: Any, other_upper: Any, other_lower: Any) -> Any:
+def _multiply_128(upper: Any, lower: Any, other_upper: Any, other_lower: Any) -> Any:
     """Return the product of two integers, modulo 2^128."""
     a, b, c, d = lower >> _WORD, lower & _MASK, other_lower >> _WORD, other_lower & _MASK
     first = b * d
@@ -116,25 +118,25 @@ def _product(upper: Any, lower: Any, other_upper: Any, other_lower: Any) -> Any:
     return over + upper * other_lower + lower * other_upper, lower * other_lower
 
 
-def _sum(upper: Any, lower: Any, other_upper: Any, other_lower: Any) -> Any:
+def _add_128(upper: Any, lower: Any, other_upper: Any, other_lower: Any) -> Any:
     """Return the sum of two integers, modulo 2^128."""
     total = lower + other_lower
     return upper + other_upper + np.uint64(total < lower), total
 
 
-def _prepare(stream: Any) -> None:
+def _prepare_jumps(stream: Any) -> None:
     """Compute the constants of all numbers of steps."""
     increment = stream[0, 2], stream[0, 3]
     factor, term = (_UPPER, _LOWER), increment
     for steps in range(1, len(stream)):
         stream[steps, 0], stream[steps, 1] = factor
         stream[steps, 2], stream[steps, 3] = term
-        factor = _product(factor[0], factor[1], _UPPER, _LOWER)
-        moved = _product(term[0], term[1], _UPPER, _LOWER)
-        term = _sum(moved[0], moved[1], increment[0], increment[1])
+        factor = _multiply_128(factor[0], factor[1], _UPPER, _LOWER)
+        moved = _multiply_128(term[0], term[1], _UPPER, _LOWER)
+        term = _add_128(moved[0], moved[1], increment[0], increment[1])
 
 
-def _start(words: Any, streams: Any) -> None:
+def _seed_streams(words: Any, streams: Any) -> None:
     """Start the stream of each seed, whose numbers are in a row of `words`."""
     pool = np.empty(_POOL, np.uint64)
     state = np.empty(2 * _POOL, np.uint64)
@@ -148,18 +150,22 @@ def _start(words: Any, streams: Any) -> None:
                     word = pool[source] if source < _POOL else words[run, source]
                     hashed, factor = _hash_word(word, factor, _NEXT_IN)
                     pool[at] = _mix_words(pool[at], hashed)
+
         factor = _FIRST_OUT
         for at in range(len(state)):
             state[at], factor = _hash_word(pool[at % _POOL], factor, _NEXT_OUT)
+
         # PCG64 adds the first half of these bits to its state between two steps, and makes its increment of the second
         stream = streams[run]
         upper, lower = state[5] << _WORD | state[4], state[7] << _WORD | state[6]
         increment = upper << _ONE | lower >> _SIXTY_THREE, lower << _ONE | _ONE
-        total = _sum(state[1] << _WORD | state[0], state[3] << _WORD | state[2], increment[0], increment[1])
-        moved = _product(total[0], total[1], _UPPER, _LOWER)
-        stream[0, 0], stream[0, 1] = _sum(moved[0], moved[1], increment[0], increment[1])
+        total = _add_128(
+            state[1] << _WORD | state[0], state[3] << _WORD | state[2], increment[0], increment[1]
+        )
+        moved = _multiply_128(total[0], total[1], _UPPER, _LOWER)
+        stream[0, 0], stream[0, 1] = _add_128(moved[0], moved[1], increment[0], increment[1])
         stream[0, 2], stream[0, 3] = increment
-        _prepare(stream)
+        _prepare_jumps(stream)
 
 
 def _hash_word(word: Any, factor: Any, step: Any) -> Any:
@@ -175,13 +181,13 @@ def _mix_words(one: Any, other: Any) -> Any:
     return difference ^ difference >> _SIXTEEN
 
 
-def _after(stream: Any, steps: int) -> Any:
+def _jump_state(stream: Any, steps: int) -> Any:
     """Return the state after some steps."""
-    moved = _product(stream[0, 0], stream[0, 1], stream[steps, 0], stream[steps, 1])
-    return _sum(moved[0], moved[1], stream[steps, 2], stream[steps, 3])
+    moved = _multiply_128(stream[0, 0], stream[0, 1], stream[steps, 0], stream[steps, 1])
+    return _add_128(moved[0], moved[1], stream[steps, 2], stream[steps, 3])
 
 
-def _bits(upper: Any, lower: Any) -> Any:
+def _state_to_bits(upper: Any, lower: Any) -> Any:
     """Return the 64 bits of the random number that belongs to a state."""
     mixed, turns = upper ^ lower, upper >> _ROTATION
     return (mixed >> turns) | ((mixed << _ONE) << (_SIXTY_THREE - turns))
@@ -189,12 +195,12 @@ def _bits(upper: Any, lower: Any) -> Any:
 
 def _next_bits(stream: Any) -> Any:
     """Return the 64 bits of the next random number, and move on."""
-    upper, lower = _after(stream, 1)
+    upper, lower = _jump_state(stream, 1)
     stream[0, 0], stream[0, 1] = upper, lower
-    return _bits(upper, lower)
+    return _state_to_bits(upper, lower)
 
 
-def _half(stream: Any) -> Any:
+def _next_half(stream: Any) -> Any:
     """Return the next 32 random bits."""
     if stream[0, 4]:
         stream[0, 4] = _ZERO
@@ -213,29 +219,29 @@ def integer(stream: Any, limit: int) -> Any:
     if limit == 1:
         return np.int64(0)  # without a random number
     choices = np.uint64(limit)
-    product = _half(stream) * choices
+    product = _next_half(stream) * choices
     if product & _MASK < choices:
         least = (_MASK + _ONE - choices) % choices
         while product & _MASK < least:
-            product = _half(stream) * choices
+            product = _next_half(stream) * choices
     return np.int64(product >> _WORD)
 
 
 def following(stream: Any) -> float:
     """Return the next random number in [0, 1), and move on."""
-    return _fraction(_next_bits(stream))
+    return _bits_to_fraction(_next_bits(stream))
 
 
 def uniform(stream: Any, place: int) -> float:
     """Return one of the next random numbers in [0, 1); `place` is 1 for the next one."""
-    upper, lower = _after(stream, place)
-    return _fraction(_bits(upper, lower))
+    upper, lower = _jump_state(stream, place)
+    return _bits_to_fraction(_state_to_bits(upper, lower))
 
 
-def _fraction(bits: Any) -> float:
+def _bits_to_fraction(bits: Any) -> float:
     return float(bits >> _SPARE) * (1.0 / 9007199254740992.0)
 
 
 def skip(stream: Any, count: int) -> None:
     """Leave out the next `count` random numbers."""
-    stream[0, 0], stream[0, 1] = _after(stream, count)
+    stream[0, 0], stream[0, 1] = _jump_state(stream, count)

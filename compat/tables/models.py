@@ -139,6 +139,10 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.exchange.pairs": {"Meetings": Wrapper("exchange:Meetings", "accord.models.exchange.pairs.Pairs")},
     "models.market.acting": {"PeriodModel": Alias("models.catalogue.market:Market")},
     "models.market.batch": {"fits": Alias("can_run_together"), "play": Alias("simulate_runs")},
+    "models.market.community": {
+        "Community.close": Alias("close_period"),
+        "Community.open": Alias("open_period"),
+    },
     "models.market.frame": {"transactions": Alias("build_transaction_columns")},
     "models.market.institutions": {"Auction.trade": _FLOOR, "Institution.trade": _FLOOR},
     "models.market.institutions.call_auction": {"CallAuction.trade": _FLOOR},
@@ -149,8 +153,19 @@ NAMES: dict[str, dict[str, Entry]] = {
         "MarketAccount": Wrapper("market:MarketAccount", "accord.models.market.judge.Account"),
         "judged": Alias("judge"),
     },
-    "models.market.minds": {"Minds": Alias("TraderPopulation"),"TraderPopulation.begin": Alias("begin_period"),"TraderPopulation.end": Alias("end_period"),"TraderPopulation.widen": Alias("widen_range"),"TraderPopulation.forms": Alias("compile_strategies"),"TraderPopulation.remember": Alias("restore_memories"),},
+    "models.market.minds": {
+        "Minds": Alias("TraderPopulation"),
+        "TraderPopulation.begin": Alias("begin_period"),
+        "TraderPopulation.end": Alias("end_period"),
+        "TraderPopulation.widen": Alias("widen_range"),
+        "TraderPopulation.forms": Alias("compile_strategies"),
+        "TraderPopulation.remember": Alias("restore_memories"),
+    },
     "models.market.order_book": {"Meeting": Alias("Match")},
+    "models.market.periods": {
+        "Periods.begin": Alias("apply_schedules"),
+        "Periods.close": Alias("record_period"),
+    },
     "models.market.results": {
         "Benchmark.mean_price": Wrapper("market:mean_price", "Results.outcomes()['equilibrium_price']"),
         "Results": Arguments(
@@ -170,7 +185,12 @@ NAMES: dict[str, dict[str, Entry]] = {
         "MarketScenarioLike": Alias("MarketScenario"),
     },
     # `floor.Floor` is another class: a base of `Session`
-    "models.market.session": {"Floor": Alias("Session"), "Session.forms": Alias("compile_strategies"), "Session.minds": Alias("population"), "Session.play": Alias("run_compiled_period"),},
+    "models.market.session": {
+        "Floor": Alias("Session"),
+        "Session.forms": Alias("compile_strategies"),
+        "Session.minds": Alias("population"),
+        "Session.play": Alias("run_compiled_period"),
+    },
     "models.market.setup": {"seated": Alias("seat_traders_and_name_nodes")},
     "models.market.strategies": {"assigned": Alias("assign_strategies")},
     "models.matching.balanced": {"offers": Keywords({"told": "claimed"})},

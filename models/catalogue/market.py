@@ -142,7 +142,7 @@ class Market(DealingModel[MarketScenario]):
         self.deals = self.session.deals
         changes = self.schedules.changes
         self._periods = Periods(scenario, self.session, self.community, self.traitors, self._traders, changes)
-        self.equilibrium = self._periods.begin(self.schedules)
+        self.equilibrium = self._periods.apply_schedules(self.schedules)
         self.closes = self._periods.closes
         self.predictions = self._periods.predictions
 
@@ -231,22 +231,22 @@ class Market(DealingModel[MarketScenario]):
             self._open_period()
         self._rules.trade(self.session)
         if self.community is not None:
-            self.community.close()
+            self.community.close_period()
         self.session.close()
-        periods.close()
+        periods.record_period()
 
     def _open_period(self) -> None:
         """Apply new values and costs, if there are any, and start the next period."""
         if self._periods.changes:
             schedules = self.schedules.at(self.session.period + 1)
             if schedules is not self._periods.schedules:
-                self.equilibrium = self._periods.begin(schedules)
+                self.equilibrium = self._periods.apply_schedules(schedules)
                 self.session.widen(schedules.low, schedules.high)
                 self.session.endow(*self._list_units_by_node(schedules))
 
         self.session.open()
         if self.community is not None:
-            self.community.open()
+            self.community.open_period()
 
     def _list_units_by_node(self, schedules: Schedules) -> tuple[Units, Units]:
         """Return the values or costs at each node, and their signals."""

@@ -20,7 +20,7 @@ class Payment(NamedTuple):
 
 
 @lru_cache(maxsize=20_000)  # rounding is slow, and prices repeat
-def _amount(ticks: float, tick: float, digits: int) -> float:
+def _ticks_to_money(ticks: float, tick: float, digits: int) -> float:
     return round(ticks * tick, digits)
 
 
@@ -51,38 +51,46 @@ class Accounts:
     """
 
     def __init__(self, n: int, tick: float, tax: int = 0) -> None:
-        self.money, self.goods, self.gains = [0] * n, [0] * n, np.zeros(n)
-        self.tax, self.taxes = tax, 0
-        self.payments: list[Payment] = []
+        self.tax = tax
+        self._tick = tick
+        self._digits = digits(tick)
+
+        self.money = [0] * n
+        self.goods = [0] * n
+        self.gains = np.zeros(n)
         self.fines = [0] * n
-        self._tick, self._digits = tick, digits(tick)
+        self.taxes = 0
+        self.payments: list[Payment] = []
         self.open()
 
     def open(self) -> None:
         """Start a period. Its gains are summed separately, because a difference of large totals is not exact."""
         self.latest = [0.0] * len(self.money)
 
-    def _gain(self, node: int, amount: float) -> None:
+    def _add_gain(self, node: int, amount: float) -> None:
         self.gains[node] = self.gains.item(node) + amount  # faster than +=
         self.latest[node] += amount
 
     def amount(self, ticks: float) -> float:
         """Return a number of ticks in money."""
-        return _amount(float(ticks), self._tick, self._digits) if ticks else float(ticks)
+        return _ticks_to_money(float(ticks), self._tick, self._digits) if ticks else float(ticks)
 
     def settle(self, buyer: int, seller: int, price: float, value: float, cost: float) -> float:
         """Move a unit with this value and cost to the buyer, and its price in ticks to the seller and the state.
 
         Return the price in money.
         """
-        paid, ticks = self.amount(price), int(price)
+        ticks = int(price)
         self.money[buyer] -= ticks
         self.money[seller] += ticks - self.tax
         self.taxes += self.tax
         self.goods[buyer] += 1
         self.goods[seller] -= 1
-        self._gain(buyer, value - paid)
-        self._gain(seller, (self.amount(price - self.tax) if self.tax else paid) - cost)
+
+        paid = self.amount(price)
+        received = self.amount(price - self.tax) if self.tax else paid
+        self._add_gain(buyer, value - paid)
+        self._add_gain(seller, received - cost)
         return paid
 
     def pay(self, payment: Payment) -> None:
@@ -94,7 +102,7 @@ class Accounts:
         """Move money from a buyer to a seller. There is no tax, because no unit is sold."""
         for node, sign in ((buyer, -1), (seller, 1)):
             self.money[node] += sign * ticks
-            self._gain(node, sign * self.amount(ticks))
+            self._add_gain(node, sign * self.amount(ticks))
 
     def fine(self, trader: int, receiver: int | None, ticks: int) -> None:
         """Move a trader's deposit to another trader, or to the operator of the market if `receiver` is None."""
@@ -102,7 +110,7 @@ class Accounts:
             if node is not None:
                 self.fines[node] += lost
                 self.money[node] -= lost
-                self._gain(node, -self.amount(lost))
+                self._add_gain(node, -self.amount(lost))
 
     def fined(self, trader: int) -> float:
         """Return the `fines` of a trader in money."""
@@ -112,5 +120,5 @@ class Accounts:
         """Move a unit to a buyer who does not pay. There is no tax, because the seller receives no money."""
         self.goods[buyer] += 1
         self.goods[seller] -= 1
-        self._gain(buyer, value)
-        self._gain(seller, -cost)
+        self._add_gain(buyer, value)
+        self._add_gain(seller, -cost)

@@ -11,7 +11,6 @@ import numpy as np
 from ...agents.market.traders import ROUNDING, Asked, Seats, Unlearning, in_ticks
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.dealing import KnownDeal, MarketTurn, call, sold
-from ...agents.party.model_types import ConductScenario, StageModel
 from ...agents.trader import Buyer, Seller
 from ...core.errors import InputError, NoEffectWarning, quote_value
 from ..deals.deal import Catch, new_tuple
@@ -32,12 +31,6 @@ def wrong_side(kind: type) -> InputError:
         f"{kind.__name__} is for one side of the market, but would act on the other; give trader for the buyers and "
         "sellers for the sellers, use mix_side, or derive the class from accord.agents.Dealer"
     )
-
-
-
-
-
-
 
 
 class ActingSession(Session):
@@ -61,12 +54,13 @@ class ActingSession(Session):
         **settings: Any,
     ) -> None:
         self.stage = stage
-        
+
         # The agents count as one more strategy. It has all that the population needs of a `Trader`.
         self._mind = cast("Any", _AgentsMind(self))
         types = types.copy()
         types[[*stage.followers]] = len(traders)
         super().__init__(network, traders=[*traders, self._mind], types=types, **settings)
+
         for agent in stage.everybody:
             if isinstance(agent, Seller if self.buys[agent.node] else Buyer):
                 raise wrong_side(type(agent))
@@ -159,7 +153,9 @@ class ActingSession(Session):
             for agent in self._remembering[node]:
                 self.stage.call(agent, type(agent).remember_deal, payment)
 
-    def _settle_deal(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
+    def _settle_deal(
+        self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()
+    ) -> None:
         # The agents hear of the deal first, because settlement moves on to their next units.
         for node, partner in ((buyer, seller), (seller, buyer)):
             for agent in self._remembering[node]:

@@ -100,7 +100,9 @@ class BackOffice(Floor, Inventory):
             self._catch(node, Catch.SETTLEMENT)
         return refuses
 
-    def _settle_deal(self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()) -> None:
+    def _settle_deal(
+        self, buyer: int, seller: int, price: float, at: int, broken: Sequence[int] = ()
+    ) -> None:
         """Settle and record the deal of shout `at`, which the nodes in `broken` break. The caller updates `limits`."""
         traded = self._units_traded
         paid = self.accounts.amount(price)

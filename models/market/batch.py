@@ -36,7 +36,7 @@ from .theft import NO_THEFT
 from .ticks import digits, limits, padded, permitted
 from .valuations import Valuation
 
-__all__ = ["Runs", "can_run_together", "has_room", "simulate_runs", "run_columns"]
+__all__ = ["Runs", "can_run_together", "has_room", "run_columns", "simulate_runs"]
 
 Values = NDArray[np.float64]
 Pairs = list[tuple[int, ...]]
@@ -152,7 +152,10 @@ def can_run_together(scenario: MarketScenario, runs: int, record: Collection[str
         and not scenario.valuation.redraws
         and scenario.parties is None
         and not scenario.agent_classes
-        and all(type(strategy).facing is Trader.facing and not strategy.needs_briefing for strategy in scenario.sides)
+        and all(
+            type(strategy).facing is Trader.facing and not strategy.needs_briefing
+            for strategy in scenario.sides
+        )
         and not set(record) - {Detail.STEPS}
     )
     if not is_plain:
@@ -222,16 +225,25 @@ def _hold_auctions(
 
     buying, selling = scenario.sides
     rules = loops.Rules(
-        quote_bid=traders.buying.quote, hear_bid=traders.buying.hear,
-        quote_ask=traders.selling.quote, hear_ask=traders.selling.hear,
-        is_shared=buying == selling, learns=buying.learns or selling.learns,
+        quote_bid=traders.buying.quote,
+        hear_bid=traders.buying.hear,
+        quote_ask=traders.selling.quote,
+        hear_ask=traders.selling.hear,
+        is_shared=buying == selling,
+        learns=buying.learns or selling.learns,
         clear=cast("ContinuousDoubleAuction", scenario.institution).clear,
-        buys=seats.buys, low=seats.low, high=seats.high, most=scenario.shouts, block=BLOCK,
+        buys=seats.buys,
+        low=seats.low,
+        high=seats.high,
+        most=scenario.shouts,
+        block=BLOCK,
     )
 
     turns = _start_streams(seeds, Purpose.SCHEDULE, 1)
     deals = np.empty((len(seeds), scenario.held_periods, most_deals, loops.DEAL_FIELDS))
-    counts = loops.markets(rules, traders.buyer_memories, traders.seller_memories, claims, turns, traders.coins, deals)
+    counts = loops.markets(
+        rules, traders.buyer_memories, traders.seller_memories, claims, turns, traders.coins, deals
+    )
     shout_counts, deal_counts = np.moveaxis(counts, -1, 0)
     return _Tape(deals, deal_counts, shout_counts)
 
@@ -246,12 +258,17 @@ def _find_equilibria(worths: Values, buys: NDArray[np.bool_], low: float, high: 
 
     # all periods have the same equilibrium, so their axis has length 1
     return Benchmark(
-        due=all_dues(worths, buys, price)[:, None], price=price[:, None], quantity=quantity[:, None],
-        surplus=surplus[:, None], greatest=surplus[:, None],
+        due=all_dues(worths, buys, price)[:, None],
+        price=price[:, None],
+        quantity=quantity[:, None],
+        surplus=surplus[:, None],
+        greatest=surplus[:, None],
     )
 
 
-def _find_gainful_pairs(worths: Values, traded: NDArray[np.intp], buys: NDArray[np.bool_], tick: float) -> tuple[Pairs, Pairs]:
+def _find_gainful_pairs(
+    worths: Values, traded: NDArray[np.intp], buys: NDArray[np.bool_], tick: float
+) -> tuple[Pairs, Pairs]:
     """Return who could gain from a deal before and after a period. `traded` counts its units, (runs, n)."""
     first_units = worths[:, :, 0]
     next_units = np.take_along_axis(worths, traded[:, :, None], axis=2).squeeze(axis=2)
@@ -307,7 +324,9 @@ def _start_streams(seeds: Sequence[Seed], purpose: Purpose, most: int) -> NDArra
     return begin([(seed.number, seed.replicate, purpose) for seed in seeds], most)
 
 
-def _compile_traders(sides: tuple[Trader, Trader], seats: Seats, seeds: Sequence[Seed]) -> _CompiledTraders | None:
+def _compile_traders(
+    sides: tuple[Trader, Trader], seats: Seats, seeds: Sequence[Seed]
+) -> _CompiledTraders | None:
     """Return the traders at the start of each run; None if the compiled loop cannot run their strategies."""
     buying, selling = sides
     draws_at_a_time = 2 * seats.n if buying.learns or selling.learns else 1  # see `Form.hear`
@@ -378,7 +397,9 @@ class _Deals:
         values, costs = worths[self.run, self.parties, self.units]
         self.gains = np.stack([values - self.paid, self.paid - costs])
 
-    def are_valid(self, claims: Values, price_range: tuple[float, float], sides: tuple[Trader, Trader]) -> bool:
+    def are_valid(
+        self, claims: Values, price_range: tuple[float, float], sides: tuple[Trader, Trader]
+    ) -> bool:
         """Return whether all deals have the property `validity` of `judge.PROPERTIES`."""
         buyer, seller = self.parties
         highest, lowest = claims[self.run, self.parties, self.units]  # NaN if a party had no units left

@@ -103,7 +103,7 @@ class MarketBriefing:
 
     def left(self, party: int) -> list[float]:
         """Return the values or costs of the units that a trader has not traded yet."""
-        return [each * self.session.tick for each in self.session.left(party)]
+        return [ticks * self.session.tick for ticks in self.session.left(party)]
 
     def breach(self, party: int) -> str:
         """Return what happens if a trader breaks a deal, and its partner does not."""
@@ -117,7 +117,7 @@ class MarketBriefing:
         """Return the rules of the market, and the side of a trader."""
         session, buys = self.session, self.session.buys
         low, high, tick, tax = (
-            listed([each * session.tick]) for each in (session.low, session.high, 1, session.accounts.tax)
+            listed([ticks * session.tick]) for ticks in (session.low, session.high, 1, session.accounts.tax)
         )
         sentences = [
             f"You are trader {party}, a {'buyer' if buys[party] else 'seller'} in a market for one good.",
@@ -159,11 +159,11 @@ class MarketBriefing:
         if not session.period:
             return f"Period 1 of {self.periods} is about to begin."
         near = {party, *(() if session.public else session.network.neighbours(party).tolist())}
-        seen = [each for each in session.deals if session.public or near.intersection(each.parties)]
+        seen = [deal for deal in session.deals if session.public or near.intersection(deal.parties)]
         lines = [
-            f"{_name(each.parties, 0, party)} bought from {_name(each.parties, 1, party)} at {listed([each.outcome])}"
-            f"{'' if each.ending is Ending.AGREED else ', but the deal was broken'}."
-            for each in seen[-_REMEMBERED:]
+            f"{_name(deal.parties, 0, party)} bought from {_name(deal.parties, 1, party)} at {listed([deal.outcome])}"
+            f"{'' if deal.ending is Ending.AGREED else ', but the deal was broken'}."
+            for deal in seen[-_REMEMBERED:]
         ]
         now = f"This is period {session.period} of {self.periods}."
         return "\n".join(

@@ -59,19 +59,20 @@ def competitive_trades(bids: list[Order], asks: list[Order], reach: Reach | None
     [((9, 0), (4, 3), 4, 6), ((6, 1), (1, 2), 4, 6)]
     """
     if reach is None:
-        return _at_one_price(bids, asks)
+        return _clear_at_one_price(bids, asks)
+
     orders, is_bid = _merge_orders(bids, asks)
     falling = _Auction([owner for _, owner in orders], is_bid, reach)
     rising = _Auction(falling.owners[::-1], [not side for side in reversed(is_bid)], reach)
-    return [
-        Trade(
-            orders[bid],
-            orders[ask],
-            low=orders[falling.sold_out[orders[ask][1]]][0],
-            high=orders[-1 - rising.sold_out[orders[bid][1]]][0],
-        )
-        for bid, ask in sorted(falling.ask_of.items())
-    ]
+
+    prices = [price for price, _ in orders]
+    trades = []
+    for bid, ask in sorted(falling.ask_of.items()):
+        buyer, seller = falling.owners[bid], falling.owners[ask]
+        low = prices[falling.sold_out[seller]]
+        high = prices[-1 - rising.sold_out[buyer]]  # the rising price counts the orders from the end
+        trades.append(Trade(orders[bid], orders[ask], low, high))
+    return trades
 
 
 def greatest_surplus(bids: list[Order], asks: list[Order], reach: Reach) -> float:
@@ -81,12 +82,14 @@ def greatest_surplus(bids: list[Order], asks: list[Order], reach: Reach) -> floa
     return fsum(orders[bid][0] - orders[ask][0] for bid, ask in matched.items())
 
 
-def _at_one_price(bids: list[Order], asks: list[Order]) -> list[Trade]:
+def _clear_at_one_price(bids: list[Order], asks: list[Order]) -> list[Trade]:
     traded = bisect_left(
         range(min(len(bids), len(asks))), True, key=lambda rank: bids[rank][0] < asks[rank][0]
     )
     if not traded:
         return []
+
+    # The price must suit the last pair that trades, and must not attract the first pair that does not.
     low = max([asks[traded - 1][0], *(bid for bid, _ in bids[traded : traded + 1])])
     high = min([bids[traded - 1][0], *(ask for ask, _ in asks[traded : traded + 1])])
     return [new_tuple(Trade, (bids[rank], asks[rank], low, high)) for rank in range(traded)]
@@ -112,10 +115,12 @@ class _Auction:
     """
 
     def __init__(self, owners: list[int], is_bid: list[bool], reach: Reach) -> None:
-        self.owners, self._reach = owners, reach
+        self.owners = owners
+        self._reach = reach
         self.ask_of: dict[int, int] = {}
         self.sold_out: dict[int, int] = {}
         self._bid_of: dict[int, int] = {}
+
         self._asks: list[list[int]] = [[] for _ in reach]  # of each seller, the lowest price last
         self._taken = [0] * len(reach)  # the number of each seller's asks that bids have got so far
         self._cheapest = [-1] * len(reach)  # the next ask of each seller; -1 if there is none
@@ -123,22 +128,25 @@ class _Auction:
             if not is_bid[place]:
                 self._asks[owner].append(place)
                 self._cheapest[owner] = place
+
+        # As the price falls, a bid needs an ask when it enters, and again when its ask leaves.
         for place, owner in enumerate(owners):
             if is_bid[place]:
-                self._serve(place, now=place)
+                self._serve_bid(place, now=place)
             elif place in self._bid_of and owner not in self.sold_out:
-                self._serve(self._bid_of[place], now=place)
+                self._serve_bid(self._bid_of[place], now=place)
 
-    def _serve(self, first: int, now: int) -> None:
+    def _serve_bid(self, first: int, now: int) -> None:
         """Give a bid a free ask after the place `now`, or mark the sellers that the search reaches as sold out."""
         wanted_by: dict[int, int] = {}  # the bid that reached each seller first
         bids = [first]
-        for bid in bids:
+        for bid in bids:  # a breadth-first search for an augmenting path, so the list grows
             partners = self._reach[self.owners[bid]]
             ask = max(map(self._cheapest.__getitem__, partners), default=-1)
             if ask > now:
-                self._move(first, bid, ask, wanted_by)
+                self._augment_matching(first, bid, ask, wanted_by)
                 return
+
             sellers = [
                 seller for seller in partners if seller not in wanted_by and seller not in self.sold_out
             ]
@@ -148,12 +156,13 @@ class _Auction:
             bids += [self._bid_of[ask] for ask in held]
         self.sold_out.update(dict.fromkeys(wanted_by, now))
 
-    def _move(self, first: int, bid: int, ask: int, wanted_by: dict[int, int]) -> None:
+    def _augment_matching(self, first: int, bid: int, ask: int, wanted_by: dict[int, int]) -> None:
         """Give the last bid of a path a free ask. Each earlier bid gets the ask that the next one gives up."""
         seller = self.owners[ask]
         self._taken[seller] += 1
         asks = self._asks[seller]
         self._cheapest[seller] = asks[-1 - self._taken[seller]] if self._taken[seller] < len(asks) else -1
+
         while bid != first:
             self._bid_of[ask] = bid
             ask, self.ask_of[bid] = self.ask_of[bid], ask

@@ -130,7 +130,9 @@ class Floor:
         if not self._cached_hearers:
             for audience, opposite, reach in zip(self._audiences, self.opposite, self.reach, strict=True):
                 refused = len(reach) < len(opposite) and set(opposite).difference(reach)
-                self._cached_hearers.append([hearer for hearer in audience if hearer not in refused] if refused else audience)
+                self._cached_hearers.append(
+                    [hearer for hearer in audience if hearer not in refused] if refused else audience
+                )
         return self._cached_hearers
 
     def lies(self, node: int) -> bool:
@@ -172,7 +174,9 @@ class Floor:
         else:
             listeners = self.reach[node]
             prices = self._falsify_quote(node, price, listeners)
-            quotes = {listener: lie for listener, lie in zip(listeners, prices, strict=True) if not isnan(lie)}
+            quotes = {
+                listener: lie for listener, lie in zip(listeners, prices, strict=True) if not isnan(lie)
+            }
             if self.offers is not None:
                 for listener in quotes:
                     self.note([node], [quotes[listener]], listener)

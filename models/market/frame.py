@@ -67,21 +67,26 @@ def build_offer_columns(session: Session) -> dict[str, NDArray[Any]]:
 
 def build_transaction_columns(account: Account, types: Sequence[str]) -> dict[str, NDArray[Any]]:
     """Return the columns of `DEAL_OUTCOMES` that only markets have. `types` has the strategy of each trader."""
-    session, entries = account.session, list(account.entries())
+    session = account.session
+    entries = list(account.entries())
     buyers, sellers = np.array([deal.parties for _, deal, _ in entries], dtype=np.intp).reshape(-1, 2).T
     worths = [
-        [session.history[period - 1][0][node][unit] for node, unit in units] for period, _, units in entries
+        [session.history[period - 1].worths[node][unit] for node, unit in units]
+        for period, _, units in entries
     ]
     value, cost = np.array(worths, dtype=np.float64).reshape(-1, 2).T
     price = np.array([deal.outcome for _, deal, _ in entries], dtype=np.float64)
+
     broken = [session.broken_by.get(place, ()) for place in range(len(entries))]
     unpaid, unsent = (
-        np.array([node in each for node, each in zip(side.tolist(), broken, strict=True)], dtype=np.bool_)
+        np.array([node in nodes for node, nodes in zip(side.tolist(), broken, strict=True)], dtype=np.bool_)
         for side in (buyers, sellers)
     )
     kept = ~(unpaid | unsent)
     paid, sent = (kept, kept) if session.escrow else (~unpaid, ~unsent)
-    names, strategies = np.array(session.network.node_labels, dtype=object), np.array(types, dtype=object)
+
+    names = np.array(session.network.node_labels, dtype=object)
+    strategies = np.array(types, dtype=object)
     return {
         "period": np.array([period for period, _, _ in entries], dtype=np.int64),
         "buyer": names[buyers],

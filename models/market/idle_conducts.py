@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
 from collections.abc import Iterator
 from math import inf
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -34,7 +34,8 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
     """Return why a single conduct cannot act in any run, with a fix; empty if it can act."""
     only_claims = conduct.defines("claim") and not conduct.quotes and not conduct.defines("honours")
     if only_claims and all(
-        type(strategy) is ZeroIntelligence and not strategy.constrained for strategy in scenario.used_strategies
+        type(strategy) is ZeroIntelligence and not strategy.constrained
+        for strategy in scenario.used_strategies
     ):
         return "it changes values and costs, which traders without a constraint ignore; use conduct=extreme"
     if isinstance(conduct, Misreport) and scenario.placement.is_fixed:
@@ -58,7 +59,9 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
     """Yield a sentence for each defence without an attack, and for each attack on a defence that is not there."""
     rule, singles = scenario.reputation, scenario.conduct.singles
     active = singles if scenario.traitors else ()
-    breaks = any(conduct.defines("honours") or conduct.defines("keeps") or conduct.needs_briefing for conduct in active)
+    breaks = any(
+        conduct.defines("honours") or conduct.defines("keeps") or conduct.needs_briefing for conduct in active
+    )
     if not (scenario.accidents or breaks):
         fix = "add traitors with conduct=breach, or accidents"
         if not scenario.escrow:
@@ -80,7 +83,9 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
     if not (scenario.gang or scenario.remembers or scenario.conduct.schemes):
         yield "gang has no effect if traitors choose no partners and nobody remembers; add a reputation, or omit gang"
     remembers = scenario.remembers or scenario.agent_classes
-    if not remembers and any(isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles):
+    if not remembers and any(
+        isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles
+    ):
         yield "rename has no effect if traders remember nothing; use reputation=own, or omit rename"
 
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
 from collections.abc import Iterator
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -86,7 +86,8 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
         used.append([*named, *(strategy for strategy, count in counts if count)])
     buyers, sellers = used
     if any(
-        share and strategy not in buyers + sellers for strategy, share in zip(mix.strategies, mix.shares, strict=True)
+        share and strategy not in buyers + sellers
+        for strategy, share in zip(mix.strategies, mix.shares, strict=True)
     ):
         yield "a share of mix has no effect, because it is rounded to no trader; raise it, or add traders"
     if scenario.sellers is not None and scenario.sellers not in sellers:

@@ -116,11 +116,13 @@ class Interventions:
                 f"with {given}, fewer than two prices from {schedules.low:g} to {schedules.high:g} are permitted; "
                 "raise the ceiling or lower the floor"
             )
+
         if self.reserve is not None and self.prices(schedules.low, schedules.high, tick)[1] > highest:
             raise InputError(
                 f"reserve={self.reserve:g} is above the highest permitted price, so nothing could be sold; use "
                 f"reserve <= {round(highest * tick, digits(tick)):.15g}"
             )
+
         if self.tax > schedules.high - schedules.low:
             raise InputError(
                 f"tax={self.tax:g} exceeds the price range; use tax <= {schedules.high - schedules.low:g}"
@@ -136,34 +138,34 @@ class Interventions:
         free = equilibrium(schedules)
         if not self:
             return Regulated(free, dues(schedules, free.price), free.surplus)
-        demand, supply = schedules.demand, self._taxed(schedules.supply, tick)
-        low, high, *_ = crossings(demand[None], supply[None], schedules.low, schedules.high + self.tax)
-        floor, ceiling = (
-            round(each * tick, digits(tick)) for each in self.prices(schedules.low, schedules.high, tick)[1:]
-        )
-        lowest, highest = (min(max(each.item(), floor), ceiling) for each in (low, high))
-        most = min(len(demand), len(supply))
-        trade = (demand[:most] >= np.maximum(supply[:most], floor)) & (supply[:most] <= ceiling)
-        quantity = int(trade.sum())
-        gains = demand[:quantity] - schedules.supply[:quantity]
-        found = Equilibrium(lowest, highest, quantity, int((gains > 0).sum()), float(gains[gains > 0].sum()))
-        margins = (
-            padded(schedules.values) - found.price,
-            found.price - self._taxed(padded(schedules.costs), tick),
-        )
-        return Regulated(
-            found,
-            np.concatenate([_best(each, quantity) for each in margins]),
-            free.surplus,
-            rationed=bool(low > ceiling or high < floor),
-        )
 
-    def _taxed(self, costs: Values, tick: float) -> Values:
+        # The tax shifts supply, and the price controls then clip the prices at which supply meets demand.
+        demand = schedules.demand
+        supply = self._add_tax(schedules.supply, tick)
+        low, high, *_ = crossings(demand[None], supply[None], schedules.low, schedules.high + self.tax)
+        _, *deal_range = self.prices(schedules.low, schedules.high, tick)
+        floor, ceiling = (round(ticks * tick, digits(tick)) for ticks in deal_range)
+        lowest, highest = (min(max(price.item(), floor), ceiling) for price in (low, high))
+
+        most = min(len(demand), len(supply))
+        is_traded = (demand[:most] >= np.maximum(supply[:most], floor)) & (supply[:most] <= ceiling)
+        quantity = int(is_traded.sum())
+        gains = demand[:quantity] - schedules.supply[:quantity]  # the surplus includes the tax
+        found = Equilibrium(lowest, highest, quantity, int((gains > 0).sum()), float(gains[gains > 0].sum()))
+
+        buyer_margins = padded(schedules.values) - found.price
+        seller_margins = found.price - self._add_tax(padded(schedules.costs), tick)
+        due = np.concatenate(
+            [_ration_gains(buyer_margins, quantity), _ration_gains(seller_margins, quantity)]
+        )
+        return Regulated(found, due, free.surplus, rationed=bool(low > ceiling or high < floor))
+
+    def _add_tax(self, costs: Values, tick: float) -> Values:
         """Return the costs plus the tax. They are rounded, so that 0.1 + 0.2 equals a value of 0.3."""
         return np.round(costs + self.tax, digits(tick)) if self.tax else costs
 
 
-def _best(margins: Values, quantity: int) -> Values:
+def _ration_gains(margins: Values, quantity: int) -> Values:
     """Return the gain of each trader of one side, if only the `quantity` units with the greatest margins trade.
 
     `margins` has a row for each trader, filled up with NaN. Units with equal margins have equal chances.

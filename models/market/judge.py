@@ -190,12 +190,14 @@ class Account:
         for deal in deals:
             units[list(deal.parties)] += 1
         worths = np.array(
-            [each[at] if at < len(each) else nan for each, at in zip(session.worths, units, strict=True)]
+            [own[at] if at < len(own) else nan for own, at in zip(session.worths, units, strict=True)]
         )
+
         if session.interventions:
             worths[~session.buys] += session.interventions.tax
             ticks = limits(worths[:, None], session.buys, session.tick)[:, 0]
             worths[np.where(session.buys, ticks < session.reserve, ticks > session.high)] = nan
+
         if session.public:
             return could_gain(worths[None], session.buys, session.tick)[0]
         for buyer in np.flatnonzero(session.buys & ~np.isnan(worths)).tolist():
@@ -239,14 +241,14 @@ def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
     checked = check_deals(account)
     return [
-        _agreement_on(prices(account.last), account.clock, account.tolerance, running=account.running),
-        _clearing(
+        _judge_prices(prices(account.last), account.clock, account.tolerance, running=account.running),
+        _judge_clearing(
             account.could_gain(()), account.could_gain(account.last), account.clock, running=account.running
         ),
         checked.validity,
-        _budget(account, checked),
+        _judge_budget(account, checked),
         _combine_judgements(checked.deals, checked.payments),
-        _termination(account.clock, account.planned, running=account.running),
+        _judge_termination(account.clock, account.planned, running=account.running),
         *account.thefts.judge(),
     ]
 
@@ -256,10 +258,10 @@ def check_deals(account: Account) -> Checked:
     earlier = account.earlier
     return Checked(
         account.clock,
-        _combine_judgements(earlier.validity, _validity(account)),
-        _combine_judgements(earlier.deals, _rationality(account)),
-        _combine_judgements(earlier.payments, _payments(account)),
-        *_balances(account),
+        _combine_judgements(earlier.validity, _judge_validity(account)),
+        _combine_judgements(earlier.deals, _judge_rationality(account)),
+        _combine_judgements(earlier.payments, _judge_payments(account)),
+        *_recompute_balances(account),
     )
 
 
@@ -292,24 +294,28 @@ def judge_valid(
         See `Account`.
     """
     clock = len(trades)
-    sound = _HELD if any(trades) else _NOT_TESTED
+    validity = budget = rationality = _HELD if any(trades) else _NOT_TESTED
+    if loss is not None:
+        period, node = loss
+        rationality = Judgement(Status.VIOLATED, period, (node,))
+
     return [
-        _agreement(trades[-1], *last, clock, tolerance, running=False),
-        _clearing(*pairs, clock, running=False),
-        sound,
-        sound,
-        sound if loss is None else Judgement(Status.VIOLATED, loss[0], (loss[1],)),
-        _termination(clock, planned, running=False),
+        _judge_agreement(trades[-1], *last, clock, tolerance, running=False),
+        _judge_clearing(*pairs, clock, running=False),
+        validity,
+        budget,
+        rationality,
+        _judge_termination(clock, planned, running=False),
         *(_NOT_TESTED for _ in THEFT_PROPERTIES),
     ]
 
 
-def _agreement_on(paid: Values, clock: int, tolerance: float, *, running: bool) -> Judgement:
+def _judge_prices(paid: Values, clock: int, tolerance: float, *, running: bool) -> Judgement:
     spread, mean = (float(np.ptp(paid)), float(paid.mean())) if len(paid) else (0.0, nan)
-    return _agreement(len(paid), spread, mean, clock, tolerance, running=running)
+    return _judge_agreement(len(paid), spread, mean, clock, tolerance, running=running)
 
 
-def _agreement(
+def _judge_agreement(
     trades: int, spread: float, mean: float, clock: int, tolerance: float, *, running: bool
 ) -> Judgement:
     vacuous = trades < 2
@@ -325,7 +331,9 @@ def _agreement(
 
 
 @lru_cache(maxsize=1_000)  # many runs of a batch have equal judgements
-def _clearing(before: tuple[int, ...], left: tuple[int, ...], clock: int, *, running: bool) -> Judgement:
+def _judge_clearing(
+    before: tuple[int, ...], left: tuple[int, ...], clock: int, *, running: bool
+) -> Judgement:
     vacuous = not before
     if running:
         return Judgement(Status.INCONCLUSIVE, reason="the market is still open", vacuous=vacuous)
@@ -339,7 +347,7 @@ def _clearing(before: tuple[int, ...], left: tuple[int, ...], clock: int, *, run
     )
 
 
-def _validity(account: Account) -> Judgement:
+def _judge_validity(account: Account) -> Judgement:
     session, skipped = account.session, account.earlier.periods
     buys = session.buys.tolist()
 
@@ -348,9 +356,11 @@ def _validity(account: Account) -> Judgement:
         return account.constrained[node] and not is_free
 
     for period, deal, ((buyer, bought), (seller, sold)) in account.entries():
-        price, (worths, claims) = round(deal.outcome / session.tick), session.history[period - 1 - skipped]
+        price = round(deal.outcome / session.tick)
+        worths, claims = session.history[period - 1 - skipped]
         lowest, highest = session.ranges[period - 1 - skipped]
         is_near = session.public or seller in session.opposite[buyer]
+
         if not buys[buyer] or buys[seller] or not is_near:
             reason = "the parties are not a buyer and a seller who are neighbours"
         elif not lowest <= price <= highest:
@@ -367,32 +377,46 @@ def _validity(account: Account) -> Judgement:
     return Judgement(Status.HELD, vacuous=not any(account.periods))
 
 
-def _balances(account: Account) -> tuple[list[int], list[int]]:
+def _recompute_balances(account: Account) -> tuple[list[int], list[int]]:
     """Return the money and the goods that each trader must have."""
     session, earlier = account.session, account.earlier
-    n, tax = session.network.n, session.accounts.tax
-    money, goods = list(earlier.money or [0] * n), list(earlier.goods or [0] * n)
+    money = list(earlier.money or [0] * session.network.n)
+    goods = list(earlier.goods or [0] * session.network.n)
+    tax = session.accounts.tax
+
     for deal in select_honoured_deals(account.deals):
         buyer, seller = deal.parties
         price = round(deal.outcome / session.tick)
-        money[buyer], money[seller] = money[buyer] - price, money[seller] + price - tax
-        goods[buyer], goods[seller] = goods[buyer] + 1, goods[seller] - 1
-    if not session.escrow:
-        for place, broken in session.broken_by.items():
-            (buyer, seller), amount, *_ = session.deals[place]
-            paid, sent = round(amount / session.tick) * (buyer not in broken), seller not in broken
-            money[buyer], money[seller] = money[buyer] - paid, money[seller] + paid
-            goods[buyer], goods[seller] = goods[buyer] + sent, goods[seller] - sent
+        money[buyer] -= price
+        money[seller] += price - tax
+        goods[buyer] += 1
+        goods[seller] -= 1
+
+    if not session.escrow:  # the victim of a broken deal has done its part
+        for index, defaulters in session.broken_by.items():
+            deal = session.deals[index]
+            buyer, seller = deal.parties
+            if buyer not in defaulters:
+                price = round(deal.outcome / session.tick)
+                money[buyer] -= price
+                money[seller] += price
+            if seller not in defaulters:
+                goods[buyer] += 1
+                goods[seller] -= 1
+
     for _, buyer, seller, price in session.payments:
-        money[buyer], money[seller] = money[buyer] - price, money[seller] + price
+        money[buyer] -= price
+        money[seller] += price
     return money, goods
 
 
-def _budget(account: Account, checked: Checked) -> Judgement:
+def _judge_budget(account: Account, checked: Checked) -> Judgement:
     session, money, goods = account.session, checked.money, checked.goods
     fines = session.accounts.fines
-    n, taxes = session.network.n, session.accounts.taxes + sum(fines)
+    n = session.network.n
+    taxes = session.accounts.taxes + sum(fines)  # the money that has left the traders
     money = [balance - fine for balance, fine in zip(money, fines, strict=True)]
+
     wrong = [
         node for node in range(n) if (money[node], goods[node]) != (session.money[node], session.goods[node])
     ]
@@ -405,35 +429,42 @@ def _budget(account: Account, checked: Checked) -> Judgement:
     return Judgement(Status.HELD, vacuous=checked.validity.vacuous)
 
 
-def _rationality(account: Account) -> Judgement:
-    session, tested = account.session, False
-    tax, rounding = session.interventions.tax, ROUNDING * session.tick
-    for period, deal, units in account.entries():
+def _judge_rationality(account: Account) -> Judgement:
+    session = account.session
+    tax = session.interventions.tax
+    rounding = ROUNDING * session.tick
+
+    tested = False
+    for period, deal, (purchase, sale) in account.entries():
         if deal.ending is not Ending.AGREED:
             continue
         worths, _ = session.history[period - 1 - account.earlier.periods]
-        for sign, (node, unit) in ((1, units[0]), (-1, units[1])):
+        for sign, (node, unit) in ((1, purchase), (-1, sale)):
             had = unit < len(worths[node])  # otherwise `validity` is violated
             if node in account.traitors or not had:
                 continue
-            tested, worth = True, worths[node][unit] + (tax if sign < 0 else 0)
+
+            tested = True
+            worth = worths[node][unit] + (tax if sign < 0 else 0)
             if sign * (deal.outcome - worth) > rounding:
                 reason = (
                     f"the price {deal.outcome:g} is worse than the true value or cost of the unit, {worth:g}"
                 )
-                return _loss(account, period, node, reason)
+                return _judge_loss(account, period, node, reason)
     return Judgement(Status.HELD, vacuous=not tested)
 
 
-def _payments(account: Account) -> Judgement:
+def _judge_payments(account: Account) -> Judgement:
     session = account.session
     for period, buyer, _, price in session.payments:
         if price > 0 and buyer not in account.traitors:
-            return _loss(account, period, buyer, f"the buyer paid {price * session.tick:g} and got no unit")
+            return _judge_loss(
+                account, period, buyer, f"the buyer paid {price * session.tick:g} and got no unit"
+            )
     return _NOT_TESTED
 
 
-def _loss(account: Account, period: int, node: int, reason: str) -> Judgement:
+def _judge_loss(account: Account, period: int, node: int, reason: str) -> Judgement:
     """Judge the loss of an honest trader. If the rules can cause losses, it does not show that the trader erred."""
     if account.risky:
         return Judgement(
@@ -443,7 +474,7 @@ def _loss(account: Account, period: int, node: int, reason: str) -> Judgement:
 
 
 @lru_cache(maxsize=1_000)
-def _termination(clock: int, planned: int, *, running: bool) -> Judgement:
+def _judge_termination(clock: int, planned: int, *, running: bool) -> Judgement:
     if not running and clock >= planned:
         return Judgement(Status.HELD, clock)
     reason = f"{clock} of {planned} periods have taken place"

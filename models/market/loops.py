@@ -111,7 +111,7 @@ def period(
             order[at] = active[integer(turns, active_count)]
         for at in range(size):
             luck[at] = following(coins)
-        
+
         at = 0
         maker = -1  # no deal so far
         while at < size:

@@ -73,8 +73,12 @@ class TraderPopulation:
         self.listen = self.learns and bool(self._listening)
 
         # A user's mind that is not told of periods may count its requests instead, so it also gets the empty ones.
-        self._always_asked = [mind for mind in self.all if not (is_of_accord(type(mind)) or follows_periods(mind))]
-        self._empty_request = Asked(self._mind_index[:0], seats.buys[:0], np.empty(0), seats.low, seats.high, np.empty(0))
+        self._always_asked = [
+            mind for mind in self.all if not (is_of_accord(type(mind)) or follows_periods(mind))
+        ]
+        self._empty_request = Asked(
+            self._mind_index[:0], seats.buys[:0], np.empty(0), seats.low, seats.high, np.empty(0)
+        )
         self._splits: dict[tuple[int, ...] | None, list[Share]] = {}
         self._truthful_quotes: dict[int, tuple[float, float]] = {}  # the latest limit and price
 

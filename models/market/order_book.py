@@ -80,9 +80,9 @@ def find_match(
                 quotes[party], since[party] = price, before + at
                 best[BID], owners[BID] = price, party
                 bid = price
-            elif not clear and price == price:
+            elif not clear and price == price:  # not NaN
                 quotes[party], since[party] = price, before + at
-                if owners[BID] == party:
+                if owners[BID] == party:  # it has replaced the best bid, so another one may lead
                     bid = find_best(standing, BID)
         else:
             if price <= bid:
@@ -91,7 +91,7 @@ def find_match(
                 quotes[party], since[party] = -price, before + at
                 best[ASK], owners[ASK] = price, party
                 ask = price
-            elif not clear and price == price:
+            elif not clear and price == price:  # not NaN
                 quotes[party], since[party] = -price, before + at
                 if owners[ASK] == party:
                     ask = find_best(standing, ASK)
@@ -104,7 +104,8 @@ def take_best(standing: Standing, clear: bool, taker: int) -> tuple[int, float]:
     side = ASK if standing.buys[taker] else BID
     maker, price = owners[side], best[side]
     quotes[taker] = quotes[maker] = nan
-    if clear:
+
+    if clear:  # open outcry reads only the best quotes, so the others need not be erased
         best[ASK], best[BID] = inf, -inf
     else:
         find_best(standing, side)
@@ -121,7 +122,9 @@ def find_best(standing: Standing, side: int) -> Any:
         quote = quotes[party]
         if quote > found or (quote == found and since[party] < since[owner]):
             found, owner = quote, party
-    best[side], owners[side] = found if side == BID else -found, owner
+
+    best[side] = found if side == BID else -found
+    owners[side] = owner
     return best[side]
 
 
@@ -147,8 +150,11 @@ class OrderBook:
     def __init__(self, buys: Sequence[bool], *, clear: bool = False) -> None:
         n = len(buys)
         sellers, buyers = ([trader for trader in range(n) if buys[trader] == side] for side in (False, True))
-        self._standing = Standing(list(buys), sellers, buyers, [nan] * n, [0] * n, [inf, -inf], [-1, -1])
-        self._clear, self._before = clear, 0
+        self._standing = Standing(
+            list(buys), sellers, buyers, quotes=[nan] * n, since=[0] * n, best=[inf, -inf], owners=[-1, -1]
+        )
+        self._clear = clear
+        self._order_count = 0
 
     def put(self, owners: Sequence[int], prices: Sequence[float], start: int = 0) -> Match | None:
         """Process orders in sequence, from index `start`, until one is matched; return the match, or None.
@@ -156,8 +162,8 @@ class OrderBook:
         The book ignores orders whose price is NaN.
         """
         end = len(owners)
-        at = find_match(self._standing, self._clear, owners, prices, start, end, self._before - start)
-        self._before += at + 1 - start
+        at = find_match(self._standing, self._clear, owners, prices, start, end, self._order_count - start)
+        self._order_count += at + 1 - start
         return None if at == end else Match(at, *take_best(self._standing, self._clear, owners[at]))
 
     def seen_by(self, party: int) -> dict[str, float]:
@@ -204,7 +210,9 @@ class LocalBook:
         *,
         clear: bool = False,
     ) -> None:
-        self._buys, self._tell, self._clear = list(buys), tell, clear
+        self._buys = list(buys)
+        self._tell = tell
+        self._clear = clear
         self._standing: dict[int, Mapping[int, float]] = {}  # by owner, in order of arrival
         self._best: dict[int, float] = {}  # the best price of the other side that each trader has seen
 
@@ -214,36 +222,40 @@ class LocalBook:
         The book ignores orders whose price is NaN.
         """
         for at in range(start, len(owners)):
-            if prices[at] != prices[at]:
+            if prices[at] != prices[at]:  # NaN
                 continue
+
             owner = owners[at]
             quotes = self._tell(owner, prices[at])
             before = self._standing.pop(owner, {})
-            meeting = self._met(at, owner, quotes)
-            if meeting is None:
-                self._standing[owner] = {**before, **self._improved(owner, quotes)} if self._clear else quotes
+            match = self._match_order(at, owner, quotes)
+            if match is None:
+                self._standing[owner] = (
+                    {**before, **self._record_improvements(owner, quotes)} if self._clear else quotes
+                )
                 continue
+
             if self._clear:
                 self._standing.clear()
                 self._best.clear()
             else:
-                del self._standing[meeting.maker]
-            return meeting
+                del self._standing[match.maker]
+            return match
         return None
 
     def seen_by(self, party: int) -> dict[str, float]:
         """Return the best quote that a party can meet, by its name in words. It is not finite if there is none."""
         buys = self._buys[party]
         prices = [
-            each[party]
-            for maker, each in self._standing.items()
-            if self._buys[maker] != buys and party in each
+            quote[party]
+            for maker, quote in self._standing.items()
+            if self._buys[maker] != buys and party in quote
         ]
         if buys:
             return {"Lowest standing ask that you can meet": min(prices, default=nan)}
         return {"Highest standing bid that you can meet": max(prices, default=nan)}
 
-    def _met(self, at: int, owner: int, quotes: Mapping[int, float]) -> Match | None:
+    def _match_order(self, at: int, owner: int, quotes: Mapping[int, float]) -> Match | None:
         """Return the match of an order with the best standing quote, or None if no quote matches."""
         sign = 1 if self._buys[owner] else -1
         best = None
@@ -255,7 +267,7 @@ class LocalBook:
                 best = Match(at, maker, price)
         return best
 
-    def _improved(self, owner: int, quotes: Mapping[int, float]) -> Mapping[int, float]:
+    def _record_improvements(self, owner: int, quotes: Mapping[int, float]) -> Mapping[int, float]:
         """Record and return the prices of a quote for traders who have not yet seen an equally good or better one."""
         sign = 1 if self._buys[owner] else -1
         better = {

@@ -53,16 +53,16 @@ class Periods:
     summed: _Summed = field(default_factory=_Summed)
     forgotten: Checked = field(default_factory=Checked)
     _gained: list[Values] = field(default_factory=list)  # total gain of each trader after each period
-    _linked: list[float] = field(
-        default_factory=list
-    )  # the greatest surplus that the links permit in each period
+    _network_surpluses: list[float] = field(default_factory=list)  # the greatest in each period
     _old_steps: list[dict[str, NDArray[Any]]] = field(default_factory=list)  # of each forgotten stretch
 
-    def begin(self, schedules: Schedules) -> Equilibrium:
+    def apply_schedules(self, schedules: Schedules) -> Equilibrium:
         """Let new schedules apply from the next period on, and return their equilibrium."""
         self.schedules = schedules
         self._predicted = self.scenario.interventions.applied(schedules, self.scenario.tick)
-        self._permitted = self._greatest_on_network() if self._lacks_links else self._predicted.greatest
+        self._network_surplus = (
+            self._compute_network_surplus() if self._lacks_links else self._predicted.greatest
+        )
         return self._predicted.equilibrium
 
     @cached_property
@@ -70,18 +70,18 @@ class Periods:
         """Whether some buyer and some seller are no neighbours."""
         return sum(map(len, self.session.opposite)) < 2 * self.schedules.buyers * self.schedules.sellers
 
-    def _greatest_on_network(self) -> float:
+    def _compute_network_surplus(self) -> float:
         worths = (*self.schedules.values, *self.schedules.costs)
         orders = [
             (worth, node) for node, trader in enumerate(self.traders.tolist()) for worth in worths[trader]
         ]
         return greatest_surplus(*rank_orders(orders, self.session.buys.tolist()), self.session.opposite)
 
-    def close(self) -> None:
+    def record_period(self) -> None:
         """Record the end of a period."""
         self.closes.append(len(self.session.deals))
         self.predictions.append(self._predicted)
-        self._linked.append(self._permitted)
+        self._network_surpluses.append(self._network_surplus)
         self._gained.append(self.session.gains.copy())
 
     def add_finished_periods_to_totals(
@@ -91,32 +91,34 @@ class Periods:
 
         If the judge has `checked` the stretch, forget its deals.
         """
-        results = self._results(self.summed)
+        results = self._build_results(self.summed)
         finished = self.forgotten.periods + len(self.closes)
-        self.summed = _Summed(finished, results.totals(), gains, self._theft_totals())
+        self.summed = _Summed(finished, results.totals(), gains, self._sum_thefts())
+
         if checked is not None:
             if keeps_steps:
                 self._old_steps.append(results.step_columns())
             self.forgotten = checked
             self.session.forget()
-            for records in (self.closes, self.predictions, self._linked, self._gained):
+            for records in (self.closes, self.predictions, self._network_surpluses, self._gained):
                 records.clear()
 
     def dues(self, clock: int) -> Values:
         """Return the gain that each trader would have in the equilibria of the periods up to `clock`, (n,)."""
         summed = self.summed
-        latest = self._benchmark(summed.periods - self.forgotten.periods).due
+        latest = self._build_benchmark(summed.periods - self.forgotten.periods).due
         due: Values = (summed.totals.get("due", 0) + Benchmark.total(latest, clock - summed.periods))[0]
         return due
 
     def outcomes(self) -> dict[str, Any]:
         """Return the columns of the frame `runs` about prices, gains and thefts."""
-        own = {name: column.item() for name, column in self._results(self.summed).outcomes().items()}
-        return {**own, **self.thefts().outcomes(), **self._theft_totals()}
+        own = {name: column.item() for name, column in self._build_results(self.summed).outcomes().items()}
+        return {**own, **self.thefts().outcomes(), **self._sum_thefts()}
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the results and the equilibrium of each period, including the forgotten ones."""
-        latest = self._results(self.summed if self.forgets else _Summed())
+        latest = self._build_results(self.summed if self.forgets else _Summed())
+        # Each column is (1 run, periods + 1). Only the first stretch keeps its entry for step 0.
         first, *later = *self._old_steps, latest.step_columns()
         return {
             name: np.concatenate([first[name][0], *(steps[name][0, 1:] for steps in later)]) for name in first
@@ -126,7 +128,7 @@ class Periods:
         """Return the broken deals from the index `first` on, and the bans."""
         return Thefts(self.session, self.community, frozenset(self.traitors.tolist()), self.closes, first)
 
-    def _theft_totals(self) -> dict[str, float]:
+    def _sum_thefts(self) -> dict[str, float]:
         """Return the columns about broken deals that are sums over periods."""
         summed = self.summed.periods - self.forgotten.periods
         first = self.closes[summed - 1] if summed else 0
@@ -135,7 +137,7 @@ class Periods:
         names = "stolen", "cheated", "mishaps", "breached"
         return {name: self.summed.thefts.get(name, 0) + own[name] for name in names}
 
-    def _benchmark(self, first: int) -> Benchmark:
+    def _build_benchmark(self, first: int) -> Benchmark:
         differ = self.changes and self.closes
         periods = self.predictions[first:] if differ else [self._predicted]
         return Benchmark(
@@ -144,22 +146,26 @@ class Periods:
             quantity=np.array([[period.equilibrium.quantity for period in periods]]),
             surplus=np.array([[period.equilibrium.surplus for period in periods]]),
             greatest=np.array([[period.greatest for period in periods]]),
-            linked=np.array([self._linked[first:] if differ else [self._permitted]]),
+            linked=np.array([self._network_surpluses[first:] if differ else [self._network_surplus]]),
         )
 
-    def _results(self, summed: _Summed) -> Results:
+    def _build_results(self, summed: _Summed) -> Results:
         """Return the results of the periods after those that are summed."""
-        session, first = self.session, summed.periods - self.forgotten.periods
+        session = self.session
+        first = summed.periods - self.forgotten.periods
         closes = np.array([0, *self.closes][first:])
         deals = self.session.deals[closes[0] : closes[-1]]
+
         honoured = np.cumsum([0, *(deal.ending is Ending.AGREED for deal in deals)], dtype=np.intp)
         trades = np.diff(honoured[closes - closes[0]])
         received = np.add(session.money, session.accounts.fines)[~session.buys].sum(keepdims=True)
+
+        # `Results` also serves batches, so each array gets a first axis for this one run.
         return Results(
             paid=prices(deals),
             trades=trades[None],
             gained=np.array(self._gained[first:]).reshape(1, len(trades), len(self.traders)),
-            benchmark=self._benchmark(first),
+            benchmark=self._build_benchmark(first),
             shouted=np.array([self.session.shouted]),
             revenue=np.round(received * self.scenario.tick, digits(self.scenario.tick)),
             tax=self.scenario.tax,

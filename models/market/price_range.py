@@ -6,11 +6,10 @@ these values span few ticks, rounding decides the prices. `docs/markets.md` has 
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
 from collections.abc import Iterator
 from functools import lru_cache, reduce
 from math import floor, log10
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 import numpy as np
 
@@ -61,7 +60,7 @@ class Spread(NamedTuple):
         when = f" from period {self.period} on" if self.period > 1 else ""
         return f"the values and costs that can trade{when} ({self.cheapest:g} to {self.dearest:g})"
 
-    def joined(self, other: "Spread") -> "Spread":
+    def joined(self, other: Spread) -> Spread:
         """Return the spread that covers this one and another one."""
         lower = {
             name: min(getattr(self, name), getattr(other, name)) for name in ("low", "cheapest", "least")

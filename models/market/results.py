@@ -195,11 +195,14 @@ class Results:
 
     def totals(self) -> Totals:
         """Return the sums over these periods and all earlier ones, from which the outcomes follow."""
-        (runs, periods, n), theory = self.gained.shape, self.benchmark
-        trades, late = self.trades.sum(axis=1), np.arange(periods) >= self.early
+        runs, periods, n = self.gained.shape
+        theory = self.benchmark
+        trades = self.trades.sum(axis=1)
+        late = np.arange(periods) >= self.early
         start = np.broadcast_to(self.start, (runs, 1, n))
         apart = (np.diff(self.gained, axis=1, prepend=start) - theory.due) ** 2
         late_trades = self.trades[:, late].sum(axis=1)
+
         own = {
             "periods": np.full(runs, periods),
             "trades": trades,
@@ -212,52 +215,61 @@ class Results:
             "linked": theory.total(theory.greatest if theory.linked is None else theory.linked, periods),
             "deadweight": theory.total(theory.greatest - theory.surplus, periods),
         }
+
+        # the errors for Smith's alpha
         if theory.price.shape[1] == 1 and "quantity" not in self.earlier:
             errors = self.paid - np.repeat(theory.price[:, 0], trades)
         else:  # each price is compared with the equilibrium of its own period
             prices = np.where(theory.price > 0, theory.price, nan)
             errors = self.paid / np.repeat(prices.ravel(), self.trades.ravel()) - 1
-            own["quantity"], own["prices"] = theory.quantity.sum(axis=1), theory.price.sum(axis=1)
+            own["quantity"] = theory.quantity.sum(axis=1)
+            own["prices"] = theory.price.sum(axis=1)
             own["turnover"] = (theory.price * theory.quantity).sum(axis=1)
         own["squares"] = sums(errors**2, trades)
-        return {name: self.earlier[name] + each for name, each in own.items()} if self.earlier else own
+        return {name: self.earlier[name] + total for name, total in own.items()} if self.earlier else own
 
     def outcomes(self) -> dict[str, NDArray[Any]]:
         """Return the values of `OUTCOMES`. Each array has one value for each run."""
         total = self.totals()
         trades, greatest = total["trades"], total["greatest"]
         taxes = trades * self.tax
-        gains = self.gained[:, -1:].sum(axis=1)
+        gains = self.gained[:, -1:].sum(axis=1)  # (runs, n); zeros before the first period
         surplus = gains.sum(axis=1) + taxes
+
         price = unit = self.benchmark.price[:, 0]
         if "quantity" in total:  # the mean price of all units; without any units, that of the periods
-            quantity, unit = total["quantity"], np.ones(len(trades))
+            quantity = total["quantity"]
+            unit = np.ones(len(trades))  # the squared errors are already relative
             price = np.where(
-                quantity, _shares(total["turnover"], quantity), total["prices"] / total["periods"]
+                quantity, _divide_or_nan(total["turnover"], quantity), total["prices"] / total["periods"]
             )
+
         return {
             "trades": trades,
-            "efficiency": _shares(surplus, greatest),
+            "efficiency": _divide_or_nan(surplus, greatest),
             "surplus": surplus,
-            "price": _shares(total["paid"], trades),
-            "price_at_end": _shares(total["late_paid"], total["late_trades"]),
+            "price": _divide_or_nan(total["paid"], trades),
+            "price_at_end": _divide_or_nan(total["late_paid"], total["late_trades"]),
             "equilibrium_price": price,
-            "alpha": _shares(100 * np.sqrt(_shares(total["squares"], trades)), np.maximum(unit, 0)),
-            "profit_dispersion": _shares(total["dispersion"], total["periods"]),
+            "alpha": _divide_or_nan(
+                100 * np.sqrt(_divide_or_nan(total["squares"], trades)), np.maximum(unit, 0)
+            ),
+            "profit_dispersion": _divide_or_nan(total["dispersion"], total["periods"]),
             "shouts_made": self.shouted,
             "revenue": self.revenue,
             "tax_revenue": taxes,
             "deadweight_loss": total["deadweight"],
             "realised_loss": greatest - surplus,
             "network_surplus": total["linked"],
-            "network_efficiency": _shares(surplus, total["linked"]),
+            "network_efficiency": _divide_or_nan(surplus, total["linked"]),
             "buyer_surplus": np.where(self.buys, gains, 0).sum(axis=1),
             "seller_surplus": np.where(self.buys, 0, gains).sum(axis=1),
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the step numbers and the values of `STEP_OUTCOMES`, (runs, periods + 1)."""
-        theory, (runs, periods) = self.benchmark, self.trades.shape
+        theory = self.benchmark
+        runs, periods = self.trades.shape
 
         def from_start(values: NDArray[Any], first: float = 0) -> NDArray[Any]:
             """Return the values of all periods after a value for step 0."""
@@ -270,12 +282,13 @@ class Results:
         surplus = (
             np.diff(self.gained.sum(axis=2), axis=1, prepend=np.sum(self.start)) + self.trades * self.tax
         )
+
         columns = {
             "step": np.tile(np.arange(periods + 1), runs),
             "disagreement": spreads(self.paid, counts),
             "price": means(self.paid, counts),
             "alpha": alphas(self.paid, counts, prices.ravel()),
-            "efficiency": from_start(_shares(surplus, theory.greatest), nan),
+            "efficiency": from_start(_divide_or_nan(surplus, theory.greatest), nan),
             "trades": trades,
             "equilibrium_price": prices,
             "equilibrium_quantity": from_start(theory.quantity),
@@ -295,7 +308,7 @@ def early_periods(periods: int) -> int:
     return periods * 9 // 10
 
 
-def _shares(parts: Values, wholes: Values) -> Values:
+def _divide_or_nan(parts: Values, wholes: Values) -> Values:
     """Return the quotients; NaN where the divisor is 0."""
     shares: Values = np.divide(parts, wholes, out=np.full(parts.shape, nan), where=wholes != 0)
     return shares

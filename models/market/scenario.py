@@ -437,8 +437,8 @@ class MarketScenario(DealingScenario, FittedScenario):
             kind = getattr(type(strategy), "agent_class", object)
             if issubclass(kind, other) and not (own or self.mix.shares or self.traders.by_name):
                 raise wrong_side(kind)
-        for each in self.used_strategies:
-            each.check(self.institution, self.valuation, disturbed=self.disturbed)
+        for strategy in self.used_strategies:
+            strategy.check(self.institution, self.valuation, disturbed=self.disturbed)
 
     @model_validator(mode="after")
     def _fits(self) -> "MarketScenario":

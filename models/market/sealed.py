@@ -33,10 +33,14 @@ def prices_to_sealed_orders(
     narrower range like a floor and a ceiling.
     """
     low, high = ends
-    orders, n, amount = {}, len(session.buys), session.accounts.amount
+    n = len(session.buys)
+    amount = session.accounts.amount
+
+    orders = {}
     for node, given in prices.items():
         if not (isinstance(node, int | np.integer) and 0 <= node < n):
             raise InputError(f"{quote_value(node)} is not a trader; use a node from 0 to {n - 1}")
+
         units = len(session.claims[node])
         try:
             ticks = np.broadcast_to(np.asarray(given, dtype=float), units) / session.tick
@@ -44,6 +48,7 @@ def prices_to_sealed_orders(
             raise InputError(
                 f"the trader {node} got the prices {quote_value(given)}; give one number, or a list of {units}"
             ) from None
+
         whole = np.round(ticks) + 0.0  # 0, and not -0
         if ((whole < low) | (whole > high)).any() or (abs(ticks - whole) > ROUNDING).any():
             raise InputError(

@@ -30,8 +30,7 @@ these methods, so `compile_strategies` and `batch.can_run_together` must exclude
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from functools import cached_property
-from itertools import chain, islice
+from itertools import chain
 from math import nan
 from typing import Any, NamedTuple
 
@@ -41,19 +40,18 @@ from numpy.typing import NDArray
 from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import Several, claims_of
 from ...agents.market.stream import read, write
-from ...agents.market.traders import Form, OwnDeal, Seats, Shout, Trader
+from ...agents.market.traders import Form, Seats, Shout, Trader
 from ...core.errors import InputError
-from ..deals.deal import Catch, Deal, Ending, new_tuple
+from ..deals.deal import Catch, new_tuple
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
 from .back_office import BackOffice, Match
-from .inventory import Amounts, Inventory
-from .accounts import Accounts, Payment
 from .briefing import MarketBriefing
 from .interventions import Interventions
+from .inventory import Amounts
 from .minds import TraderPopulation
 from .order_book import LocalBook, OrderBook
-from .ticks import limits, padded
+from .ticks import limits
 
 __all__ = ["BLOCK", "Session"]
 
@@ -158,8 +156,15 @@ class Session(BackOffice):
         self.turns = seed.stream(Purpose.SCHEDULE)
         self._strategy_rng = seed.stream(Purpose.COIN)
         super().__init__(
-            network, public=public, buys=buys, prices=prices, interventions=interventions or Interventions(),
-            traitors=traitors, conduct=conduct, lies=seed.stream(Purpose.CONDUCT), catch=catch,
+            network,
+            public=public,
+            buys=buys,
+            prices=prices,
+            interventions=interventions or Interventions(),
+            traitors=traitors,
+            conduct=conduct,
+            lies=seed.stream(Purpose.CONDUCT),
+            catch=catch,
         )
         self._open_accounts(seed, escrow=escrow, accidents=accidents)
         self._has_price_controls = self.interventions.controls_prices
@@ -240,8 +245,6 @@ class Session(BackOffice):
         for node in traitors:
             claimed[node] = [next(remaining) for _ in claimed[node]]
 
-
-
     def open(self) -> None:
         """Start a period, in which all traders have all their units again."""
         self.period += 1
@@ -261,18 +264,6 @@ class Session(BackOffice):
         """Delete the deals, the payments and the history so far."""
         for records in (self.deals, self.history, self.ranges, self.payments, self.broken_by, self.lost):
             records.clear()
-
-
-
-
-
-
-
-
-
-
-
-
 
     # Quotes -------------------------------------------------------------------------------------
 
@@ -401,17 +392,16 @@ class Session(BackOffice):
 
     def deal_all(self, matches: Iterable[Match]) -> None:
         """Make a `deal` for each buyer, seller and price in ticks. Both traders have quoted the price."""
-        if self.can_fail or self.population.listen or self.population.take_reports or self.reach is not self.opposite:
+        if (
+            self.can_fail
+            or self.population.listen
+            or self.population.take_reports
+            or self.reach is not self.opposite
+        ):
             for buyer, seller, price in matches:
                 self.deal(buyer, seller, price, makers=(buyer, seller))
         else:
             self._settle_safe_deals(matches)
-
-
-
-
-
-
 
     def _put_buyer_first(self, one: int, other: int) -> tuple[int, int]:
         """Return the buyer and the seller of a deal."""
@@ -434,9 +424,18 @@ class Session(BackOffice):
 
         buying, selling = forms
         rules = loops.Rules(
-            quote_bid=buying.quote, hear_bid=buying.hear, quote_ask=selling.quote, hear_ask=selling.hear,
-            is_shared=len(self.population.all) == 1, learns=self.learns, clear=clear, buys=self.buys,
-            low=self.low, high=self.high, most=self.shouts, block=BLOCK,
+            quote_bid=buying.quote,
+            hear_bid=buying.hear,
+            quote_ask=selling.quote,
+            hear_ask=selling.hear,
+            is_shared=len(self.population.all) == 1,
+            learns=self.learns,
+            clear=clear,
+            buys=self.buys,
+            low=self.low,
+            high=self.high,
+            most=self.shouts,
+            block=BLOCK,
         )
         claims = self._padded_claims
         deals = np.empty((claims.size, loops.DEAL_FIELDS))
@@ -444,7 +443,9 @@ class Session(BackOffice):
         # The loop draws from copies of the generators, which must then continue where it has stopped.
         turns = read(self.turns, 1)
         coins = read(self._strategy_rng, 2 * len(self.buys))  # see `Form.hear`
-        shouts, deal_count, *memories = loops.period(rules, buying.memory, selling.memory, claims, turns, coins, deals)
+        shouts, deal_count, *memories = loops.period(
+            rules, buying.memory, selling.memory, claims, turns, coins, deals
+        )
         write(turns, self.turns)
         write(coins, self._strategy_rng)
         self.population.restore_memories(memories)
@@ -455,7 +456,3 @@ class Session(BackOffice):
         self.shouted += shouts
         self.limits = claims[np.arange(len(self.buys)), self._units_traded]
         self._active = None
-
-
-
-

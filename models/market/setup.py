@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -24,7 +25,7 @@ def everybody(schedules: Schedules) -> Network:
     return Everybody(schedules.n, f"complete(n={schedules.n})", schedules.labels)
 
 
-def _sides(network: Network, attribute: str, schedules: Schedules) -> list[NDArray[np.intp]]:
+def _find_nodes_by_role(network: Network, attribute: str, schedules: Schedules) -> list[NDArray[np.intp]]:
     """Return the nodes of the buyers and the nodes of the sellers.
 
     Raises
@@ -64,21 +65,23 @@ def seat_traders_and_name_nodes(
     InputError
         If the names differ, or the network does not have a node for each trader.
     """
-    names, source = seating_names(network, schedules, scenario), f"valuation={scenario.valuation}"
+    names = seating_names(network, schedules, scenario)
+    source = f"valuation={scenario.valuation}"
     if names and scenario.parties is not None and scenario.roles is not None:
         raise InputError(f"{source} already says who buys and who sells; omit roles")
     if names and network.labels is not None and scenario.roles is None:
         return with_names(network, names, source), np.arange(schedules.n)
+
     if network.n != schedules.n:
         raise InputError(
             f"network={network.name} has {network.n} nodes for {schedules.buyers} buyers and {schedules.sellers} "
             f"sellers; choose a network with {schedules.n} nodes"
         )
+
     if scenario.roles is None:
         seats = rng.permutation(schedules.n)
     else:
-        sides = _sides(network, scenario.roles, schedules)
+        sides = _find_nodes_by_role(network, scenario.roles, schedules)
         seats = np.concatenate([rng.permutation(side) for side in sides])
-    return with_names(
-        network, [names[trader] for trader in np.argsort(seats)] if names else (), source
-    ), seats
+    names_by_node = [names[trader] for trader in np.argsort(seats)] if names else ()
+    return with_names(network, names_by_node, source), seats

@@ -83,17 +83,17 @@ class Mix(Parameters):
         exact = np.round(n * np.array([*self.shares, self.rest]), _EQUAL)
         whole = exact.astype(int)
         whole[np.argsort(np.round(whole - exact, _EQUAL), kind="stable")[: n - whole.sum()]] += 1
-        return [int(each) for each in whole]
+        return [int(count) for count in whole]
 
     def canonical(self) -> dict[str, Any]:
         """Return plain JSON values. The order of the strategies counts."""
         pairs = zip(self.strategies, self.shares, strict=True)
-        return {"name": "mix", "shares": [[each.canonical(), share] for each, share in pairs]}
+        return {"name": "mix", "shares": [[strategy.canonical(), share] for strategy, share in pairs]}
 
     def __str__(self) -> str:
         """Return the text form."""
         pairs = zip(self.strategies, self.shares, strict=True)
-        return f"{{{', '.join(f'{written(str(each))}: {share}' for each, share in pairs)}}}"
+        return f"{{{', '.join(f'{written(str(strategy))}: {share}' for strategy, share in pairs)}}}"
 
 
 def assign_strategies(
@@ -112,9 +112,11 @@ def assign_strategies(
     """
     strategies = [*sides, *mix.strategies, *own.by_name.values()]
     types = np.where(buys, 0, 1).astype(np.intp)
+
     ids = {names[node]: node for node in reversed(range(len(names)))} if own.by_name else {}
     for place, name in enumerate(own.by_name, 2 + len(mix.shares)):
         types[ids[name]] = place
+
     if mix.shares:
         for side in (0, 1):
             nodes = rng.permutation(np.flatnonzero(types == side))

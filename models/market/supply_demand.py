@@ -111,13 +111,15 @@ class Schedules:
                 )
             amounts = np.array([*chain.from_iterable(units)], dtype=np.float64)
             if not (all(units) and ((amounts >= self.low) & (amounts <= self.high)).all()):
-                for number, each in enumerate(units, 1):
-                    self._check(f"{word} {number}", each)
+                for number, worths in enumerate(units, 1):
+                    self._check(f"{word} {number}", worths)
             kept: Units
             if len(amounts) == len(units):  # one unit each
                 kept = tuple((amount,) for amount in amounts.tolist())
             else:
-                kept = tuple([tuple(sorted(map(float, each), reverse=side == "values")) for each in units])
+                kept = tuple(
+                    [tuple(sorted(map(float, worths), reverse=side == "values")) for worths in units]
+                )
             object.__setattr__(self, side, kept)
         labels = self.labels or self._numbered
         if len(labels) != self.n or len(set(labels)) != self.n:
@@ -204,7 +206,7 @@ class Schedules:
     def digest(self) -> str:
         """SHA-256 of all parameters, in hexadecimal digits."""
         content = (self.values, self.costs, float(self.low), float(self.high), self.name, self.labels)
-        shocks = tuple((period, each.digest) for period, each in self.shocks)
+        shocks = tuple((period, shock.digest) for period, shock in self.shocks)
         # empty fields are left out, so that results folders of earlier versions have the same digest
         return sha256(repr((*content, *filter(None, (self.signals, shocks)))).encode()).hexdigest()
 
@@ -222,7 +224,7 @@ class Schedules:
         """Return the schedules that apply in a period; the first period is 1."""
         if self.redrawn and period > 1 and (drawn := self.redrawn(period)):
             return drawn
-        return next((each for start, each in reversed(self.shocks) if start <= period), self)
+        return next((shock for start, shock in reversed(self.shocks) if start <= period), self)
 
     def with_shocks(self, shocks: Mapping[int, "Schedules"]) -> "Schedules":
         """Return a market that begins with these schedules, and changes to other schedules in the given periods.
@@ -242,21 +244,21 @@ class Schedules:
         [3.0, 3.0, 5.0, 5.0]
         """
         every = (self, *shocks.values())
-        if any(each.changes for each in every):
+        if any(stage.changes for stage in every):
             raise InputError(
                 "a valuation with shocks cannot be part of another one; put all periods in one list"
             )
-        for period, each in shocks.items():
+        for period, shock in shocks.items():
             if period < 2:
                 raise InputError(
                     f"a shock in period {period} leaves no period before it; use period 2 or later"
                 )
-            if (each.buyers, each.sellers) != (self.buyers, self.sellers):
+            if (shock.buyers, shock.sellers) != (self.buyers, self.sellers):
                 raise InputError(
                     f"the numbers of buyers and sellers are {self.buyers} and {self.sellers} in period 1, but "
-                    f"{each.buyers} and {each.sellers} in period {period}; use the same traders in all periods"
+                    f"{shock.buyers} and {shock.sellers} in period {period}; use the same traders in all periods"
                 )
-            if each.names and each.names != self.names:
+            if shock.names and shock.names != self.names:
                 raise InputError(
                     f"the traders have other labels in period {period} than in period 1; use the same labels in the "
                     "same order"

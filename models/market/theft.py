@@ -105,12 +105,13 @@ class Thefts:
 
     def outcomes(self) -> dict[str, Any]:
         """Return the values of `THEFT_OUTCOMES`."""
-        session, banned = self.session, {each.accused for each in self._bans}
+        session = self.session
+        banned = {ban.accused for ban in self._bans}
         renamed = 0 if self.community is None else len(self.community.nodes) - len(session.buys)
         return {
             "stolen": float(sum(session.lost.get(place, 0.0) for place in self._cheated)),
             "cheated": len(self._cheated),
-            "mishaps": sum(each not in self.traitors for nodes in self._broken.values() for each in nodes),
+            "mishaps": sum(node not in self.traitors for nodes in self._broken.values() for node in nodes),
             "traitor_names": len(self.traitors) + renamed,
             "banned_honest": len(banned - self.traitors),
             "banned_traitors": len(banned & self.traitors),
@@ -118,12 +119,13 @@ class Thefts:
 
     def judge(self) -> list[Judgement]:
         """Return the judgements on `THEFT_PROPERTIES`."""
-        return [self._innocence(), self._containment()]
+        return [self._judge_innocence(), self._judge_containment()]
 
-    def _innocence(self) -> Judgement:
-        ban = next((each for each in self._bans if each.accused not in self.traitors), None)
+    def _judge_innocence(self) -> Judgement:
+        ban = next((ban for ban in self._bans if ban.accused not in self.traitors), None)
         if ban is None:
             return Judgement(Status.HELD, vacuous=not self._accusations)
+
         causes = {
             complaint.is_true
             for complaint in self._accusations
@@ -136,13 +138,16 @@ class Thefts:
         reason = f"{cause or 'the reputation system'} banned an honest trader"
         return Judgement(Status.VIOLATED, ban.period, (ban.accused,), reason)
 
-    def _containment(self) -> Judgement:
+    def _judge_containment(self) -> Judgement:
         if self.community is None or not self._cheated:
             return Judgement(Status.HELD, vacuous=True)
+
         counts = self.outcomes()
         bound = self.community.rule.most_cheated(counts["traitor_names"], counts["mishaps"])
         if len(self._cheated) <= bound:
             return Judgement(Status.HELD, vacuous=bound == inf)
+
+        # the first deal beyond the bound
         place = self._cheated[int(bound)]
         return Judgement(
             Status.VIOLATED,

@@ -61,4 +61,4 @@ def padded(units: Sequence[Sequence[float]]) -> Values:
     After the last unit of a trader, its row has only NaN. Each row therefore ends with NaN.
     """
     most = [nan] * (max(map(len, units)) + 1)
-    return np.array([[*each, *most[len(each) :]] for each in units])
+    return np.array([[*row, *most[len(row) :]] for row in units])

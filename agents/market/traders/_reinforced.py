@@ -42,7 +42,8 @@ class Choices(ABC):
     """
 
     def __init__(self, count: int, initial: float, seats: Seats) -> None:
-        self._count, self._initial = count, initial
+        self._count = count
+        self._initial = initial
         self._tick = seats.tick
         self.range_widens(seats.low, seats.high)
         self.scores: dict[int, list[float]] = {}
@@ -58,7 +59,10 @@ class Choices(ABC):
 
     def prices(self, asked: Asked) -> Values:
         """Return the price of each request. A party keeps its choice until the period ends."""
-        low, high, chosen, named = asked.low, asked.high, self._chosen, []
+        low, high = asked.low, asked.high
+        chosen = self._chosen
+
+        named = []
         for party, buys, limit, luck in zip(
             asked.parties.tolist(),
             asked.buys.tolist(),
@@ -69,10 +73,12 @@ class Choices(ABC):
             if not (limit >= low if buys else limit <= high):  # no unit is left, or each price is a loss
                 named.append(nan)
                 continue
+
             if party not in chosen:
                 if party not in self.scores:
                     self.scores[party] = [self._initial] * self._count
                 chosen[party] = self.choose(self.scores[party], luck)
+
             share = (chosen[party] + 1) / (self._count + 1)
             if buys:
                 named.append(min(floor(low + share * (limit - low) + ROUNDING), high))

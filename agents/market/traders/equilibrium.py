@@ -65,7 +65,7 @@ class Equilibrium(Trader):
 
     def check(self, institution: object, valuation: object, *, disturbed: str = "") -> None:
         """Raise InputError unless the equilibrium of this market is known."""
-        _game(institution, valuation)
+        _identify_game(institution, valuation)
         if disturbed not in _COMPANY:
             raise InputError(
                 f"trader=equilibrium knows no equilibrium of a market with the parameter {disturbed}; omit "
@@ -74,7 +74,7 @@ class Equilibrium(Trader):
 
     def facing(self, institution: object, valuation: object, schedules: object) -> Trader:
         """Return the trader that knows the auction and the distribution of values."""
-        auction, beliefs = _game(institution, valuation)
+        auction, beliefs = _identify_game(institution, valuation)
         watches = auction is Format.ENGLISH and isinstance(beliefs, Common)
         return (_Watcher if watches else _Bidder)(auction=auction, beliefs=beliefs)
 
@@ -83,7 +83,7 @@ class Equilibrium(Trader):
         raise InputError("trader=equilibrium must know its market; use the trader that `facing` returns")
 
 
-def _game(institution: object, valuation: object) -> tuple[Format, Beliefs]:
+def _identify_game(institution: object, valuation: object) -> tuple[Format, Beliefs]:
     """Return the format of the auction and what bidders know. Raise InputError if no equilibrium is known."""
     auction = institution.format if isinstance(institution, _Auction) else None
     if auction is None:
@@ -91,6 +91,7 @@ def _game(institution: object, valuation: object) -> tuple[Format, Beliefs]:
             f"trader=equilibrium knows no equilibrium of institution={institution}; use first-price, second-price, "
             "all-pay, uniform-price, english(step=1) or dutch(step=1), or choose another trader"
         )
+
     if not isinstance(valuation, _Distribution):
         raise InputError(
             "trader=equilibrium needs an auction with one seller and a known distribution of values, but "
@@ -102,6 +103,7 @@ def _game(institution: object, valuation: object) -> tuple[Format, Beliefs]:
             f"trader=equilibrium knows no equilibrium of institution={institution} with valuation={valuation}; use "
             f"institution={' or '.join(beliefs.formats)}"
         )
+
     reserve = getattr(institution, "reserve_price", None)
     if reserve is None:
         return auction, beliefs

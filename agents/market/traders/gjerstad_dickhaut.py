@@ -107,8 +107,10 @@ class _Beliefs:
         """Return the compiled form, or None if each party has its own memory."""
         if not self._shared:
             return None
-        callable_in_loops(_move, _count, _remember_quote, _belief, _best)
-        return Form(compiled_quote(_quote_price), compiled_hear(_heard), self._memories[0].known)
+        callable_in_loops(
+            _make_room, _move_columns, _count_quote, _remember_quote, _compute_belief, _find_best_price
+        )
+        return Form(compiled_quote(_quote_price), compiled_hear(_hear_quote), self._memories[0].known)
 
     def remember(self, memory: Values) -> None:
         """Continue with the memory that a compiled loop returns."""
@@ -150,16 +152,16 @@ class _Memory:
 
     def best(self, limit: float, buys: bool) -> float:
         """Return the price with the greatest expected gain; NaN if no price has a gain."""
-        return _best(*(self._bids if buys else self._asks), limit, buys)
+        return _find_best_price(*(self._bids if buys else self._asks), limit, buys)
 
     @cached_property
     def _asks(self) -> tuple[Values, Values]:
-        belief: tuple[Values, Values] = _belief(self._known, False)
+        belief: tuple[Values, Values] = _compute_belief(self._known, False)
         return belief
 
     @cached_property
     def _bids(self) -> tuple[Values, Values]:
-        belief: tuple[Values, Values] = _belief(self._known, True)
+        belief: tuple[Values, Values] = _compute_belief(self._known, True)
         return belief
 
 
@@ -173,28 +175,24 @@ def _remember_quote(memory: Any, party: int, bid: bool, price: float, taken: boo
     single = memory[_SINGLE]
     first, end = int(single[_FIRST]), int(single[_END])
     if max(end, int(single[_DIFFERENT])) + 1 >= columns:
-        roomy = np.zeros((9, 2 * (end - first) + 16))
-        different = int(single[_DIFFERENT])
-        for row in range(_PARTY):
-            roomy[row, :different] = memory[row, :different]
-        for row in range(_PARTY, _SINGLE):
-            roomy[row, : end - first] = memory[row, first:end]
-        roomy[_SINGLE, :7] = single[:7]
-        memory = roomy
+        memory = _make_room(memory, first, end)
         single = memory[_SINGLE]
         first, end = 0, end - first
-    if taken:
+
+    if taken:  # the party's standing quote no longer counts as rejected
         for at in range(end - 1, first - 1, -1):
             if memory[_IS_TAKEN, at]:  # an earlier deal
                 break
             if memory[_PARTY, at] == party and memory[_IS_BID, at] == bid:
-                _count(memory, bid, memory[_PRICE, at], False, -1)
+                _count_quote(memory, bid, memory[_PRICE, at], False, -1)
                 memory[_PRICE, at] = np.nan
                 break
+
     memory[_PARTY, end], memory[_IS_BID, end] = party, bid
     memory[_PRICE, end], memory[_IS_TAKEN, end] = price, taken
     end += 1
-    _count(memory, bid, price, taken, 1)
+    _count_quote(memory, bid, price, taken, 1)
+
     if taken:
         single[_ASK], single[_BID] = np.inf, -np.inf
         single[_DEALS] += 1
@@ -204,7 +202,7 @@ def _remember_quote(memory: Any, party: int, bid: bool, price: float, taken: boo
             while not forgotten:  # the quotes until the oldest deal
                 forgotten = memory[_IS_TAKEN, first] != 0
                 if not np.isnan(memory[_PRICE, first]):
-                    _count(memory, memory[_IS_BID, first] != 0, memory[_PRICE, first], forgotten, -1)
+                    _count_quote(memory, memory[_IS_BID, first] != 0, memory[_PRICE, first], forgotten, -1)
                 first += 1
     elif bid:
         single[_BID] = max(single[_BID], price)
@@ -214,49 +212,69 @@ def _remember_quote(memory: Any, party: int, bid: bool, price: float, taken: boo
     return memory
 
 
-def _count(memory: Any, bid: bool, price: float, taken: bool, change: int) -> None:
+def _make_room(memory: Any, first: int, end: int) -> Any:
+    """Return a memory with free columns, in which the quotes from `first` to `end` begin at column 0."""
+    roomy = np.zeros((9, 2 * (end - first) + 16))
+    different = int(memory[_SINGLE, _DIFFERENT])
+    for row in range(_PARTY):
+        roomy[row, :different] = memory[row, :different]
+    for row in range(_PARTY, _SINGLE):
+        roomy[row, : end - first] = memory[row, first:end]
+    roomy[_SINGLE, :7] = memory[_SINGLE, :7]
+    return roomy
+
+
+def _count_quote(memory: Any, bid: bool, price: float, taken: bool, change: int) -> None:
     """Add a quote to the counts, or remove it."""
     different = int(memory[_SINGLE, _DIFFERENT])
     at = np.searchsorted(memory[_PRICES, :different], price)
     if memory[_PRICES, at] != price:
-        _move(memory, at, different, 1)
+        _move_columns(memory, at, different, 1)
         memory[_PRICES, at] = price
         memory[_ASKS, at] = memory[_BIDS, at] = memory[_TAKEN, at] = 0
         different += 1
+
     if taken:
         memory[_TAKEN, at] += change
     elif bid:
         memory[_BIDS, at] += change
     else:
         memory[_ASKS, at] += change
+
+    # A price without quotes loses its column, unless it is an end of the range.
     if 0 < at < different - 1 and memory[_ASKS, at] + memory[_BIDS, at] + memory[_TAKEN, at] == 0:
-        _move(memory, at + 1, different, -1)
+        _move_columns(memory, at + 1, different, -1)
         different -= 1
     memory[_SINGLE, _DIFFERENT] = different
 
 
-def _move(memory: Any, start: Any, end: int, by: int) -> None:
+def _move_columns(memory: Any, start: Any, end: int, by: int) -> None:
     """Move the entries for some prices to other columns."""
     for row in range(_PARTY):
         # without the copy, compiled loops would read entries that they have already replaced
         memory[row, start + by : end + by] = memory[row, start:end].copy()
 
 
-def _belief(memory: Any, bids: bool) -> Any:
+def _compute_belief(memory: Any, bids: bool) -> Any:
     """Return prices for bids or for asks, and the probability that each price is accepted.
 
     Bids are treated as asks with negative prices, so the variables below have the names for asks.
     """
     different = int(memory[_SINGLE, _DIFFERENT])
     sign, side, other, order = (-1.0, _BIDS, _ASKS, -1) if bids else (1.0, _ASKS, _BIDS, 1)
-    knots, taken = sign * memory[_PRICES, :different][::order], memory[_TAKEN, :different][::order]
-    bid, ask = sign * memory[_SINGLE, _ASK if bids else _BID], sign * memory[_SINGLE, _BID if bids else _ASK]
-    # at this price or above, and at this price or below
+    knots = sign * memory[_PRICES, :different][::order]
+    taken = memory[_TAKEN, :different][::order]
+    bid = sign * memory[_SINGLE, _ASK if bids else _BID]
+    ask = sign * memory[_SINGLE, _BID if bids else _ASK]
+
+    # Bids and deals at this price or above speak for an ask. Rejected asks at this price or below speak against it.
     for_it = (memory[other, :different][::order] + taken)[::-1].cumsum()[::-1]
     against = memory[side, :different][::order].cumsum()
     chances = for_it / np.maximum(for_it + against, 1.0)
     chances[0], chances[-1] = 1.0, 0.0
-    chances = np.where(knots <= bid, 1.0, chances)
+    chances = np.where(knots <= bid, 1.0, chances)  # the standing bid accepts these asks
+
+    # Interpolate between the quoted prices. An ask that does not beat the standing ask has no chance.
     place = np.arange((different - 1) * len(_POINTS))
     at, part = place // len(_POINTS), place % len(_POINTS)
     between = knots[at] + (knots[at + 1] - knots[at]) * _POINTS[part]
@@ -264,7 +282,7 @@ def _belief(memory: Any, bids: bool) -> Any:
     return sign * between, np.where(between >= ask, 0.0, smooth)
 
 
-def _best(prices: Any, chances: Any, limit: float, buys: bool) -> float:
+def _find_best_price(prices: Any, chances: Any, limit: float, buys: bool) -> float:
     """Return the price with the greatest expected gain; NaN if no price has a gain."""
     gains = (limit - prices if buys else prices - limit) * chances
     at = np.argmax(gains)
@@ -278,11 +296,13 @@ def _quote_price(
     memory: Any, party: int, buys: bool, limit: float, low: float, high: float, luck: float
 ) -> float:
     """Return the price that a party quotes."""
-    prices, chances = _belief(memory, buys)
-    price: float = in_ticks(_best(prices, chances, limit, buys), buys, limit, low, high)
+    prices, chances = _compute_belief(memory, buys)
+    price: float = in_ticks(_find_best_price(prices, chances, limit, buys), buys, limit, low, high)
     return price
 
 
-def _heard(memory: Any, stream: Any, party: int, bid: bool, price: float, taken: bool, limits: Any) -> Any:
+def _hear_quote(
+    memory: Any, stream: Any, party: int, bid: bool, price: float, taken: bool, limits: Any
+) -> Any:
     """Remember a quote."""
     return _remember_quote(memory, party, bid, price, taken)

@@ -96,7 +96,8 @@ class _Margins:
     """Margins of all parties."""
 
     def __init__(self, trader: Zip, seats: Seats, rng: np.random.Generator) -> None:
-        self._rng, n = rng, seats.n
+        self._rng = rng
+        n = seats.n
         self._memory = np.zeros((9, n))
         self._memory[_SIGN] = np.where(seats.buys, -1.0, 1.0)
         self._memory[_RATE] = rng.uniform(*trader.rate, n)
@@ -112,11 +113,14 @@ class _Margins:
 
     def hear(self, shout: Shout) -> None:
         memory, at = self._memory, shout.hearers
-        able = ~np.isnan(shout.limits)
-        np.copyto(memory[_LIMIT], shout.limits, where=able)
-        memory[_TICKS] = _ticks(memory)
+        has_units = ~np.isnan(shout.limits)
+        np.copyto(memory[_LIMIT], shout.limits, where=has_units)
+        memory[_TICKS] = _round_own_price(memory)
+
         heard = memory[:, at]
-        up = _direction(heard, able[at], shout.bid, shout.price, shout.taken)
+        up = _choose_direction(heard, has_units[at], shout.bid, shout.price, shout.taken)
+
+        # Every hearer draws two numbers, even if it keeps its price. The compiled form skips the unused ones.
         luck = self._rng.random((2, len(up)))
         margins, moving = _adjust_margin(heard, shout.price, np.where(up == 0, 1.0, up), *luck)
         memory[_MARGIN, at] = np.where(up == 0, heard[_MARGIN], margins)
@@ -124,9 +128,9 @@ class _Margins:
 
     def form(self) -> Form:
         """Return the compiled form."""
-        self._memory[_TICKS] = _ticks(self._memory)
-        callable_in_loops(_ticks, _direction, _adjust_margin)
-        return Form(compiled_quote(_quote_price), compiled_hear(_heard), self._memory)
+        self._memory[_TICKS] = _round_own_price(self._memory)
+        callable_in_loops(_round_own_price, _choose_direction, _adjust_margin)
+        return Form(compiled_quote(_quote_price), compiled_hear(_hear_quote), self._memory)
 
     def remember(self, memory: Values) -> None:
         """Continue with the memory that a compiled loop returns."""
@@ -141,23 +145,24 @@ def _quote_price(memory: Any, party: Any, buys: Any, limit: Any, low: float, hig
     return in_ticks(limit * (1 + memory[_MARGIN, party]), buys, limit, low, high)
 
 
-def _ticks(known: Any) -> Any:
+def _round_own_price(known: Any) -> Any:
     """Return the price of a party for the row `_TICKS`."""
     return np.ceil(known[_SIGN] * (known[_LIMIT] * (1 + known[_MARGIN])) - ROUNDING)
 
 
-def _direction(known: Any, able: Any, bid: bool, price: Any, taken: bool) -> Any:
+def _choose_direction(known: Any, has_units: Any, bid: bool, price: Any, taken: bool) -> Any:
     """Return whether a party moves its price up (1) or down (-1) after a quote, or not at all (0).
 
-    `able` is true if the party has units left.
+    `has_units` is true if the party has units left.
     """
     sign, limit = known[_SIGN], known[_LIMIT]
     # whole ticks by which the party's own price is better for itself than the price heard
     more = known[_TICKS] - sign * price
     raised = (more <= 0) & taken
+
     # a rival quoted a price that no party has accepted, or accepted a quote of the other side
     rivals = ((sign < 0) == bid) != taken
-    lowered = rivals & (more >= 0) & able
+    lowered = rivals & (more >= 0) & has_units
     return choose(limit > 0, choose(raised, sign, choose(lowered, -sign, 0.0)), 0.0)
 
 
@@ -169,24 +174,29 @@ def _adjust_margin(known: Any, price: Any, up: Any, factor: Any, term: Any) -> A
     sign, limit, momentum = known[_SIGN], known[_LIMIT], known[_MOMENTUM]
     own = limit * (1 + known[_MARGIN])
     target = price * (1 + up * (known[_SPREAD] * factor)) + up * (known[_NUDGE] * term)
+
+    # the Widrow-Hoff rule with momentum
     step = momentum * known[_MOVING] + (1 - momentum) * known[_RATE] * (target - own)
     margin = (own + step) / choose(limit > 0, limit, 1.0) - 1
     return choose(sign > 0, np.maximum(margin, 0.0), np.minimum(np.maximum(margin, -1.0), 0.0)), step
 
 
-def _heard(memory: Any, stream: Any, party: int, bid: bool, price: float, taken: bool, limits: Any) -> Any:
+def _hear_quote(
+    memory: Any, stream: Any, party: int, bid: bool, price: float, taken: bool, limits: Any
+) -> Any:
     """Let all parties learn from a quote. Only parties that move their price need random numbers."""
     n = len(limits)
-    for each in range(n):
-        able = not np.isnan(limits[each])
-        if able and limits[each] != memory[_LIMIT, each]:
-            memory[_LIMIT, each] = limits[each]
-            memory[_TICKS, each] = _ticks(memory[:, each])
-        up = _direction(memory[:, each], able, bid, price, taken)
+    for hearer in range(n):
+        has_units = not np.isnan(limits[hearer])
+        if has_units and limits[hearer] != memory[_LIMIT, hearer]:
+            memory[_LIMIT, hearer] = limits[hearer]
+            memory[_TICKS, hearer] = _round_own_price(memory[:, hearer])
+
+        up = _choose_direction(memory[:, hearer], has_units, bid, price, taken)
         if up != 0:
-            factor, term = uniform(stream, 1 + each), uniform(stream, 1 + n + each)
-            margin, step = _adjust_margin(memory[:, each], price, up, factor, term)
-            memory[_MARGIN, each], memory[_MOVING, each] = margin, step
-            memory[_TICKS, each] = _ticks(memory[:, each])
+            factor, term = uniform(stream, 1 + hearer), uniform(stream, 1 + n + hearer)
+            margin, step = _adjust_margin(memory[:, hearer], price, up, factor, term)
+            memory[_MARGIN, hearer], memory[_MOVING, hearer] = margin, step
+            memory[_TICKS, hearer] = _round_own_price(memory[:, hearer])
     skip(stream, 2 * n)
     return memory

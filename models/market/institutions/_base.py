@@ -104,22 +104,27 @@ class Lot:
     """
 
     def __init__(self, session: Session, seller: int) -> None:
-        self.session, self.seller = session, seller
-        session.book = None
+        self.session = session
+        self.seller = seller
+
+        session.book = None  # the seller must not see the ask of the previous lot
         ask = session.price(seller)
         self.reserves = session.tell(seller, ask)
         session.book = {seller: self.reserves}
         session.shouted += 1
         session.announce(seller, ask)
-        self._ask = None if session.is_whispered or ask != ask else ask  # if everybody has heard it
+        self._public_ask = None if session.is_whispered or ask != ask else ask  # NaN: no ask
+
         told = session.reach[seller]
-        if self._ask is None:
-            told = [each for each in told if each in self.reserves]
+        if self._public_ask is None:
+            told = [buyer for buyer in told if buyer in self.reserves]
         asked = [*filter(session.has_units, told)]
         self.bidders = session.shuffled(asked)
         session.shouted += len(asked)
+
         # A bidder keeps its random number for the whole auction, so only new knowledge changes its bid.
-        self._order, self._luck = self.bidders.copy(), session.luck(len(asked))
+        self._order = self.bidders.copy()
+        self._luck = session.luck(len(asked))
 
     def bids(self, bidders: Sequence[int]) -> dict[int, float]:
         """Return the secret bids of some bidders, in their order, without the bids below the reserve price."""
@@ -127,12 +132,14 @@ class Lot:
             luck = self._luck.copy()
         else:
             own = dict(zip(self._order, self._luck.tolist(), strict=True))
-            luck = np.array([own[each] for each in bidders])
+            luck = np.array([own[buyer] for buyer in bidders])
         prices = self.session.prices(np.array(bidders, dtype=np.intp), luck).tolist()
-        if (ask := self._ask) is not None:
+
+        if (ask := self._public_ask) is not None:
             if self.session.offers is not None:
                 self.session.note(bidders, prices)
             return {bidders[place]: bid for place, bid in enumerate(prices) if bid >= ask}
+
         bids = {
             buyer: self.session.tell(buyer, price, aloud=False).get(self.seller, np.nan)
             for buyer, price in zip(bidders, prices, strict=True)

@@ -99,38 +99,55 @@ class CallAuction(Institution):
 
     def trade(self, session: Session) -> None:
         """Collect the orders and clear the market."""
-        owners, limits = session.all_left()
-        prices = np.asarray(session.prices(owners, limits=limits))
-        lots = session.turns.permutation(len(owners))
-        owners, prices = owners[lots], prices[lots]
-        if session.can_fail or session.offers is not None:  # only traitors change their orders
-            prices = np.array([*map(session.seal, owners.tolist(), prices.tolist())])
-        buys, is_given = session.buys[owners], ~np.isnan(prices)
-        order = np.where(buys, -prices, prices).argsort(kind="stable")  # best first, ties at random
-        sides = (order[(side & is_given)[order]] for side in (buys, ~buys))
-        bids, asks = ([*zip(prices[side].tolist(), owners[side].tolist(), strict=True)] for side in sides)
+        bids, asks = _collect_orders(session)
         session.shouted += len(bids) + len(asks)
+
         trades = self.trades(bids, asks, None if session.public else session.reach)
-        price = cache(lambda low, high: round(low + self.k * (high - low), 0))
-        session.deal_all([(bid[1], ask[1], price(low, high)) for bid, ask, low, high in trades])
+        price = cache(lambda low, high: round(low + self.k * (high - low), 0))  # most trades share a range
+        session.deal_all([(buyer, seller, price(low, high)) for (_, buyer), (_, seller), low, high in trades])
 
     def trades(self, bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
         """Return the orders that trade, with the range of each price. `competitive_trades` describes the parameters."""
-        rule = _in_pairs if self.is_in_pairs(on_network=reach is not None) else competitive_trades
+        rule = _match_in_pairs if self.is_in_pairs(on_network=reach is not None) else competitive_trades
         return rule(bids, asks, reach)
 
 
-def _in_pairs(bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
+def _collect_orders(session: Session) -> tuple[list[Order], list[Order]]:
+    """Ask for an order for each remaining unit. Return the bids and the asks, best first."""
+    owners, limits = session.all_left()
+    prices = np.asarray(session.prices(owners, limits=limits))
+
+    lots = session.turns.permutation(len(owners))  # the stable sort below then breaks ties at random
+    owners, prices = owners[lots], prices[lots]
+    if session.can_fail or session.offers is not None:  # only traitors change their orders
+        prices = np.array([*map(session.seal, owners.tolist(), prices.tolist())])
+
+    buys = session.buys[owners]
+    is_given = ~np.isnan(prices)
+    ranking = np.where(buys, -prices, prices).argsort(kind="stable")
+    sides = (ranking[(is_on_side & is_given)[ranking]] for is_on_side in (buys, ~buys))
+    bids, asks = ([*zip(prices[side].tolist(), owners[side].tolist(), strict=True)] for side in sides)
+    return bids, asks
+
+
+def _match_in_pairs(bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
     """Match each bid with the lowest remaining ask of a partner. The price can be anywhere between the two."""
     if reach is None:
         return [Trade(bid, ask, ask[0], bid[0]) for bid, ask, *_ in competitive_trades(bids, asks, None)]
+
     waiting: dict[int, list[int]] = {}  # the places of each seller's orders in `asks`, the best one last
     for place in reversed(range(len(asks))):
-        waiting.setdefault(asks[place][1], []).append(place)
+        _, seller = asks[place]
+        waiting.setdefault(seller, []).append(place)
+
     trades = []
     for bid in bids:
-        best = min((waiting[seller][-1] for seller in reach[bid[1]] if waiting.get(seller)), default=None)
-        if best is not None and (ask := asks[best])[0] <= bid[0]:
-            waiting[ask[1]].pop()
-            trades.append(Trade(bid, ask, ask[0], bid[0]))
+        bid_price, buyer = bid
+        best = min((waiting[seller][-1] for seller in reach[buyer] if waiting.get(seller)), default=None)
+        if best is None:
+            continue
+        ask_price, seller = asks[best]
+        if ask_price <= bid_price:
+            waiting[seller].pop()
+            trades.append(Trade(bid, asks[best], ask_price, bid_price))
     return trades

@@ -57,38 +57,45 @@ class PostedPrices(Institution):
         posted: dict[int, Mapping[int, float]] = {}
         session.book = posted
         for seller in sellers:
-            posted[seller] = self._post(session, seller)
+            posted[seller] = self._post_ask(session, seller)
+
         # If all buyers see the same asks, only the lowest one matters. Among equal asks, the first seller wins.
         is_public = not session.is_whispered
         turns = {seller: turn for turn, seller in enumerate(sellers)}
-        lowest = sorted((posted[each][each], turns[each]) for each in sellers if is_public and posted[each])
+        lowest = sorted(
+            (posted[seller][seller], turns[seller]) for seller in sellers if is_public and posted[seller]
+        )
+
         visits = [buyer for buyer in np.flatnonzero(session.buys).tolist() for _ in session.left(buyer)]
         for buyer in session.turns.permutation(np.array(visits)).tolist():
             if not session.has_units(buyer):
                 continue
+
             offers = lowest[:1]
             if not is_public:
                 offers = [
-                    (posted[each][buyer], turns[each])
-                    for each in session.reach[buyer]
-                    if buyer in posted[each]
+                    (posted[seller][buyer], turns[seller])
+                    for seller in session.reach[buyer]
+                    if buyer in posted[seller]
                 ]
+
             willing = session.tell(buyer, session.price(buyer))
             session.shouted += 1
             suitable = [
                 (price, turn) for price, turn in offers if willing.get(sellers[turn], -np.inf) >= price
             ]
+
             if suitable:
                 price, turn = min(suitable)
                 seller = sellers[turn]
                 session.deal(buyer, seller, price, makers=(seller,))
-                posted[seller] = self._post(session, seller)
+                posted[seller] = self._post_ask(session, seller)
                 if is_public:
                     heappop(lowest)
                     if posted[seller]:
                         heappush(lowest, (posted[seller][seller], turn))
 
-    def _post(self, session: Session, seller: int) -> Mapping[int, float]:
+    def _post_ask(self, session: Session, seller: int) -> Mapping[int, float]:
         """Return the price that each trader sees from a seller; empty if the seller posts no price."""
         price = session.price(seller)
         if price != price:

@@ -35,4 +35,4 @@ class Drawn(Valuation):
 
     def canonical(self) -> dict[str, Any]:
         """Leave out `redraw=false`, so that results folders of earlier versions keep their identity."""
-        return {name: each for name, each in super().canonical().items() if name != "redraw" or each}
+        return {name: value for name, value in super().canonical().items() if name != "redraw" or value}

@@ -52,7 +52,7 @@ class Tabulated(FromTable, Valuation):
     @property
     def notes(self) -> tuple[str, ...]:
         table = self.spreadsheet(_KNOWN)
-        unused = (each for each in table.columns if each not in (*_KNOWN, "index"))
+        unused = (column for column in table.columns if column not in (*_KNOWN, "index"))
         return (*table.notes_with(unused), *table.notes_on_names("trader"))
 
     @property
@@ -86,7 +86,7 @@ class Tabulated(FromTable, Valuation):
                     "give each trader at least one "
                     "line in each period of the table"
                 )
-            values, costs = (tuple(tuple(units[each]) for each in side) for side in (buyers, sellers))
+            values, costs = (tuple(tuple(units[trader]) for trader in side) for side in (buyers, sellers))
             most = max(most, *map(max, units.values()))
             high = 2 * (most or 1.0) if self.high is None else self.high
             markets[period] = Schedules(values, costs, self.low, high, str(self), (*buyers, *sellers))
@@ -96,7 +96,7 @@ class Tabulated(FromTable, Valuation):
 
 def _periods(table: Spreadsheet) -> Iterator[int]:
     """Check the names of the columns, and yield the period of each unit."""
-    if lacking := [each for each in _COLUMNS if each not in table.columns]:
+    if lacking := [column for column in _COLUMNS if column not in table.columns]:
         found = shorten_text(",".join(table.columns) or "empty")
         where = (
             f"{table.file}, line {table.first}: the first line is"

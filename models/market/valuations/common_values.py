@@ -74,5 +74,5 @@ class CommonValues(Drawn):
             0.0,
             self.high + self.error,
             self._text,
-            signals=tuple((each,) for each in signals),
+            signals=tuple((signal,) for signal in signals),
         )

@@ -70,5 +70,5 @@ class PrivateValues(Drawn):
         """Return random demand, and the fixed supply."""
         values = np.random.default_rng(rng).uniform(self.low, self.high, self.buyers).tolist()
         return Schedules(
-            tuple((each,) for each in values), ((self.cost,) * self.units,), 0.0, self.high, self._text
+            tuple((value,) for value in values), ((self.cost,) * self.units,), 0.0, self.high, self._text
         )

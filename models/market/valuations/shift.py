@@ -73,7 +73,7 @@ class Shift(Valuation):
             if not by:
                 return traders
             return tuple(
-                tuple(min(max(round(each + by, _DIGITS), low), high) for each in units) for units in traders
+                tuple(min(max(round(worth + by, _DIGITS), low), high) for worth in units) for units in traders
             )
 
         return replace(
@@ -82,5 +82,5 @@ class Shift(Valuation):
             costs=moved(market.costs, self.supply),
             signals=moved(market.signals, self.demand),
             high=high,
-            shocks=tuple((period, self._shifted(each)) for period, each in market.shocks),
+            shocks=tuple((period, self._shifted(shock)) for period, shock in market.shocks),
         )

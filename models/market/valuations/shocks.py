@@ -72,11 +72,11 @@ class Shocks(Valuation):
     @property
     def is_random(self) -> bool:
         """True if one of the valuations is random."""
-        return any(each.is_random for each in self.valuations)
+        return any(valuation.is_random for valuation in self.valuations)
 
     @property
     def redraws(self) -> bool:
-        return any(each.redraws for each in self.valuations)
+        return any(valuation.redraws for valuation in self.valuations)
 
     @property
     def _starts(self) -> Sequence[int]:
@@ -90,7 +90,9 @@ class Shocks(Valuation):
     @property
     def _origins(self) -> list[Valuation]:
         """The entries without their shifts."""
-        return [each.unshifted if type(each) is Shift else each for each in self.valuations]
+        return [
+            valuation.unshifted if type(valuation) is Shift else valuation for valuation in self.valuations
+        ]
 
     @property
     def draws(self) -> list[int]:
@@ -114,12 +116,12 @@ class Shocks(Valuation):
 
     @property
     def traders_and_units(self) -> tuple[int, int]:
-        traders, units = zip(*(each.traders_and_units for each in self.valuations), strict=True)
+        traders, units = zip(*(valuation.traders_and_units for valuation in self.valuations), strict=True)
         return max(traders), sum(units)
 
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
         # Every entry uses up its random numbers, so the seats and the strategies do not depend on the shifts.
-        drawn = [each.build(rng) for each in self._origins]
+        drawn = [valuation.build(rng) for valuation in self._origins]
         first, *later = (
             entry.moved(drawn[draw]) if type(entry) is Shift else drawn[draw]
             for entry, draw in zip(self.valuations, self.draws, strict=True)

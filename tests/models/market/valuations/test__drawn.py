@@ -95,7 +95,10 @@ def test_all_periods_of_shocks_permit_the_same_prices():
 
 def test_runs_are_not_batched_with_the_values_of_the_first_period(monkeypatch):
     monkeypatch.setattr(batch, "is_worthwhile", lambda *_: True)
-    assert [batch.can_run_together(Market.Scenario(valuation=each), 9, ()) for each in (OLD, NEW)] == [True, False]
+    assert [batch.can_run_together(Market.Scenario(valuation=each), 9, ()) for each in (OLD, NEW)] == [
+        True,
+        False,
+    ]
 
 
 def test_schedules_can_be_pickled():
