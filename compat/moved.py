@@ -177,6 +177,7 @@ MOVED = {
     "models.market_monitors": "models.market.judge",
     "models.meetings": "models.exchange.pairs",
     "models.message_model": "models.messages.base",
+    "models.messages.interface": "models.messages.scenario",
     "models.monitors": "models.messages.judge",
     "models.networks.design": "models.networks.optimal_weights",
     "models.networks.formats.beginnings": "models.networks.formats.recognition",

@@ -11,7 +11,7 @@ from ...core.parameters import get_public_name
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
 from ...models.dissemination.cautions import can_delay_or_lose
-from ...models.messages.base import MessageScenario
+from ...models.messages.scenario import MessageScenario
 from ...models.placements.highest_degree import HighestDegree
 from ...models.price_ledger.scenario import PriceLedgerScenario
 from ...models.scenario import Scenario

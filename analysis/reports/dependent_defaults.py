@@ -11,7 +11,7 @@ import pandas as pd
 
 from ...core.by_party import walk_named_parts
 from ...core.parameters import Parameters, get_public_name, is_of_accord
-from ...models.messages.base import MessageScenario
+from ...models.messages.scenario import MessageScenario
 from ...models.scenario import Scenario
 from ...models.settlement.scenario import SettlementScenario
 from ...models.shares import SHARE

@@ -217,7 +217,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "MessageModel.decided": Alias("collect_decisions"),
         "MessageModel.convened": Alias("draw_setup"),
         "MessageModel.council": Alias("party_setup"),
-        "MessageScenario.borne": Wrapper("messages:borne", "MessageScenario.tolerated(nodes)"),
+        "declare_relay_field": Alias("models.messages.scenario:declare_relay_field"),
     },
     "models.messages.batch": {
         "batch_results": Alias("simulate_batches"),
@@ -241,6 +241,10 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Account.not_owed": Alias("unguaranteed"),
         "Account.truthful": Alias("bound"),
         "judged": Wrapper("messages:judged", "accord.models.messages.judge.judge"),
+    },
+    "models.messages.scenario": {
+        "MessageScenario.borne": Wrapper("messages:borne", "MessageScenario.tolerated(nodes)"),
+        "MessageScenarioLike": Wrapper("messages:MessageScenarioLike", "accord.models.MessageScenario"),
     },
     "models.messages.setup": {
         "Council": Alias("MessageSetup"),
@@ -335,7 +339,10 @@ NAMES: dict[str, dict[str, Entry]] = {
         "preserved": Wrapper("stores:preserved", "the property durability of the model Servers"),
         "same_order": Alias("models.stores.judge:same_order"),
     },
-    "models.stores.setup": {"Cluster": Alias("StoreSetup")},
+    "models.stores.setup": {
+        "Cluster": Alias("StoreSetup"),
+        "StoreScenarioLike": Alias("models.stores.scenario:StoreScenario"),
+    },
     "models.treaties.setup": {
         "Assembly": Alias("TreatySetup"),
         "TreatyScenarioLike": Alias("models.catalogue.treaty:TreatyScenario"),

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
 from ...agents.messages.routes import Routes
 from ...agents.party.acting import Said
-from ...models.messages.base import MessageScenario
 from ...models.messages.batch import BatchResult
 from ...models.messages.judge import Account, judge
+from ...models.messages.scenario import MessageScenario
 from ...models.networks.built import count_nodes_and_edges
 from ...models.verdict import Judgement
 
@@ -53,3 +53,30 @@ def minutes(initialise: Callable[..., None], self: BatchResult, *args: Any, **kw
 def build_server_messages(self: Any, node: int, value: float, topic: str, data: Any) -> tuple[Said]:
     """Return the message for what a server of the user says in `price-ledger`."""
     return (Said(value, topic, data),)
+
+
+class MessageScenarioLike(Protocol):
+    """The type of scenarios in annotations of version 0.5. Only derived scenarios have some of its members."""
+
+    network: Any
+    topology: Any
+    relay: Any
+    protocol: Any
+    problems: Any
+    initial: Any
+    channel: Any
+    scheduler: Any
+    pace: Any
+    traitors: Any
+    conduct: Any
+    placement: Any
+    f: Any
+    least_honest: Any
+    allow_below_bound: Any
+    clients: Any
+    liars: Any
+    client_conduct: Any
+    model_fields_set: Any
+    choices: Any
+    senders: Any
+    tolerated: Any

@@ -31,8 +31,9 @@ from ...agents.stores.owner import Owner, as_block
 from ..declarations import Theory
 from ..records import Column
 from ..stores.audit import Audit
-from ..stores.base import StoreModel, StoreScenario
+from ..stores.base import StoreModel
 from ..stores.disks.judge import PROPERTIES, Account, CheckedClaim, judge
+from ..stores.scenario import StoreScenario
 from ..verdict import Judgement, Property
 
 __all__ = ["Disks"]

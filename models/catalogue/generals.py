@@ -31,10 +31,11 @@ from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
 from ..mesa_bridge.batches import guard_batch_simulation
-from ..messages.base import CONNECTIVITY, MessageModel, MessageScenario, declare_relay_field
+from ..messages.base import CONNECTIVITY, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.judge import PROPERTIES, judge
+from ..messages.scenario import MessageScenario, declare_relay_field
 from ..networks.built import count_nodes_and_edges
 from ..openings import Opening, openings
 from ..records import Column, Detail, Record, rows_to_step_columns
@@ -211,6 +212,8 @@ class Generals(MessageModel[GeneralsScenario]):
         """Place the parties."""
         super().setup()
         self.inputs = self.party_setup.inputs
+
+        # the range and the number of the honest decisions, which `noted` updates only after some progress
         self._progress = (0, len(self._traitors))
         self._spread = 0.0
         self._decided = 0
@@ -293,6 +296,7 @@ class Generals(MessageModel[GeneralsScenario]):
             return False
         if self.stage is not None and self.stage.followers:  # their timers never end
             return True
+
         others = {node for node in self._traitors if not self._may_decide(node)}
         return bool(self.simulation.has_events_only_at(others))
 
@@ -352,10 +356,12 @@ class Generals(MessageModel[GeneralsScenario]):
         """
         if find_parts_with_agents(scenario, scenario.protocol):  # they have random numbers
             return super().run_many(scenario, seeds, record)
+
         models = [cls(scenario, rng=seed, record=record) for seed in seeds]
         if models[0].scenario.network.is_random:
             return [model.run().recorded() for model in models]
 
+        # one run stands for all runs with its inputs and traitors, unless it turns out to draw random numbers
         groups: dict[object, list[Generals]] = {}
         for model in models:
             groups.setdefault((model.inputs, model._traitors), []).append(model)

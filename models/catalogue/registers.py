@@ -19,9 +19,10 @@ from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.stores.registers.base import Consistency
 from ...agents.stores.registers.register import Version
 from ..records import Column
-from ..stores.base import StoreModel, StoreScenario
+from ..stores.base import StoreModel
 from ..stores.registers.consistency import CHECKS, wrong_reads
 from ..stores.registers.judge import PROPERTIES, Account, judge
+from ..stores.scenario import StoreScenario
 from ..verdict import Judgement, Property, Status
 
 if TYPE_CHECKING:

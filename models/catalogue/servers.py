@@ -94,17 +94,22 @@ class Servers(StoreModel[ServersScenario]):
 
     def setup(self) -> None:
         super().setup()
-        self._seen = [0] * self.network.n
-        self._lengths = [0] * self.network.n  # number of entries in the ledger of each server
+
+        # by server; with these counts, a step reads only its own commits
+        self._commits_read = [0] * self.network.n
+        self._ledger_lengths = [0] * self.network.n
 
     def noted(self) -> None:
         """Count the entries that servers have made since the last step."""
         for node in range(self.network.n):
-            entered = self.simulation.ledgers[node]
-            for _, place, _ in entered.since(self._seen[node]):
-                if place == self._lengths[node]:  # a repeated commit, or one after a gap, adds no entry
-                    self._lengths[node] += 1
-            self._seen[node] = len(entered)
+            commits = self.simulation.ledgers[node]
+            for _, place, _ in commits.since(self._commits_read[node]):
+                if (
+                    place == self._ledger_lengths[node]
+                ):  # a repeated commit, or one after a gap, adds no entry
+                    self._ledger_lengths[node] += 1
+            self._commits_read[node] = len(commits)
+
         super().noted()
 
     def ledger(self, node: int) -> list[Command | None]:
@@ -118,27 +123,35 @@ class Servers(StoreModel[ServersScenario]):
     @property
     def leaders(self) -> "pd.DataFrame":
         """The history of leaders so far, in the form of the frame `leaders` of a sweep."""
-        return self._frame("leaders")
+        return self._build_frame("leaders")
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `operations` or `leaders`."""
         if frame == "leaders":
-            led = np.array(self.simulation.led, dtype=float).reshape(-1, 3)
-            servers = led[:, 1].astype(int)
-            return {
-                "time": led[:, 0],
-                "server": servers,
-                "label": np.array([self.label(server) for server in servers.tolist()], dtype=object),
-                "reign": led[:, 2].astype(int),
-            }
+            return self._build_leader_columns()
+        return {**super().frame_columns(frame), "place": self._find_places_in_ledger()}
+
+    def _build_leader_columns(self) -> dict[str, NDArray[Any]]:
+        times, nodes, reigns = np.array(self.simulation.led, dtype=float).reshape(-1, 3).T
+        servers = nodes.astype(int)
+        return {
+            "time": times,
+            "server": servers,
+            "label": np.array([self.label(server) for server in servers.tolist()], dtype=object),
+            "reign": reigns.astype(int),
+        }
+
+    def _find_places_in_ledger(self) -> NDArray[np.float64]:
+        """Return the index of each operation in the longest ledger of an honest server; NaN if it is not there."""
         longest = max(map(self.ledger, self.honest_servers), key=len)
-        places = {command: place for place, command in reversed([*enumerate(longest)])}
-        commands = [places.get(command) for command, _, _ in self._commands()]
-        return {**super().frame_columns(frame), "place": np.array(commands, dtype=float)}
+        places: dict[Command | None, int] = {}
+        for place, command in enumerate(longest):
+            places.setdefault(command, place)  # a repeated request can be entered twice
+        return np.array([places.get(call.command) for call in self._iterate_calls()], dtype=float)
 
     def disagreement(self) -> float:
         """Return the length of the longest minus the length of the shortest ledger of the honest servers."""
-        lengths = [self._lengths[node] for node in self.honest_servers]
+        lengths = [self._ledger_lengths[node] for node in self.honest_servers]
         return max(lengths, default=0) - min(lengths, default=0)
 
     def faulty_writes(self) -> list[Command]:
@@ -146,6 +159,7 @@ class Servers(StoreModel[ServersScenario]):
         liars = self.party_setup.liars
         if not liars:
             return []
+
         entered = {
             command
             for node in self.truthful_servers

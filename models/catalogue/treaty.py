@@ -29,7 +29,8 @@ from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..declarations import Feature, Theory
 from ..limits import UTILITIES, Sizes
-from ..messages.base import CONNECTIVITY, MessageModel, MessageScenario, declare_relay_field
+from ..messages.base import CONNECTIVITY, MessageModel
+from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.simulation import Decision
 from ..networks.built import build
 from ..parties.fitted import FittedScenario

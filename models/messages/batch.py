@@ -6,8 +6,11 @@ round, and every traitor acts as a set of copies of an honest party. A batch and
 results in every column.
 """
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -15,14 +18,16 @@ from ...agents.messages.batch import Batch, Playable
 from ...agents.messages.machine import Value
 from .channels import Row
 from .channels.constant import Constant
-from .interface import MessageScenarioLike
 from .schedulers.earliest import Earliest
 from .setup import MessageSetup
 from .simulation import Decision
 
+if TYPE_CHECKING:
+    from .scenario import MessageScenario
+
 __all__ = ["BatchResult", "simulate_batches"]
 
-_CELLS = 20_000_000  # maximal number of array entries, so that a batch fits in memory
+_MAX_ARRAY_SIZE = 20_000_000  # maximal number of array entries, so that a batch fits in memory
 
 
 @dataclass(frozen=True)
@@ -56,21 +61,23 @@ def simulate_batches(setups: Sequence[MessageSetup]) -> list[BatchResult | None]
     """Simulate runs of one scenario as batches. Return None for each run that needs the event queue."""
     results: list[BatchResult | None] = [None] * len(setups)
     machine = setups[0].machine(setups[0].seat(0))
-    if not isinstance(machine, Playable) or not _in_lockstep(setups[0].scenario):
+    if not isinstance(machine, Playable) or not _runs_in_lockstep(setups[0].scenario):
         return results
-    copies = [setup.honest_copies() for setup in setups]
-    spoken = [(place, each) for place, each in enumerate(copies) if each is not None]
-    together = max(1, _CELLS // machine.load)
-    for start in range(0, len(spoken), together):
-        group = spoken[start : start + together]
-        batch = Batch([each for _, each in group])
+
+    all_copies = [setup.honest_copies() for setup in setups]
+    suitable = [(place, copies) for place, copies in enumerate(all_copies) if copies is not None]
+
+    batch_size = max(1, _MAX_ARRAY_SIZE // machine.load)
+    for start in range(0, len(suitable), batch_size):
+        group = suitable[start : start + batch_size]
+        batch = Batch([copies for _, copies in group])
         machine.play(batch)
         for run, (place, _) in enumerate(group):
-            results[place] = _result(batch, run, setups[place])
+            results[place] = _extract_result(batch, run, setups[place])
     return results
 
 
-def _in_lockstep(scenario: MessageScenarioLike) -> bool:
+def _runs_in_lockstep(scenario: MessageScenario) -> bool:
     row = Row.of(scenario.channel)
     return (
         all(isinstance(stage, Constant) for stage in row.stages)
@@ -80,28 +87,38 @@ def _in_lockstep(scenario: MessageScenarioLike) -> bool:
     )
 
 
-def _result(batch: Batch, run: int, setup: MessageSetup) -> BatchResult:
+def _extract_result(batch: Batch, run: int, setup: MessageSetup) -> BatchResult:
+    """Return what the event queue would have recorded in one run of a batch."""
     honest = [node for node in range(batch.n) if node not in setup.traitors]
-    values = batch.decisions[run, honest]
-    times = batch.times[run, honest]
-    steps = []
-    for time in range(1, batch.time + 1):
-        made = values[times <= time]
-        # at the end of a round, the messages of the next round have already been sent
-        spoken = batch.spoken[min(time, batch.time - 1)]
-        steps.append((float(np.ptp(made)) if len(made) else 0.0, len(made), int(spoken[run])))
-    decisions: list[list[Decision]] = [[] for _ in range(batch.n)]
     truthful = {node for node in setup.traitors if setup.puppet(node, setup.traitors).is_truthful}
-    for node in sorted({*honest, *truthful}):
+
+    decisions: list[list[Decision]] = [[] for _ in range(batch.n)]
+    for node in sorted({*honest, *truthful}):  # the decisions of liars do not count
         value = float(batch.decisions[run, node])
         decision = int(value) if value.is_integer() else value
         decisions[node] = [Decision(float(batch.times[run, node]), decision, int(batch.rounds[run, node]))]
+
     return BatchResult(
-        decisions,
-        batch.sent[run].tolist(),
-        int(batch.own[run]),
-        int(batch.bytes[run]),
-        int(batch.events[run]),
-        steps,
-        frozenset() if truthful == {*setup.traitors} else frozenset(setup.values),
+        decisions=decisions,
+        sent=batch.sent[run].tolist(),
+        own=int(batch.own[run]),
+        bytes=int(batch.bytes[run]),
+        events=int(batch.events[run]),
+        steps=_extract_steps(batch, run, honest),
+        claims=frozenset() if truthful == {*setup.traitors} else frozenset(setup.values),
     )
+
+
+def _extract_steps(batch: Batch, run: int, honest: list[int]) -> list[tuple[float, int, int]]:
+    """Return the rows of `BatchResult.steps` for one run of a batch."""
+    values = batch.decisions[run, honest]
+    times = batch.times[run, honest]
+
+    steps = []
+    for time in range(1, batch.time + 1):
+        decided = values[times <= time]
+        disagreement = float(np.ptp(decided)) if len(decided) else 0.0
+        # at the end of a round, the messages of the next round have already been sent
+        messages = batch.spoken[min(time, batch.time - 1)]
+        steps.append((disagreement, len(decided), int(messages[run])))
+    return steps

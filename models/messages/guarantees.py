@@ -6,9 +6,12 @@ many traitors if `allow_below_bound` is false. `uncovered` and `unguaranteed` sa
 guaranteed.
 """
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from itertools import takewhile
 from math import inf
+from typing import TYPE_CHECKING
 
 from ...agents.conducts.stale import Stale
 from ...agents.messages.machine import Seat, Value
@@ -21,8 +24,10 @@ from ..networks.built import check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
 from .channels import Row
-from .interface import MessageScenarioLike
 from .simulation import DIGITS
+
+if TYPE_CHECKING:
+    from .scenario import MessageScenario
 
 __all__ = [
     "check",
@@ -38,7 +43,7 @@ __all__ = [
 ]
 
 
-def recovers_fully(scenario: MessageScenarioLike) -> bool:
+def recovers_fully(scenario: MessageScenario) -> bool:
     """Return whether a party that recovers from its fault counts as a party that never failed.
 
     This is true in two cases. In the first case, the party forgot its state, but stable storage contains everything
@@ -51,7 +56,7 @@ def recovers_fully(scenario: MessageScenarioLike) -> bool:
     return faults is Faults.OMISSION and protocol.timing is not Timing.SYNCHRONOUS
 
 
-def effective_traitors(scenario: MessageScenarioLike) -> int:
+def effective_traitors(scenario: MessageScenario) -> int:
     """Return the number of traitors to compare with the number that a protocol tolerates.
 
     If traitors recover completely, this is the largest number of traitors that are faulty at the same time. Otherwise,
@@ -61,7 +66,7 @@ def effective_traitors(scenario: MessageScenarioLike) -> int:
     return int(scenario.conduct.at_once(traitors)) if recovers_fully(scenario) else traitors
 
 
-def is_safety_required_of_traitors(scenario: MessageScenarioLike) -> bool:
+def is_safety_required_of_traitors(scenario: MessageScenario) -> bool:
     """Return whether safety also applies to faulty parties.
 
     This is true if they recover completely, or if the protocol assumes that no party lies, and none does.
@@ -71,12 +76,12 @@ def is_safety_required_of_traitors(scenario: MessageScenarioLike) -> bool:
     )
 
 
-def may_lie(scenario: MessageScenarioLike) -> bool:
+def may_lie(scenario: MessageScenario) -> bool:
     """Return whether relays can change messages unnoticed: parties may lie, and the protocol has no signatures."""
     return bool(scenario.protocol.relays_can_lie)
 
 
-def most_tolerated(scenario: MessageScenarioLike, n: int) -> int:
+def most_tolerated(scenario: MessageScenario, n: int) -> int:
     """Return the greatest number of faulty parties that a protocol tolerates among n parties.
 
     If the user weakened a threshold, the proof may cover only fewer faulty parties than `least` allows. The result is
@@ -97,21 +102,21 @@ def most_tolerated(scenario: MessageScenarioLike, n: int) -> int:
     return most if most >= effective_traitors(scenario) else max(possible, default=0)
 
 
-def routes_needed(scenario: MessageScenarioLike, n: int) -> int:
+def routes_needed(scenario: MessageScenario, n: int) -> int:
     """Return the number of disjoint routes that messages need, so that traitors can neither forge nor stop them."""
     return _routes_against(scenario, int(scenario.tolerated(n)))
 
 
-def _routes_against(scenario: MessageScenarioLike, traitors: int) -> int:
+def _routes_against(scenario: MessageScenario, traitors: int) -> int:
     return (2 if may_lie(scenario) else 1) * traitors + 1
 
 
-def _on_routes(scenario: MessageScenarioLike) -> int:
+def _on_routes(scenario: MessageScenario) -> int:
     """Return the number of traitors that the routes must tolerate: the user's `f`, or else those of the scenario."""
     return scenario.f if isinstance(scenario.f, int) else effective_traitors(scenario)
 
 
-def _cut(scenario: MessageScenarioLike, network: Network) -> str:
+def _cut(scenario: MessageScenario, network: Network) -> str:
     """Return why traitors can stop or forge the messages between some honest parties; empty if they cannot."""
     traitors = _on_routes(scenario)
     needed = _routes_against(scenario, traitors)
@@ -122,7 +127,7 @@ def _cut(scenario: MessageScenarioLike, network: Network) -> str:
     )
 
 
-def _count_assumed_traitors(scenario: MessageScenarioLike, n: int) -> int:
+def _count_assumed_traitors(scenario: MessageScenario, n: int) -> int:
     """Return the number of traitors for which the conditions of a protocol are checked.
 
     If the user did not choose `f`, the protocol must tolerate all traitors of the scenario.
@@ -131,7 +136,7 @@ def _count_assumed_traitors(scenario: MessageScenarioLike, n: int) -> int:
     return f if isinstance(scenario.f, int) else max(f, effective_traitors(scenario))
 
 
-def check(scenario: MessageScenarioLike, network: Network, inputs: Sequence[Value]) -> None:
+def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> None:
     """Raise InputError if a scenario does not fit the network, or breaks a bound without `allow_below_bound`."""
     n, traitors, protocol = network.n, scenario.traitors, scenario.protocol
     f = _count_assumed_traitors(scenario, n)
@@ -208,7 +213,7 @@ def check(scenario: MessageScenarioLike, network: Network, inputs: Sequence[Valu
         )
 
 
-def _check_agents(scenario: MessageScenarioLike) -> None:
+def _check_agents(scenario: MessageScenario) -> None:
     """Raise InputError if a conduct cannot work with classes of agents."""
     singles = scenario.conduct.singles if scenario.traitors else ()
     if any(isinstance(each, Stale) for each in singles):
@@ -221,7 +226,7 @@ def _check_agents(scenario: MessageScenarioLike) -> None:
         )
 
 
-def uncovered(scenario: MessageScenarioLike, network: Network, inputs: Sequence[Value]) -> str:
+def uncovered(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
     """Return the reason why the protocol does not guarantee safety in a run; empty if safety is guaranteed."""
     if isinstance(scenario.protocol, Agents):
         return f"{scenario.protocol} is a class of agents, for which accord knows no proof"
@@ -231,7 +236,7 @@ def uncovered(scenario: MessageScenarioLike, network: Network, inputs: Sequence[
     return f"{_name(scenario)} is {unproven}" if unproven else ""
 
 
-def _beyond(scenario: MessageScenarioLike, network: Network, inputs: Sequence[Value]) -> str:
+def _beyond(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
     """Return the condition of the protocol that a run breaks; empty if it breaks none.
 
     Thresholds that the user can weaken, such as the size of a quorum, are not checked here.
@@ -263,12 +268,12 @@ def _beyond(scenario: MessageScenarioLike, network: Network, inputs: Sequence[Va
     return ""
 
 
-def _has_queues(scenario: MessageScenarioLike) -> bool:
+def _has_queues(scenario: MessageScenario) -> bool:
     """Return whether messages can wait at a server, which is possible only in models with service times."""
     return bool(getattr(scenario, "service", 0))
 
 
-def untimely(scenario: MessageScenarioLike, network: Network) -> str:
+def untimely(scenario: MessageScenario, network: Network) -> str:
     """Return why a message can arrive too late for a synchronous protocol; empty if all messages arrive in time."""
     row = Row.of(scenario.channel.with_network(network))
     if not row.reliable():
@@ -284,7 +289,7 @@ def untimely(scenario: MessageScenarioLike, network: Network) -> str:
     return ""
 
 
-def unguaranteed(scenario: MessageScenarioLike, network: Network, inputs: Sequence[Value]) -> str:
+def unguaranteed(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
     """Return the reason why termination is not guaranteed in a run; empty if it is guaranteed.
 
     Weakened thresholds are ignored, because a run with weakened thresholds must also terminate.
@@ -309,7 +314,7 @@ def unguaranteed(scenario: MessageScenarioLike, network: Network, inputs: Sequen
     return ""
 
 
-def _name(scenario: MessageScenarioLike) -> str:
+def _name(scenario: MessageScenario) -> str:
     return get_public_name(type(scenario.protocol))
 
 

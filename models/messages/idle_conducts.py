@@ -4,10 +4,12 @@ Each check returns a sentence only if the conduct has no effect in any run of th
 and protocols of the catalogue. They say nothing about classes of the user.
 """
 
+from __future__ import annotations
+
 from collections.abc import Iterator
 from contextlib import suppress
 from math import inf
-from typing import Protocol
+from typing import TYPE_CHECKING
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.adaptive import Adaptive
@@ -28,10 +30,12 @@ from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
 from ..seeds import UNUSED, Seed
 from .channels.constant import Constant
-from .interface import MessageScenarioLike
 from .schedulers.earliest import Earliest
 from .setup import MessageSetup
 from .simulation import TIMER, Choice, Luck, Simulation
+
+if TYPE_CHECKING:
+    from .scenario import MessageScenario
 
 __all__ = ["idle_clients", "idle_traitors", "misread"]
 
@@ -41,14 +45,7 @@ _TWINS = Equivocating, Colluding
 _MOST_EVENTS = 2_000  # of the run that finds out when a protocol ends
 
 
-class _Scenario(MessageScenarioLike, Protocol):
-    """A scenario that can set up a trial run."""
-
-    @property
-    def setup_class(self) -> type[MessageSetup]: ...
-
-
-def idle_traitors(scenario: _Scenario) -> Iterator[str]:
+def idle_traitors(scenario: MessageScenario) -> Iterator[str]:
     """Yield a sentence for each part of `conduct` that cannot act, or that does not do what it says."""
     if not scenario.traitors:
         return
@@ -64,7 +61,7 @@ def idle_traitors(scenario: _Scenario) -> Iterator[str]:
             yield f"conduct={single} has no effect, because {reason}"
 
 
-def idle_clients(scenario: _Scenario) -> Iterator[str]:
+def idle_clients(scenario: MessageScenario) -> Iterator[str]:
     """Yield the same sentences for `client_conduct`."""
     if not scenario.liars:
         return
@@ -77,7 +74,7 @@ def idle_clients(scenario: _Scenario) -> Iterator[str]:
             )
 
 
-def misread(field: str, conduct: Conduct, scenario: _Scenario) -> Iterator[str]:
+def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator[str]:
     """Yield a sentence if a parameter of a conduct names a lie that no message can contain."""
     if (type(conduct) is Equivocating or type(conduct) is Random) and conduct.reach:
         yield (
@@ -97,7 +94,7 @@ def misread(field: str, conduct: Conduct, scenario: _Scenario) -> Iterator[str]:
             )
 
 
-def _never(conduct: Conduct, scenario: _Scenario) -> str:
+def _never(conduct: Conduct, scenario: MessageScenario) -> str:
     """Return why a conduct cannot act under the protocol, with a fix; empty if it can act."""
     protocol = scenario.protocol
     if type(conduct) is Hunting and protocol.problem is not Problem.LEDGER:
@@ -124,7 +121,7 @@ def _never(conduct: Conduct, scenario: _Scenario) -> str:
     return ""
 
 
-def _not_alone(conduct: Conduct, scenario: _Scenario) -> str:
+def _not_alone(conduct: Conduct, scenario: MessageScenario) -> str:
     """Return why the only conduct of the traitors cannot act at their nodes or at its time; empty if it can act."""
     protocol = scenario.protocol
     is_broadcast = protocol.problem is Problem.BROADCAST
@@ -148,7 +145,7 @@ def _not_alone(conduct: Conduct, scenario: _Scenario) -> str:
     return ""
 
 
-def _nodes(scenario: _Scenario) -> list[int] | None:
+def _nodes(scenario: MessageScenario) -> list[int] | None:
     """Return the nodes of the traitors; None if they can differ between runs."""
     if scenario.network.is_random:
         return None
@@ -158,7 +155,7 @@ def _nodes(scenario: _Scenario) -> list[int] | None:
     return nodes
 
 
-def _is_too_late(conduct: Stale | Crash, scenario: _Scenario) -> bool:
+def _is_too_late(conduct: Stale | Crash, scenario: MessageScenario) -> bool:
     """Return whether a run without traitors ends before a conduct begins; False if chance can change its length."""
     if type(scenario.channel) is not Constant or type(scenario.scheduler) is not Earliest:
         return False

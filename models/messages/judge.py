@@ -40,7 +40,7 @@ class Account:
         The largest range of decisions that counts as agreement.
     bound
         The parties to which safety applies, ascending. These are all parties if no party may lie (see
-        `guarantees.are_bound`). If this is None, safety applies only to honest parties.
+        `is_safety_required_of_traitors`). If this is None, safety applies only to honest parties.
     timely
         Whether all messages arrive in time for the protocol.
     fallback
@@ -65,14 +65,14 @@ class Account:
     def first(self) -> Mapping[int, Decision]:
         """The first decision of each honest party that has decided, in order of time."""
         made = {node: self.decisions[node][0] for node in self.honest if self.decisions[node]}
-        return dict(sorted(made.items(), key=lambda each: (each[1].time, each[0])))
+        return dict(sorted(made.items(), key=_get_time_and_node))
 
     @cached_property
     def binding(self) -> Sequence[tuple[int, Decision]]:
         """All decisions of the parties to which safety applies, in order of time, each with its party."""
         bound = self.honest if self.bound is None else self.bound
         made = [(node, decision) for node in bound for decision in self.decisions[node]]
-        return sorted(made, key=lambda each: (each[1].time, each[0]))
+        return sorted(made, key=_get_time_and_node)
 
     @property
     def faulty(self) -> bool:
@@ -145,42 +145,50 @@ PROPERTIES = (
 
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
-    validity = _validity(account)
+    validity = _judge_validity(account)
     return [
-        _agreement(account),
+        _judge_agreement(account),
         validity,
         validity if not account.faulty else Judgement(Status.HELD, vacuous=True),
-        _integrity(account),
-        _termination(account),
+        _judge_integrity(account),
+        _judge_termination(account),
     ]
 
 
-def _agreement(account: Account) -> Judgement:
-    made = account.binding
-    if not made:
+def _judge_agreement(account: Account) -> Judgement:
+    decisions = account.binding
+    if not decisions:
         return Judgement(Status.HELD, vacuous=not account.withstood_sender)
-    low = high = made[0]
-    for each in made:
-        low = each if each[1].value < low[1].value else low
-        high = each if each[1].value > high[1].value else high
-        if high[1].value - low[1].value > account.tolerance * (1 + _ROUNDING):
-            return Judgement(Status.VIOLATED, _step(each[1]), (low[0], high[0]))
-    return Judgement(Status.HELD, _step(made[-1][1]), vacuous=len({node for node, _ in made}) < 2)
+
+    # the range grows in order of time, so that a violation has the step at which it began
+    lowest_node, lowest = highest_node, highest = decisions[0]
+    for node, decision in decisions:
+        if decision.value < lowest.value:
+            lowest_node, lowest = node, decision
+        if decision.value > highest.value:
+            highest_node, highest = node, decision
+        if highest.value - lowest.value > account.tolerance * (1 + _ROUNDING):
+            return Judgement(Status.VIOLATED, _get_step(decision), (lowest_node, highest_node))
+
+    _, last = decisions[-1]
+    deciders = {node for node, _ in decisions}
+    return Judgement(Status.HELD, _get_step(last), vacuous=len(deciders) < 2)
 
 
-def _validity(account: Account) -> Judgement:
-    bounds = _bounds(account)
+def _judge_validity(account: Account) -> Judgement:
+    bounds = _find_valid_range(account)
     if bounds is None:
         return Judgement(Status.HELD, vacuous=True)
+
     low, high = bounds
     slack = _ROUNDING * max(abs(low), abs(high), high - low)
     for node, decision in account.binding:
         if not low - slack <= decision.value <= high + slack:
-            return Judgement(Status.VIOLATED, _step(decision), (node,))
+            return Judgement(Status.VIOLATED, _get_step(decision), (node,))
     return Judgement(Status.HELD, vacuous=not account.binding)
 
 
-def _bounds(account: Account) -> tuple[Value, Value] | None:
+def _find_valid_range(account: Account) -> tuple[Value, Value] | None:
     """Return the smallest and the greatest valid decision, or None if all decisions are valid."""
     bound = account.honest if account.bound is None else account.bound
     inputs = [account.inputs[node] for node in bound]
@@ -188,6 +196,7 @@ def _bounds(account: Account) -> tuple[Value, Value] | None:
         return (account.inputs[0],) * 2 if 0 in bound else None
     if not inputs:
         return None
+
     low, high = min(inputs), max(inputs)
     if account.problem is Problem.APPROXIMATE:
         return low, high
@@ -198,31 +207,34 @@ def _bounds(account: Account) -> tuple[Value, Value] | None:
     return (low, high) if low == high else None
 
 
-def _integrity(account: Account) -> Judgement:
+def _judge_integrity(account: Account) -> Judgement:
     inputs = account.inputs[:1] if account.problem is Problem.BROADCAST else account.inputs
     possible = {account.fallback, *inputs, *account.claims}
     exact = account.problem is not Problem.APPROXIMATE
+
     decided = set[int]()
     for node, decision in account.binding:
         if node in decided and node in account.honest:
-            return Judgement(Status.VIOLATED, _step(decision), (node,), "decided twice")
+            return Judgement(Status.VIOLATED, _get_step(decision), (node,), "decided twice")
         if exact and decision.value not in possible:
             return Judgement(
-                Status.VIOLATED, _step(decision), (node,), f"no party proposed {decision.value:g}"
+                Status.VIOLATED, _get_step(decision), (node,), f"no party proposed {decision.value:g}"
             )
         decided.add(node)
     return Judgement(Status.HELD, vacuous=not (decided or account.withstood_sender))
 
 
-def _termination(account: Account) -> Judgement:
+def _judge_termination(account: Account) -> Judgement:
     first = account.first
     waiting = tuple(node for node in account.honest if node not in first)
     if not waiting:
-        last = max((_step(decision) for decision in first.values()), default=None)
+        last = max((_get_step(decision) for decision in first.values()), default=None)
         return Judgement(Status.HELD, last, vacuous=not first)
     if account.is_abandoned:
         reason = "the sender is a traitor, and no honest party decided"
         return Judgement(Status.HELD, reason=reason, vacuous=not account.withstood_sender)
+
+    # a missing decision is a violation only if it was promised and can no longer come
     if account.unguaranteed:
         return Judgement(Status.INCONCLUSIVE, reason=account.unguaranteed)
     if not account.over:
@@ -232,5 +244,10 @@ def _termination(account: Account) -> Judgement:
     )
 
 
-def _step(decision: Decision) -> int:
+def _get_step(decision: Decision) -> int:
     return ceil(decision.time)
+
+
+def _get_time_and_node(entry: tuple[int, Decision]) -> tuple[float, int]:
+    node, decision = entry
+    return decision.time, node

@@ -47,10 +47,14 @@ class Pool(ABC):
     """
 
     def __init__(self, simulation: "Simulation", rng: np.random.Generator) -> None:
-        self.simulation, self.rng = simulation, rng
+        self.simulation = simulation
+        self.rng = rng
+
         row = Row.of(simulation.channel)
-        self._bound, self._stable = row.worst(), row.stable_from()
-        self._timely = self._bound < inf
+        self._bound = row.worst()
+        self._stable_from = row.stable_from()
+        self._has_bound = self._bound < inf
+
         self._starts: list[Event] = []
         self._own: deque[Event] = deque()
         self._timers: list[Event] = []  # a heap, like `_early`
@@ -81,7 +85,7 @@ class Pool(ABC):
 
     def push(self, event: Event) -> None:
         """Add an event."""
-        due, order, node, sender, _ = event
+        due, serial, node, sender, _ = event
         if sender == TIMER:
             heappush(self._timers, event)
         elif sender == START:
@@ -89,9 +93,11 @@ class Pool(ABC):
         elif sender == node:
             self._own.append(event)
         else:
-            if self._timely:
-                self._promised[order] = round(max(self.simulation.now, self._stable) + self._bound, DIGITS)
-            if self._timely and self._timers and due > self.simulation.now:
+            if self._has_bound:
+                self._promised[serial] = round(
+                    max(self.simulation.now, self._stable_from) + self._bound, DIGITS
+                )
+            if self._has_bound and self._timers and due > self.simulation.now:
                 heappush(self._early, event)
             else:
                 self.put(event)
@@ -99,33 +105,39 @@ class Pool(ABC):
     def pop(self) -> Event:
         """Remove and return the next event."""
         if self._starts:
-            return self._now(drawn(self._starts, self.rng))
+            return self._postpone_to_present(drawn(self._starts, self.rng))
         if self._own:
             return self._own.popleft()
+
         timers, early = self._timers, self._early
-        horizon = self._horizon()
+        horizon = self._find_horizon()
         while early and early[0][0] <= horizon:
             self.put(heappop(early))
-        if timers and not self._timely and self.rng.random() * (len(self) + 1) < 1:
-            return self._now(heappop(timers))
+
+        # without a bound, the first timer is as likely to be next as any one message
+        if timers and not self._has_bound and self.rng.random() * (len(self) + 1) < 1:
+            return self._postpone_to_present(heappop(timers))
+
         while len(self):
             event = self.take()
-            if event[0] <= horizon:
-                self._promised.pop(event[1], None)
-                return self._now(event)
+            due, serial, _, _, _ = event
+            if due <= horizon:
+                self._promised.pop(serial, None)
+                return self._postpone_to_present(event)
             heappush(early, event)  # a timer was set after this message was added
-        return self._now(heappop(timers))
+        return self._postpone_to_present(heappop(timers))
 
-    def _horizon(self) -> float:
+    def _find_horizon(self) -> float:
         """Return the latest time at which the next event may happen."""
-        if not self._timers or not self._timely:
+        if not self._timers or not self._has_bound:
             return inf
+
         horizon = self._timers[0][0]
         if self._promised:
             horizon = min(horizon, self._promised[next(iter(self._promised))])
         return max(horizon, self.simulation.now)
 
-    def _now(self, event: Event) -> Event:
+    def _postpone_to_present(self, event: Event) -> Event:
         now = self.simulation.now
         return event if event[0] >= now else (now, *event[1:])
 
@@ -140,6 +152,7 @@ class Pool(ABC):
 def drawn(events: list[Event], rng: np.random.Generator) -> Event:
     """Remove and return a random event in constant time. All events are equally likely. The list's order changes."""
     place = int(rng.random() * len(events))
-    chosen, events[place] = events[place], events[-1]
+    chosen = events[place]
+    events[place] = events[-1]
     del events[-1]
     return chosen

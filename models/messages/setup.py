@@ -1,9 +1,11 @@
 """Setup of a run with messages: the network, the inputs, the traitors, and the state machine of each party."""
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
-from typing import Self
+from typing import TYPE_CHECKING, Self
 
 from ...agents.messages.faulty_machine import HonestCopy, Puppet, Role
 from ...agents.messages.keys import Keys
@@ -17,7 +19,9 @@ from ..networks.network import Network
 from ..networks.routes import disjoint_routes, is_complete
 from ..seeds import UNUSED, Purpose, Seed
 from .guarantees import check, may_lie, routes_needed
-from .interface import MessageScenarioLike
+
+if TYPE_CHECKING:
+    from .scenario import MessageScenario
 
 __all__ = ["MessageSetup"]
 
@@ -37,7 +41,7 @@ class MessageSetup:
         The acting agents, if the protocol or the conduct is a class of agents.
     """
 
-    scenario: MessageScenarioLike
+    scenario: MessageScenario
     seed: Seed
     network: Network
     inputs: tuple[Value, ...]
@@ -45,30 +49,31 @@ class MessageSetup:
     stage: Stage | None = field(default=None, kw_only=True)
 
     @classmethod
-    def of(cls, scenario: MessageScenarioLike, seed: Seed) -> Self:
+    def of(cls, scenario: MessageScenario, seed: Seed) -> Self:
         """Return the setup of a run. Raise an InputError if the scenario does not fit the network or the inputs."""
         network = cls.draw_network(scenario, seed)
         inputs = cls.draw_inputs(scenario, network, seed)
         check(scenario, network, inputs)
+
         rng = seed.stream(Purpose.PLACEMENT) if scenario.traitors else UNUSED
         candidates = scenario.placement.candidates(network, scenario.traitors, rng)
         placements = tuple([tuple(sorted(nodes)) for nodes in candidates.tolist()])
         return cls(scenario, seed, network, inputs, placements)
 
     @staticmethod
-    def draw_network(scenario: MessageScenarioLike, seed: Seed) -> Network:
+    def draw_network(scenario: MessageScenario, seed: Seed) -> Network:
         """Return the network."""
         rng = seed.stream(Purpose.NETWORK) if scenario.network.is_random else UNUSED
         network: Network = build(scenario.topology, rng)
         return network
 
     @staticmethod
-    def draw_inputs(scenario: MessageScenarioLike, network: Network, seed: Seed) -> tuple[Value, ...]:
+    def draw_inputs(scenario: MessageScenario, network: Network, seed: Seed) -> tuple[Value, ...]:
         """Return the input of each party."""
         opinions = scenario.initial.opinions(network, seed.stream(Purpose.INITIAL)).tolist()
         if scenario.protocol.problem is Problem.BROADCAST:
-            return _plain(opinions[0]), *(0,) * (network.n - 1)
-        return tuple(map(_plain, opinions))
+            return _simplify_number(opinions[0]), *(0,) * (network.n - 1)
+        return tuple(map(_simplify_number, opinions))
 
     @cached_property
     def f(self) -> int:
@@ -102,6 +107,7 @@ class MessageSetup:
         """For each party, the parties to which it can send; None if it can send to all."""
         if self.routes is not None:
             return self.routes.neighbours
+
         network = self.network
         if is_complete(network):
             return None
@@ -121,7 +127,7 @@ class MessageSetup:
 
     def relayed(self, machine: Machine) -> Machine:
         """Return a machine inside a relay, if the network needs one."""
-        return machine if self.routes is None else self._relay(machine)
+        return machine if self.routes is None else self._build_relay(machine)
 
     def unrelayed(self, seat: Seat) -> Machine:
         """Return the machine of an honest party, which assumes that it can send to all others."""
@@ -131,7 +137,7 @@ class MessageSetup:
             machine = self.scenario.protocol.machine(seat)
         return machine
 
-    def _relay(self, machine: Machine) -> Relay:
+    def _build_relay(self, machine: Machine) -> Relay:
         assert self.routes is not None
         protocol = self.scenario.protocol
         if protocol.authenticates:
@@ -151,32 +157,35 @@ class MessageSetup:
         This includes keys that can sign for the parties in `owners`. If `owners` is None, the keys can sign only for
         the party itself.
         """
-        return Seat(node, self.network.n, self.f, self.inputs[node], self._keys(node, owners))
+        return Seat(node, self.network.n, self.f, self.inputs[node], self._create_keys(node, owners))
 
-    def _keys(self, node: int, owners: tuple[int, ...] | None) -> Keys:
+    def _create_keys(self, node: int, owners: tuple[int, ...] | None) -> Keys:
         return Keys((node,) if owners is None else owners, self._secret)
 
     @cached_property
     def _secret(self) -> bytes:
         return f"{self.seed.number}/{self.seed.replicate}".encode()
 
-    def _with_input(self, node: int, value: Value) -> Machine:
+    def _build_machine_with_input(self, node: int, value: Value) -> Machine:
         return self.machine(self.seat(node).but(value=value))
 
     def _role(self, node: int, coalition: tuple[int, ...]) -> Role:
-        protocol, seat = self.scenario.protocol, self.seat(node, coalition)
+        """Return what a traitor knows and can do. Its keys sign for the whole coalition."""
+        protocol = self.scenario.protocol
+        seat = self.seat(node, coalition)
         values = self.values
         role = Role(
             seat,
             coalition,
-            partial(self._with_input, node),
-            protocol.alphabet(seat, values),
-            values,
+            honest=partial(self._build_machine_with_input, node),
+            alphabet=protocol.alphabet(seat, values),
+            values=values,
             stage=self.stage,
         )
+
         if self.routes is None:
             return role
-        return replace(role, address=self._relay(self.unrelayed(seat)).address)
+        return replace(role, address=self._build_relay(self.unrelayed(seat)).address)
 
     def honest_copies(self) -> list[tuple[HonestCopy, ...]] | None:
         """Return the honest copies of each party, by node, or None if such copies cannot describe one of the traitors.
@@ -188,14 +197,15 @@ class MessageSetup:
             node: (HonestCopy(self.inputs[node], frozenset(everybody) - {node}, frozenset({node})),)
             for node in everybody
         }
+
         for node in self.traitors:
-            spoken = self.puppet(node, self.traitors).honest_copies()
-            if spoken is None:
+            traitor_copies = self.puppet(node, self.traitors).honest_copies()
+            if traitor_copies is None:
                 return None
-            copies[node] = spoken
+            copies[node] = traitor_copies
         return [copies[node] for node in everybody]
 
 
-def _plain(value: float) -> Value:
+def _simplify_number(value: float) -> Value:
     """Convert a whole number to int, so that votes are 0 and 1, not 0.0 and 1.0."""
     return int(value) if value.is_integer() else value

@@ -1,9 +1,21 @@
 """Simulation: the deterministic event queue that runs the parties' state machines.
 
-These machines are pure functions, and the simulation carries out their effects. The machines, the channel, the
-scheduler and the generators of random numbers determine a run completely. A run makes only two kinds of choices: which
-event is next, and which value a coin flip gives. The trace of a run lists these choices, and the run can be repeated
-from it.
+**State.** Each party has a machine, which is a set of pure functions, and a state. The queue has the pending events. An
+event happens at one party, and is its start, the arrival of a message, or the expiry of a timer. At first, the queue
+has only the starts.
+
+**One event** (`drain`) has three stages:
+
+1. The queue, which belongs to the scheduler, chooses the event, and the clock moves to its time.
+2. The party's machine maps its state and the event to a new state and a list of effects.
+3. The simulation carries out the effects in order (`_apply_effects`). `Send` and `Timer` add events to the queue, and
+   the channel says when a message arrives, if at all. `Flip` is answered at once. Effects such as `Decide` and `Commit`
+   are recorded for the judge.
+
+**Invariants.** Time never decreases, and an event changes the state of only one party. A message to oneself is never
+delayed or lost. The machines, the channel, the scheduler and the generators of random numbers determine a run
+completely. A run makes only two kinds of choices: which event is next, and which value a coin flip gives. The trace of
+a run lists these choices, and the run can be repeated from it.
 
 Times are in rounds of the network. A machine's timers are in rounds of its protocol, which are `pace` times as long.
 """
@@ -24,6 +36,7 @@ from ...agents.messages.machine import (
     Invoke,
     Lead,
     Machine,
+    Message,
     Persist,
     Return,
     Send,
@@ -36,7 +49,19 @@ from .channels.constant import Constant
 from .channels.uniform import Uniform
 from .schedulers import Event, Queue, Scheduler
 
-__all__ = ["DIGITS", "START", "TIMER", "Choice", "Coin", "Commits", "Decision", "Luck", "Simulation"]
+__all__ = [
+    "DIGITS",
+    "START",
+    "TIMER",
+    "Choice",
+    "Coin",
+    "Commits",
+    "Decision",
+    "Invocation",
+    "Luck",
+    "Response",
+    "Simulation",
+]
 
 START, TIMER = -1, -2
 """The values of `sender` for events that are not messages."""
@@ -44,8 +69,8 @@ START, TIMER = -1, -2
 DIGITS = 9
 """Times are rounded to this number of decimals. Without rounding, 0.1 + 0.2 would be later than 0.3."""
 
-_MANY = 5  # number of messages from which one array of random numbers is faster than single numbers
-_AFTER_MESSAGES = 1 << 62  # added to the order of timers, so that messages due at the same time come first
+_MIN_MESSAGES_FOR_ARRAY = 5  # for fewer messages, single random numbers are faster than an array
+_AFTER_MESSAGES = 1 << 62  # added to the serial numbers of timers, so that simultaneous messages come first
 
 
 class Choice(NamedTuple):
@@ -73,6 +98,21 @@ class Decision(NamedTuple):
     round: int | None
 
 
+class Invocation(NamedTuple):
+    """The start of a client's command. The number of its event orders it among others at the same time."""
+
+    time: float
+    event: int
+
+
+class Response(NamedTuple):
+    """The end of a client's command: the time and the event number of the answer, and its result."""
+
+    time: float
+    event: int
+    result: Any
+
+
 @dataclass(frozen=True)
 class Luck:
     """The sources of a run's random numbers. `coin` maps a node, a coin's key and its possible values to one value."""
@@ -92,7 +132,8 @@ class Commits:
     __slots__ = ("_commands", "_places", "_times")
 
     def __init__(self) -> None:
-        self._times, self._places = array("d"), array("q")
+        self._times = array("d")
+        self._places = array("q")
         self._commands: list[Any] = []
 
     def add(self, time: float, place: int, command: Any) -> None:
@@ -156,8 +197,7 @@ class Simulation:
     ledgers : list of Commits
         Each party's commits.
     invoked, returned : dict
-        For each command, the time and the event number of its start (`invoked`) and of its end (`returned`). `returned`
-        also contains the result.
+        The `Invocation` of each command that was sent, and the `Response` to each command that was answered.
     led : list of tuple
         Time, party and term (or view) of each new leader, also of leaders that are faulty. A party that announces the
         same term again, for example after a restart, is listed once.
@@ -200,44 +240,60 @@ class Simulation:
     ) -> None:
         n = len(machines)
         self.machines = list(machines)
-        self.led: list[tuple[float, int, int]] = []
-        self.channel = channel = channel.following(self.led)
-        self.pace = pace
-        self.max_events = max_events
-        self.now = 0.0
         self.states: list[State] = [None] * n
+        self.kept: list[Any] = [None] * n
+        self.pace = pace
+        self._luck = luck
+        self._seize = seize
+
+        # the results, for the judge
         self.decisions: list[list[Decision]] = [[] for _ in range(n)]
+        self.ledgers = [Commits() for _ in range(n)]
+        self.invoked: dict[Any, Invocation] = {}
+        self.returned: dict[Any, Response] = {}
         self.accusations: list[tuple[float, int, int, str]] = []
         self.claims: set[Value] = set()
+        self.led: list[tuple[float, int, int]] = []
         self._reigns: set[tuple[int, int]] = set()  # party and term of each leader in `led`
-        self.kept: list[Any] = [None] * n
-        self.ledgers = [Commits() for _ in range(n)]
-        self.invoked: dict[Any, tuple[float, int]] = {}
-        self.returned: dict[Any, tuple[float, int, Any]] = {}
+
+        # the counts and the trace
         self.sent = [0] * n
         self.own = self.bytes = self.events = self.done = 0
+        self.max_events = max_events
         self.cut = False
         self.trace: list[Choice | Coin] | None = [] if traced else None
         self.deeds: list[list[Effect]] = []
-        self._luck, self._links, self._seize = luck, links, seize
+
+        # the network; a channel sees the leaders, so that it can cut them off
+        self._links = links
+        self.channel = channel = channel.following(self.led)
         self._route = channel.route if channel.delays else Row.of(channel).route
-        # messages of these channels need no call of `route`, which saves much time
-        self._delay = channel.delay if type(channel) is Constant else None
+        # messages of these two channels need no call of `route`, which saves much time
+        self._constant_delay = channel.delay if type(channel) is Constant else None
         self._uniform = channel if type(channel) is Uniform else None
-        self._order = iter(range(2**62))  # Python 3.14 cannot copy an `itertools.count`
-        self._held: Event | None = None
+
+        # the events; their serial numbers break ties in time, and the starts have the first n
+        self.now = 0.0
+        self._next_serial = n
+        self._next_event: Event | None = None  # taken from the queue, but not yet handled
         self.queue: Queue = scheduler.queue(self, luck.schedule)
         for node in range(n):
-            self.queue.push((0.0, next(self._order), node, START, None))
+            self.queue.push((0.0, node, node, START, None))
 
     def pending(self) -> list[Event]:
         """Return the pending events, in any order."""
-        return [*self.queue, *([] if self._held is None else [self._held])]
+        events = list(self.queue)
+        if self._next_event is not None:
+            events.append(self._next_event)
+        return events
 
     def has_events_only_at(self, nodes: Collection[int]) -> bool:
         """Return whether all pending events happen at some of the given parties."""
-        held = self._held  # the next event, which is usually enough to answer the question
-        return (held is None or held[2] in nodes) and all(event[2] in nodes for event in self.queue)
+        if self._next_event is not None:  # this event is usually enough to answer the question
+            _, _, node, _, _ = self._next_event
+            if node not in nodes:
+                return False
+        return all(node in nodes for _, _, node, _, _ in self.queue)
 
     def deliver(self, until: float) -> bool:
         """Handle events that are due at time `until` or earlier, up to the next message between two parties.
@@ -249,7 +305,8 @@ class Simulation:
             self.drain(until, most=1)
             if self.events == before:
                 return False
-            latest = next(each for each in reversed(self.trace or ()) if isinstance(each, Choice))
+
+            latest = next(choice for choice in reversed(self.trace or ()) if isinstance(choice, Choice))
             if latest.sender >= 0 and latest.sender != latest.node:
                 return True
         return False
@@ -262,107 +319,144 @@ class Simulation:
         limit = self.max_events if most is None else min(self.events + most, self.max_events)
         machines, states, trace, pop = self.machines, self.states, self.trace, self.queue.pop
         until = float(until)  # Python compares two floats faster than a float and an integer
+
         while True:
-            if self._held is None:
+            if self._next_event is None:
                 try:
                     event = pop()
                 except IndexError:
                     return False
             else:
-                event, self._held = self._held, None
-            if event[0] > until or self.events >= limit:
-                self._held = event
-                self.cut = event[0] <= until and self.events >= self.max_events
+                event = self._next_event
+                self._next_event = None
+
+            time, _, node, sender, content = event
+            if time > until or self.events >= limit:
+                # the event does not go back into the queue, where a random scheduler would choose again
+                self._next_event = event
+                self.cut = time <= until and self.events >= self.max_events
                 return True
-            self.now, _, node, sender, what = event
+
+            self.now = time
             self.events += 1
             if trace is not None:
-                trace.append(Choice(node, sender, what, self.now))
+                trace.append(Choice(node, sender, content, time))
                 self.deeds.append([])
+
             if sender >= 0:
-                states[node], effects = machines[node].receive(states[node], sender, what)
+                states[node], effects = machines[node].receive(states[node], sender, content)
             elif sender == TIMER:
-                states[node], effects = machines[node].timeout(states[node], what)
+                states[node], effects = machines[node].timeout(states[node], content)
             else:
                 states[node], effects = machines[node].start()
             if effects:
-                self._perform(node, effects)
+                self._apply_effects(node, effects)
 
-    def _perform(self, node: int, effects: Sequence[Effect]) -> None:
+    def _apply_effects(self, node: int, effects: Sequence[Effect]) -> None:
         """Carry out the effects that a party's machine returned."""
         if self._seize is not None:
+            # an adaptive adversary sees what the party is about to do, and can corrupt it first
             puppet = self._seize(node, self.states[node], effects)
             if puppet is not None:
-                taken = puppet.take_over(self.states[node], effects, self.kept[node])  # type: ignore[attr-defined]
-                (self.states[node], effects), self.machines[node] = taken, puppet
+                first_step = puppet.take_over(self.states[node], effects, self.kept[node])  # type: ignore[attr-defined]
+                self.states[node], effects = first_step
+                self.machines[node] = puppet
+
         if self.trace is not None:
             self.deeds[-1] += effects
-        lies = not self.machines[node].is_truthful
-        now, order, push, links = self.now, self._order, self.queue.push, self._links
-        route, uniform, rng, start = self._route, self._uniform, self._luck.channel, (self.now,)
-        due = None if self._delay is None else round(now + self._delay, DIGITS)
-        waiting = [iter(effects)]  # the effects of a coin flip come before the remaining effects
-        while waiting:
-            for effect in waiting[-1]:
+
+        # The effects of a coin flip come before the remaining effects, and can include further flips. A stack allows
+        # longer chains of flips than recursion would.
+        stack = [iter(effects)]
+        while stack:
+            for effect in stack[-1]:
                 if isinstance(effect, Send):
-                    to, message = effect.to, effect.message
-                    if lies and isinstance(value := message.about, int | float):
-                        self.claims.add(value)
-                    if links is not None:
-                        to = tuple([each for each in to if each in links[node] or each == node])
-                    others = len(to)
-                    dues = None
-                    if uniform is not None and others >= _MANY:
-                        luck = rng.random(others - to.count(node))
-                        dues = iter(uniform.delayed(now, luck).tolist())
-                    for recipient in to:
-                        if recipient == node:
-                            others -= 1
-                            self.own += 1
-                            push((now, next(order), node, node, message))
-                        elif due is not None:
-                            push((due, next(order), recipient, node, message))
-                        elif dues is not None:
-                            push((round(next(dues), DIGITS), next(order), recipient, node, message))
-                        elif uniform is not None:
-                            arrival = uniform.delayed(now, rng.random())
-                            push((round(arrival, DIGITS), next(order), recipient, node, message))
-                        else:
-                            for arrival in route(rng, now, node, recipient, message, start):
-                                push((round(arrival, DIGITS), next(order), recipient, node, message))
-                    self.sent[node] += others
-                    if others:
-                        self.bytes += others * message.size
+                    self._send_message(node, effect.to, effect.message)
+                elif isinstance(effect, Timer):
+                    expiry = round(self.now + effect.after * self.pace, DIGITS)
+                    self.queue.push((expiry, self._next_serial + _AFTER_MESSAGES, node, TIMER, effect.name))
+                    self._next_serial += 1
                 elif isinstance(effect, Persist):
                     self.kept[node] = effect.kept
                 elif isinstance(effect, Commit):
-                    self.ledgers[node].add(now, effect.index, effect.command)
+                    self.ledgers[node].add(self.now, effect.index, effect.command)
                     self.done += 1
-                elif isinstance(effect, Timer):
-                    expiry = round(now + effect.after * self.pace, DIGITS)
-                    push((expiry, next(order) + _AFTER_MESSAGES, node, TIMER, effect.name))
                 elif isinstance(effect, Flip):
-                    value = self._luck.coin(node, effect.key, effect.domain)
-                    self.states[node], more = self.machines[node].flip(self.states[node], effect.key, value)
-                    if self.trace is not None:
-                        self.trace.append(Coin(node, effect.key, value))
-                        self.deeds[-1] += more
-                    if more:
-                        waiting.append(iter(more))
+                    if consequences := self._flip_coin(node, effect):
+                        stack.append(iter(consequences))
                         break
-                elif isinstance(effect, Decide):
-                    self.decisions[node].append(Decision(now, effect.value, effect.round))
-                    self.done += 1
-                elif isinstance(effect, Lead):
-                    if (node, effect.reign) not in self._reigns:
-                        self._reigns.add((node, effect.reign))
-                        self.led.append((now, node, effect.reign))
-                elif isinstance(effect, Invoke):
-                    self.invoked[effect.command] = (now, self.events)
-                elif isinstance(effect, Return):
-                    self.done += effect.command not in self.returned
-                    self.returned[effect.command] = (now, self.events, effect.result)
-                elif isinstance(effect, Accuse):
-                    self.accusations.append((now, node, effect.node, effect.reason))
-            else:
-                waiting.pop()
+                else:
+                    self._record_result(node, effect)
+            else:  # no flip interrupted these effects
+                del stack[-1]
+
+    def _send_message(self, sender: int, recipients: tuple[int, ...], message: Message) -> None:
+        """Add the arrivals of a message to the queue, and count it. It also counts if the channel loses it."""
+        if not self.machines[sender].is_truthful and isinstance(value := message.about, int | float):
+            self.claims.add(value)
+
+        if self._links is not None:
+            neighbours = self._links[sender]
+            recipients = tuple([node for node in recipients if node in neighbours or node == sender])
+
+        now, push, uniform, rng = self.now, self.queue.push, self._uniform, self._luck.channel
+        to_others = len(recipients)
+        common_arrival = drawn_arrivals = None
+        if self._constant_delay is not None:
+            common_arrival = round(now + self._constant_delay, DIGITS)
+        elif uniform is not None and to_others >= _MIN_MESSAGES_FOR_ARRAY:
+            draws = rng.random(to_others - recipients.count(sender))
+            drawn_arrivals = iter(uniform.delayed(now, draws).tolist())
+
+        serial = self._next_serial
+        for recipient in recipients:
+            if recipient == sender:
+                arrival = now
+                to_others -= 1
+                self.own += 1
+            elif common_arrival is not None:
+                arrival = common_arrival
+            elif drawn_arrivals is not None:
+                arrival = round(next(drawn_arrivals), DIGITS)
+            elif uniform is not None:
+                arrival = round(uniform.delayed(now, rng.random()), DIGITS)
+            else:  # the general case: a lost message has no arrival, and a duplicated one has several
+                for arrival in self._route(rng, now, sender, recipient, message, (now,)):
+                    push((round(arrival, DIGITS), serial, recipient, sender, message))
+                    serial += 1
+                continue
+            push((arrival, serial, recipient, sender, message))
+            serial += 1
+        self._next_serial = serial
+
+        if to_others:
+            self.sent[sender] += to_others
+            self.bytes += to_others * message.size
+
+    def _flip_coin(self, node: int, flip: Flip) -> Sequence[Effect]:
+        """Give a party the result of its coin flip, and return the effects with which it reacts."""
+        value = self._luck.coin(node, flip.key, flip.domain)
+        self.states[node], effects = self.machines[node].flip(self.states[node], flip.key, value)
+
+        if self.trace is not None:
+            self.trace.append(Coin(node, flip.key, value))
+            self.deeds[-1] += effects
+        return effects
+
+    def _record_result(self, node: int, effect: Effect) -> None:
+        """Record what a party announces. `Stop` and `Restart` appear only in `deeds`."""
+        if isinstance(effect, Decide):
+            self.decisions[node].append(Decision(self.now, effect.value, effect.round))
+            self.done += 1
+        elif isinstance(effect, Invoke):
+            self.invoked[effect.command] = Invocation(self.now, self.events)
+        elif isinstance(effect, Return):
+            if effect.command not in self.returned:
+                self.done += 1
+            self.returned[effect.command] = Response(self.now, self.events, effect.result)
+        elif isinstance(effect, Lead):
+            if (node, effect.reign) not in self._reigns:
+                self._reigns.add((node, effect.reign))
+                self.led.append((self.now, node, effect.reign))
+        elif isinstance(effect, Accuse):
+            self.accusations.append((self.now, node, effect.node, effect.reason))

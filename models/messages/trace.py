@@ -13,39 +13,32 @@ this to shorten schedules. A schedule cannot cause a behaviour that the fault mo
 - A schedule can omit the actions of traitors and the messages to traitors.
 """
 
+from __future__ import annotations
+
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, fields, is_dataclass
 from itertools import chain
 from math import inf
-from typing import Any, NamedTuple, Protocol, Self, TypeGuard, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard, TypeVar
 
 from ...agents.messages.protocols import Timing
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ..agreement import AgreementModel
-from ..scenario import Scenario
-from ..seeds import Seed
 from .channels import Channel, Row
 from .schedulers import Event
 from .simulation import DIGITS, START, TIMER, Choice, Coin, Simulation
+
+if TYPE_CHECKING:
+    from .base import MessageModel
 
 __all__ = ["Happening", "Promise", "Schedule", "Script", "spelled"]
 
 M = TypeVar("M", bound=AgreementModel)
 
 
-class _ScheduledModel(Protocol):
-    """A model in which a scheduler orders the events."""
-
-    over: bool
-    simulation: Simulation
-
-    def __init__(self, scenario: Scenario, *, rng: Seed, traced: bool) -> None: ...
-    def run(self) -> Self: ...
-
-
-def _has_scheduler(model: object) -> TypeGuard[_ScheduledModel]:
+def _has_scheduler(model: object) -> TypeGuard[MessageModel]:
     return hasattr(model, "simulation")
 
 
@@ -77,7 +70,7 @@ class Schedule:
     cut: bool = False
 
     @classmethod
-    def of(cls, model: AgreementModel) -> "Schedule":
+    def of(cls, model: AgreementModel) -> Schedule:
         """Return the schedule of a run. A run that was not traced is repeated first.
 
         Raises
@@ -92,6 +85,7 @@ class Schedule:
                 "use a model such as "
                 "generals or servers"
             )
+
         if run.simulation.trace is None:
             run = type(run)(model.scenario, rng=model.seed, traced=True).run()
         assert run.simulation.trace is not None
@@ -103,7 +97,7 @@ class Schedule:
 
     def __len__(self) -> int:
         """Return the number of events: starts, timers and messages between parties."""
-        return sum(isinstance(each, Choice) and each.sender != each.node for each in self.choices)
+        return sum(isinstance(choice, Choice) and choice.sender != choice.node for choice in self.choices)
 
 
 @dataclass(frozen=True)
@@ -129,7 +123,7 @@ class Promise:
     repeats: bool = False
 
     @classmethod
-    def of(cls, channel: Channel, timing: Timing) -> "Promise":
+    def of(cls, channel: Channel, timing: Timing) -> Promise:
         """Return the promises of a channel, as far as a protocol with the given timing relies on them."""
         row = Row.of(channel)
         bound = inf if timing is Timing.ASYNCHRONOUS else row.worst()
@@ -180,39 +174,46 @@ class Script:
         *,
         lasting: bool,
     ) -> None:
-        self.promise, self._traitors, self._violated = promise, traitors, violated
-        self._prompt, self._until, self.lasting = schedule.prompt, schedule.until, lasting
+        self.promise = promise
+        self.lasting = lasting
+        self._traitors = traitors
+        self._violated = violated
+        self._prompt = schedule.prompt
+        self._until = schedule.until
         self._is_written = schedule.written
-        self._next = iter([each for each in schedule.choices if isinstance(each, Choice)])
+
+        self._choices = iter([choice for choice in schedule.choices if isinstance(choice, Choice)])
         self._coins: dict[Hashable, deque[Any]] = defaultdict(deque)
-        for each in schedule.choices:
-            if isinstance(each, Coin):
-                self._coins[each.node, each.key].append(each.value)
+        for choice in schedule.choices:
+            if isinstance(choice, Coin):
+                self._coins[choice.node, choice.key].append(choice.value)
+
         # the indices in `sent` of pending events, by party, sender and content
         self._waiting: dict[Hashable, deque[int]] = defaultdict(deque)
         self._copies: dict[Hashable, tuple[int]] = {}
         self._pending: set[int] = set()
         self._timers: set[int] = set()
         self._own: deque[int] = deque()
+
         self._started: set[int] = set()
-        self._rung = 0.0  # due time of the last expired timer of an honest party
+        self._last_expiry = 0.0  # due time of the last expired timer of an honest party
         self._done = self.skipped = 0
         self.made: list[Choice | Coin] = []
         self.happened: list[Happening] = []
         self.sent: list[tuple[int, Event]] = []
 
-    def _named(self, part: Any) -> Any:
+    def _to_schedule_form(self, part: Any) -> Any:
         """Return a message, a timer or a coin in the form that the schedule has."""
         return spelled(part) if self._is_written else part
 
     # Interface of a scheduler, a channel and coins ------------------------------------------------
 
-    def queue(self, simulation: Simulation, rng: Any) -> "Script":
+    def queue(self, simulation: Simulation, rng: Any) -> Script:
         """Return this script as the queue of a simulation."""
         self._simulation = simulation
         return self
 
-    def following(self, led: Any) -> "Script":
+    def following(self, led: Any) -> Script:
         """Return this script, which does not depend on leaders."""
         return self
 
@@ -222,11 +223,14 @@ class Script:
 
     def coin(self, node: int, key: Hashable, domain: Sequence[Any]) -> Any:
         """Return the scheduled result of a coin flip. By default, this is the first value of the domain."""
-        fallen = self._coins.get((node, self._named(key)))
-        if not fallen:
+        results = self._coins.get((node, self._to_schedule_form(key)))
+        if not results:
             return domain[0]
-        side = fallen.popleft()
-        value = next((each for each in domain if self._named(each) == side), domain[0])
+
+        side = results.popleft()
+        value = next(
+            (candidate for candidate in domain if self._to_schedule_form(candidate) == side), domain[0]
+        )
         self.made.append(Coin(node, key, value))
         return value
 
@@ -240,8 +244,9 @@ class Script:
         if self._prompt and sender == node:
             self._own.append(place)
             return
+
         self._pending.add(place)
-        self._waiting[node, sender, self._named(what)].append(place)
+        self._waiting[node, sender, self._to_schedule_form(what)].append(place)
         if sender == TIMER:
             self._timers.add(place)
 
@@ -249,34 +254,39 @@ class Script:
         """Return the next event. Raise IndexError at the end of the schedule, or once its property is violated."""
         if self._own:
             place = self._own.popleft()
-            return self._happening(place, self._simulation.now)
+            return self._release_event(place, self._simulation.now)
+
         if self._until is not None and not self.lasting:
             done = self._simulation.done
             if done != self._done:  # only a decision, commit or answer can violate safety
                 self._done = done
                 if self._violated():
                     raise IndexError("the property is violated")
-        for choice in self._next:
+
+        for choice in self._choices:
             label = choice.node, choice.sender, choice.what
             waiting = self._waiting.get(label, ())
             # among equal events, take the first event that is possible, or else deliver a past message again
             for place in (*waiting, *self._copies.get(label, ())):
-                time = self._enabled(place, choice.time)
+                time = self._find_possible_time(place, choice.time)
                 if time is None:
                     continue
+
                 if place in self._pending:
                     self._waiting[label].remove(place)
                 if self.promise.repeats and choice.sender >= 0:
                     self._copies[label] = (place,)
-                event = self._happening(place, time)
+                event = self._release_event(place, time)
                 self.made.append(Choice(*event[2:], time=time))
                 return event
             self.skipped += 1
+
+        # liveness can be judged only after all events that the network guarantees
         if self.lasting and (pending := self.guaranteed()):
-            place = min(pending, key=self._order)
+            place = min(pending, key=self._find_usual_order)
             _, (_, _, node, sender, what) = self.sent[place]
-            self._waiting[node, sender, self._named(what)].remove(place)
-            return self._happening(place, max(self._simulation.now, self._order(place)[0]))
+            self._waiting[node, sender, self._to_schedule_form(what)].remove(place)
+            return self._release_event(place, max(self._simulation.now, self._find_usual_order(place)[0]))
         raise IndexError("the schedule is over")
 
     def __iter__(self) -> Iterator[Event]:
@@ -287,35 +297,45 @@ class Script:
         if not self.promise.reliable:
             return []
         traitors = self._traitors()
-        return [place for place in self._pending if self._honest(place, traitors)]
+        return [place for place in self._pending if self._is_among_honest(place, traitors)]
 
-    def _honest(self, place: int, traitors: Collection[int]) -> bool:
+    def _is_among_honest(self, place: int, traitors: Collection[int]) -> bool:
         _, (_, _, node, sender, _) = self.sent[place]
         return node not in traitors and sender not in traitors
 
-    def _order(self, place: int) -> tuple[float, int]:
+    def _find_usual_order(self, place: int) -> tuple[float, int]:
         """Return the time at which a guaranteed event normally happens, and its order among events at that time."""
         _, (time, order, node, sender, _) = self.sent[place]
         takes = 0.0 if sender < 0 or sender == node else min(self.promise.bound, 1.0)
         return time + takes, order
 
-    def _enabled(self, place: int, time: float) -> float | None:
+    def _find_possible_time(self, place: int, time: float) -> float | None:
         """Return the time of a scheduled event if it happens next; None if it cannot happen next."""
         _, (when, _, node, sender, _) = self.sent[place]
         if sender != START and node not in self._started:
             return None
-        now, traitors = self._simulation.now, self._traitors()
-        clocks = [self.sent[each][1][0] for each in self._timers if self._honest(each, traitors)]
-        first = min(clocks, default=inf)
-        if sender == TIMER:
-            before = (each for each in self._pending - self._timers if self._honest(each, traitors))
-            late = first < when or any(self._due(each) <= when for each in before)
-            return None if late else max(now, when)
-        time = max(now, min(time, first) if self.promise.bound < inf else time)
-        late = sender >= 0 and sender != node and self._rung > self.promise.due(when)
-        return None if late else time
 
-    def _due(self, place: int) -> float:
+        now, traitors = self._simulation.now, self._traitors()
+        expiries = [
+            self.sent[other][1][0] for other in self._timers if self._is_among_honest(other, traitors)
+        ]
+        first_expiry = min(expiries, default=inf)
+
+        # a timer must not overtake an earlier timer, or a message that is promised before it
+        if sender == TIMER:
+            honest_events = (
+                other for other in self._pending - self._timers if self._is_among_honest(other, traitors)
+            )
+            breaks_promise = first_expiry < when or any(
+                self._find_deadline(other) <= when for other in honest_events
+            )
+            return None if breaks_promise else max(now, when)
+
+        time = max(now, min(time, first_expiry) if self.promise.bound < inf else time)
+        breaks_promise = sender >= 0 and sender != node and self._last_expiry > self.promise.due(when)
+        return None if breaks_promise else time
+
+    def _find_deadline(self, place: int) -> float:
         """Return the latest time at which a pending event (not a timer) happens; inf if there is no bound."""
         _, (when, _, node, sender, _) = self.sent[place]
         promise = self.promise
@@ -323,14 +343,14 @@ class Script:
             return when if promise.bound < inf else inf
         return promise.due(when) if promise.reliable else inf
 
-    def _happening(self, place: int, time: float) -> Event:
+    def _release_event(self, place: int, time: float) -> Event:
         _, (_, order, node, sender, what) = self.sent[place]
         self._pending.discard(place)
         self._timers.discard(place)
         if sender == START:
             self._started.add(node)
         elif sender == TIMER and node not in self._traitors():
-            self._rung = self.sent[place][1][0]
+            self._last_expiry = self.sent[place][1][0]
         self.happened.append(Happening(time, node, sender, what, place))
         return time, order, node, sender, what
 
@@ -347,6 +367,6 @@ def spelled(part: Any) -> str:
     if isinstance(part, frozenset):
         return f"{{{', '.join(sorted(map(spelled, part)))}}}"
     if is_dataclass(part):
-        inside = ", ".join(spelled(getattr(part, each.name)) for each in fields(part))
+        inside = ", ".join(spelled(getattr(part, field.name)) for field in fields(part))
         return f"{type(part).__name__}({inside})"
     return repr(part)

@@ -51,10 +51,10 @@ class Account:
 
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
-    return [_termination(account)]
+    return [_judge_termination(account)]
 
 
-def _termination(account: Account) -> Judgement:
+def _judge_termination(account: Account) -> Judgement:
     if not account.waiting:
         return Judgement(Status.HELD, ceil(max(time for time, _, _ in account.returned.values())))
     if account.unguaranteed:
@@ -103,17 +103,19 @@ def same_order(ledgers: Mapping[int, Sequence[Hashable]]) -> Judgement:
     filled = {node: ledger for node, ledger in ledgers.items() if len(ledger)}
     if len(filled) < 2:
         return Judgement(Status.HELD, vacuous=True)
+
     # a comparison with the longest ledger is enough: of any two of its prefixes, one is a prefix of the other
     longest = max(filled, key=lambda node: len(filled[node]))
-    parted = [
+    differences = [
         (place, node)
         for node, ledger in filled.items()
         for place, (mine, theirs) in enumerate(zip(ledger, filled[longest], strict=False))
         if mine != theirs
     ]
-    if not parted:
+    if not differences:
         return Judgement(Status.HELD)
-    place, node = min(parted)
+
+    place, node = min(differences)
     one = describe_entry(filled[node][place])
     other = describe_entry(filled[longest][place])
     reason = f"entry {place} differs: server {node} has {one}, but server {longest} has {other}"

@@ -1,8 +1,10 @@
 """Setup of a store: the servers and clients of one run, and the commands of each client."""
 
+from __future__ import annotations
+
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Protocol, Self
+from typing import TYPE_CHECKING, Self
 
 import numpy as np
 
@@ -13,45 +15,16 @@ from ...agents.messages.relay import Routes
 from ...agents.stores.client import Caller
 from ...agents.stores.command import Command
 from ...agents.stores.open_loop import OpenLoop
-from ..messages.interface import MessageScenarioLike
 from ..messages.setup import MessageSetup
 from ..messages.simulation import DIGITS
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
 
+if TYPE_CHECKING:
+    from ..messages.scenario import MessageScenario
+    from .scenario import StoreScenario
+
 __all__ = ["StoreSetup"]
-
-
-class StoreScenarioLike(MessageScenarioLike, Protocol):
-    """The parameters of a `StoreScenario`, which documents them."""
-
-    @property
-    def commands(self) -> int:
-        """The number of commands of each client."""
-
-    @property
-    def keys(self) -> int:
-        """The number of storage keys."""
-
-    @property
-    def reads(self) -> float:
-        """The probability that a command is a read."""
-
-    @property
-    def pause(self) -> float:
-        """The time that a client waits between an answer and its next command, in rounds."""
-
-    @property
-    def warmup(self) -> float:
-        """The time before the clients' first commands, in rounds."""
-
-    @property
-    def service(self) -> float:
-        """The time that a server needs for each message from others, in rounds."""
-
-    @property
-    def rate(self) -> float | None:
-        """The number of commands that all clients together send per round; None if they wait for answers."""
 
 
 @dataclass(frozen=True)
@@ -68,24 +41,25 @@ class StoreSetup(MessageSetup):
         The values that a lie can contain; if empty, 0 and 1.
     """
 
-    scenario: StoreScenarioLike
+    scenario: StoreScenario
     work: tuple[tuple[Command, ...], ...] = ()
     due: tuple[tuple[float, ...], ...] = ()
     lies: tuple[Value, ...] = ()
 
     @classmethod
-    def of(cls, scenario: MessageScenarioLike, seed: Seed) -> Self:
+    def of(cls, scenario: MessageScenario, seed: Seed) -> Self:
         """Return the setup of a run. Raise an InputError if the scenario does not fit the network."""
         setup = super().of(scenario, seed)
         if scenario.liars:
             scenario.client_conduct.check(opinions=False, n=scenario.senders(setup.network.n))
+
         rng = seed.stream(Purpose.INITIAL)
-        return replace(
-            setup, work=_draw_commands(setup.scenario, setup.network.n, rng), due=_due(setup.scenario, rng)
-        )
+        work = _draw_commands(setup.scenario, setup.network.n, rng)
+        due = _draw_due_times(setup.scenario, rng)
+        return replace(setup, work=work, due=due)
 
     @staticmethod
-    def draw_inputs(scenario: MessageScenarioLike, network: Network, seed: Seed) -> tuple[Value, ...]:
+    def draw_inputs(scenario: MessageScenario, network: Network, seed: Seed) -> tuple[Value, ...]:
         """Return zeros, because servers have no inputs."""
         return (0,) * network.n
 
@@ -125,15 +99,16 @@ class StoreSetup(MessageSetup):
 
     def puppet(self, node: int, coalition: tuple[int, ...]) -> Puppet:
         """Return the machine of a traitor. Servers and clients form separate coalitions."""
-        client = node in self.clients
-        conduct = self.scenario.client_conduct if client else self.scenario.conduct.of(node, None)
-        friends = tuple(each for each in coalition if (each in self.clients) is client)
-        puppet: Puppet = conduct.puppet(self._role(node, friends))
+        is_client = node in self.clients
+        conduct = self.scenario.client_conduct if is_client else self.scenario.conduct.of(node, None)
+        allies = tuple(traitor for traitor in coalition if (traitor in self.clients) is is_client)
+        puppet: Puppet = conduct.puppet(self._role(node, allies))
         return puppet
 
     def machine(self, seat: Seat) -> Machine:
         """Return the machine of an honest server, with its queue if it has a service time, or of an honest client."""
-        machine, scenario = super().machine(seat), self.scenario
+        scenario = self.scenario
+        machine = super().machine(seat)
         has_queue = scenario.service and seat.node not in self.clients
         return QueueingServer(machine, scenario.service / scenario.pace) if has_queue else machine
 
@@ -143,57 +118,60 @@ class StoreSetup(MessageSetup):
 
     def seat(self, node: int, owners: tuple[int, ...] | None = None) -> Seat:
         """Return the information that a party has before it starts. For a client, this includes its commands."""
-        servers, keys = self.network.n, self._keys(node, owners)
-        commands = self.work[node - servers] if node >= servers else ()
-        scenario = self.scenario
+        scenario, servers = self.scenario, self.network.n
+
         # machines count rounds of the protocol, which a relay makes as long as its longest route
         longest_route = 1 if self.routes is None else self.routes.longest
         pace = scenario.pace * longest_route
-        pause, warmup = scenario.pause / pace, scenario.warmup / pace
+
+        commands = self.work[node - servers] if node >= servers else ()
         gaps: tuple[float, ...] = ()
         if self.due and node >= servers:
-            gaps = tuple((np.diff(self.due[node - servers], prepend=0) / pace).tolist())
+            network_gaps = np.diff(self.due[node - servers], prepend=0)
+            gaps = tuple((network_gaps / pace).tolist())
+
         return Seat(
-            node,
-            self.parties,
-            self.f,
-            0,
-            keys,
-            servers,
-            commands,
-            pause,
-            scenario.keys,
-            warmup,
-            gaps,
-            scenario.rate is not None and scenario.protocol.concurrent,
-            longest_route,
+            node=node,
+            n=self.parties,
+            f=self.f,
+            keys=self._create_keys(node, owners),
+            servers=servers,
+            commands=commands,
+            pause=scenario.pause / pace,
+            size=scenario.keys,
+            warmup=scenario.warmup / pace,
+            gaps=gaps,
+            concurrent=scenario.rate is not None and scenario.protocol.concurrent,
+            longest_route=longest_route,
         )
 
 
-def _due(scenario: StoreScenarioLike, rng: np.random.Generator) -> tuple[tuple[float, ...], ...]:
+def _draw_due_times(scenario: StoreScenario, rng: np.random.Generator) -> tuple[tuple[float, ...], ...]:
     """Draw the times at which the commands of open-loop clients are due.
 
     The times of all clients together form a Poisson process. The clients take turns.
     """
     if scenario.rate is None:
         return ()
+
     gaps = rng.standard_exponential(scenario.clients * scenario.commands) / scenario.rate
     times = np.round(scenario.warmup + np.cumsum(gaps), DIGITS)
     return tuple(map(tuple, times.reshape(scenario.commands, scenario.clients).T.tolist()))
 
 
 def _draw_commands(
-    scenario: StoreScenarioLike, servers: int, rng: np.random.Generator
+    scenario: StoreScenario, servers: int, rng: np.random.Generator
 ) -> tuple[tuple[Command, ...], ...]:
     """Draw each client's commands. All storage keys are equally likely, and no value is written twice."""
-    each, work = scenario.commands, []
+    work = []
     for client in range(scenario.clients):
-        keys, reads = rng.integers(scenario.keys, size=each).tolist(), rng.random(each) < scenario.reads
-        values = range(1 + client, 1 + client + each * scenario.clients, scenario.clients)
-        work.append(
-            tuple(
-                Command(servers + client, number, key, None if read else value)
-                for number, (key, read, value) in enumerate(zip(keys, reads, values, strict=True))
-            )
-        )
+        keys = rng.integers(scenario.keys, size=scenario.commands).tolist()
+        are_reads = rng.random(scenario.commands) < scenario.reads
+
+        commands = []
+        for number, (key, is_read) in enumerate(zip(keys, are_reads, strict=True)):
+            # the clients take turns with the values 1, 2, ...; 0 is the value before the first write
+            value = None if is_read else 1 + client + number * scenario.clients
+            commands.append(Command(servers + client, number, key, value))
+        work.append(tuple(commands))
     return tuple(work)

@@ -1,5 +1,7 @@
 """Setup of a treaty: the countries of one run, their preferences, and the deal on which they vote."""
 
+from __future__ import annotations
+
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -14,7 +16,6 @@ from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ..bargaining.bargain import Bargain
 from ..bargaining.ties import with_lots
-from ..messages.interface import MessageScenarioLike
 from ..messages.setup import MessageSetup
 from ..networks.built import build
 from ..networks.names import with_names
@@ -23,6 +24,7 @@ from ..seeds import Purpose, Seed
 
 if TYPE_CHECKING:
     from ..catalogue.treaty import TreatyScenario
+    from ..messages.scenario import MessageScenario
 
 __all__ = ["Drafting", "TreatySetup"]
 
@@ -44,13 +46,13 @@ class TreatySetup(MessageSetup):
         the proposer's first choice, and draft 1 is its second choice.
     """
 
-    scenario: "TreatyScenario"
+    scenario: TreatyScenario
     bargain: Bargain | None = None
     needed: int = 0
     drafts: tuple[int, ...] = ()
 
     @classmethod
-    def of(cls, scenario: MessageScenarioLike, seed: Seed) -> Self:
+    def of(cls, scenario: MessageScenario, seed: Seed) -> Self:
         """Return the setup of a run.
 
         Raises
@@ -79,14 +81,14 @@ class TreatySetup(MessageSetup):
         return replace(setup, bargain=bargain, needed=needed, drafts=drafts)
 
     @staticmethod
-    def draw_network(scenario: MessageScenarioLike, seed: Seed) -> Network:
+    def draw_network(scenario: MessageScenario, seed: Seed) -> Network:
         """Return the network. Its nodes have the names of the countries, and are in the order of the domain."""
         domain = cast("TreatyScenario", scenario).domain
         network = MessageSetup.draw_network(scenario, seed)
         return with_names(network, domain.party_names, f"domain={domain}")
 
     @staticmethod
-    def draw_inputs(scenario: MessageScenarioLike, network: Network, seed: Seed) -> tuple[Value, ...]:
+    def draw_inputs(scenario: MessageScenario, network: Network, seed: Seed) -> tuple[Value, ...]:
         """Return zeros, because the proposer's input is draft 0 and the other parties have no inputs."""
         return (0,) * network.n
 

@@ -14,7 +14,12 @@ __all__ = ["Event", "Queue", "Scheduler"]
 
 
 Event = tuple[float, int, int, int, Any]
-"""An event: time, order among events at the same time, party, sender (or `START`, `TIMER`) and content."""
+"""An event: ``(time, serial, node, sender, content)``.
+
+The serial number is unique, and orders events at the same time. The event happens at the party `node`. Its sender is a
+party, `TIMER` or `START`, and its content is a message, a timer's name or None. Events are plain tuples, because a run
+creates millions of them, and named tuples take much longer to create.
+"""
 
 
 class Queue(Protocol):

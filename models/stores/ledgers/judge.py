@@ -100,34 +100,38 @@ class Account:
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
     return [
-        _agreement(account),
-        _validity(account),
-        _integrity(account),
+        _judge_agreement(account),
+        _judge_validity(account),
+        _judge_integrity(account),
         stores.in_rounds(linearizable(account.history, initial=0), account.answers),
-        _durability(account),
+        _judge_durability(account),
         *stores.judge(account.answers),
     ]
 
 
-def _agreement(account: Account) -> Judgement:
+def _judge_agreement(account: Account) -> Judgement:
     """Judge whether ledgers agree. A violation begins when the second of two different entries is made."""
-    found = stores.same_order(account.ledgers)
-    if found.status is not Status.VIOLATED:
-        return found
-    ledgers = [account.ledgers[node] for node in found.witnesses]
-    place = next(place for place, (one, other) in enumerate(zip(*ledgers, strict=False)) if one != other)
-    made = [
-        next(time for time, index, _ in account.entered[node] if index == place) for node in found.witnesses
-    ]
-    step = ceil(max(made))
+    judgement = stores.same_order(account.ledgers)
+    if judgement.status is not Status.VIOLATED:
+        return judgement
 
-    holders = tuple(_find_reliable_holder(account, node, place, step) for node in found.witnesses)
+    ledgers = [account.ledgers[node] for node in judgement.witnesses]
+    place = next(place for place, (one, other) in enumerate(zip(*ledgers, strict=False)) if one != other)
+    commit_times = [
+        next(time for time, index, _ in account.entered[node] if index == place)
+        for node in judgement.witnesses
+    ]
+    step = ceil(max(commit_times))
+
+    holders = tuple(_find_reliable_holder(account, node, place, step) for node in judgement.witnesses)
     clauses = []
     for node in holders:
         verb = "had committed" if node in account.faulty else "has"
         entry = stores.describe_entry(account.ledgers[node][place], account.name_client)
         clauses.append(f"server {node} {verb} {entry}")
-    return replace(found, step=step, reason=f"entry {place} differs: {', but '.join(clauses)}", named=holders)
+    return replace(
+        judgement, step=step, reason=f"entry {place} differs: {', but '.join(clauses)}", named=holders
+    )
 
 
 def _find_reliable_holder(account: Account, node: int, place: int, step: int) -> int:
@@ -142,7 +146,7 @@ def _find_reliable_holder(account: Account, node: int, place: int, step: int) ->
     return node
 
 
-def _validity(account: Account) -> Judgement:
+def _judge_validity(account: Account) -> Judgement:
     invented = (
         (time, node, f"no client asked for {stores.describe_entry(command, account.name_client)}")
         for node in account.ledgers
@@ -152,11 +156,11 @@ def _validity(account: Account) -> Judgement:
     return Judgement.of_violations(invented, vacuous=account.idle)
 
 
-def _integrity(account: Account) -> Judgement:
-    return Judgement.of_violations(_wrong_places(account), vacuous=account.idle)
+def _judge_integrity(account: Account) -> Judgement:
+    return Judgement.of_violations(_find_misplaced_entries(account), vacuous=account.idle)
 
 
-def _wrong_places(account: Account) -> Iterator[tuple[float, int, str]]:
+def _find_misplaced_entries(account: Account) -> Iterator[tuple[float, int, str]]:
     """Yield time, server and reason of the first gap or replacement in each ledger."""
     for node in account.ledgers:
         entries: list[Command | None] = []
@@ -176,7 +180,7 @@ def _wrong_places(account: Account) -> Iterator[tuple[float, int, str]]:
             break
 
 
-def _durability(account: Account) -> Judgement:
+def _judge_durability(account: Account) -> Judgement:
     """Judge whether every answered command is in a ledger when the run ends.
 
     Servers can lose entries in a crash, so an answered command can disappear. The step of a violation is the time of
@@ -187,6 +191,7 @@ def _durability(account: Account) -> Judgement:
     lost = [command for command in answered if command not in entries]
     if not lost:
         return Judgement(Status.HELD, vacuous=not answered)
+
     clients = tuple(dict.fromkeys(command.client for command in lost))
     commands = ", ".join(stores.describe_entry(command, account.name_client) for command in lost)
     return Judgement(

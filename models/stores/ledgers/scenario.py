@@ -3,7 +3,7 @@
 from typing import Annotated, ClassVar
 
 from ....agents.messages.protocols import Problem, Protocol, protocols
-from ..base import StoreScenario
+from ..scenario import StoreScenario
 
 __all__ = ["ServersScenario"]
 

@@ -36,7 +36,7 @@ def test_only_the_default_limit_of_a_run_that_must_end_grows_with_the_routes(set
 
 @pytest.mark.parametrize(("limit", "events"), [(None, 150), (50, 50)])
 def test_the_default_limit_of_events_grows_with_the_routes(monkeypatch, limit, events):
-    monkeypatch.setattr("accord.models.messages.base._USUAL_EVENTS", 50)
+    monkeypatch.setattr("accord.models.messages.base.USUAL_EVENTS", 50)
     outcome = Registers(network="path(n=4)", relay=True, max_events=limit, rng=1).run().outcome()
     assert (outcome["events"], outcome["ended"]) == (events, "event-limit")
 

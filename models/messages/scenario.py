@@ -1,0 +1,243 @@
+"""MessageScenario: the parameters that all models with messages share, and their checks."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar
+
+from pydantic import Field, model_validator
+
+from ...agents.conducts import Conduct, conducts
+from ...agents.messages.protocols import Problem, Protocol, protocols
+from ...agents.party.parts import Agents
+from ...core.errors import InputError
+from ..agreement import AnyScenario
+from ..limits import CONNECTIONS, MESSAGES, RELAYED, Sizes
+from ..networks.built import build, count_nodes_and_edges
+from ..networks.routes import is_complete
+from ..networks.topologies import Topology, topologies
+from ..parties.hooks import Calls, conduct_calls
+from ..parties.scenario import PartyScenario
+from ..parties.tables import Parties, declare_parties_field
+from ..placements import Placement, placements
+from ..seeds import UNUSED, Seed
+from .channels import Channel, channels
+from .delay_cautions import (
+    describe_channel_use_of_weights,
+    describe_doubtful_weights,
+    has_link_delays,
+    warn_of_timeouts,
+)
+from .guarantees import (
+    effective_traitors,
+    may_lie,
+    recovers_fully,
+    unguaranteed,
+)
+from .idle_conducts import idle_traitors
+from .schedulers import Scheduler, schedulers
+from .setup import MessageSetup
+
+if TYPE_CHECKING:
+    from ..openings import Opening
+
+__all__ = ["USUAL_EVENTS", "MessageScenario", "declare_relay_field", "find_limit_factor"]
+
+USUAL_EVENTS = 1_000_000
+"""The default limit of events in a run without a relay."""
+
+
+def declare_relay_field() -> Any:
+    """Return the field `relay`, for the scenario of a model that also runs on incomplete networks."""
+    return Field(
+        None,
+        description="whether parties relay messages between parties without a link, over disjoint routes; none: "
+        "they do so if the network is not complete, unless the protocol is a class of agents",
+    )
+
+
+def find_limit_factor(setup: MessageSetup) -> int:
+    """Return the factor by which a relay extends the default limits of a run.
+
+    A run that may never end keeps the usual limits, and so do classes of agents, for which they can be a deadline.
+    """
+    scenario, routes = setup.scenario, setup.routes
+    if routes is None or isinstance(scenario.protocol, Agents):
+        return 1
+    if unguaranteed(scenario, setup.network, setup.inputs):
+        return 1
+    return 1 if setup.stage is not None and setup.stage.has_fixed_steps else routes.longest
+
+
+class MessageScenario(PartyScenario):
+    """Parameters of all models whose parties send messages."""
+
+    max_steps: int | None = Field(  # type: ignore[assignment]  # most other models have a number
+        None,
+        ge=1,
+        le=10_000_000,
+        description="maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if "
+        "termination is guaranteed",
+    )
+    network: Annotated[Topology, *topologies.choice] = topologies.option(
+        "complete(n=4)", "network of the parties: who can send to whom; messages travel along arcs only"
+    )
+    protocol: Annotated[Protocol, *protocols.choice] = protocols.option(
+        "bracha", "protocol that honest parties follow"
+    )
+    traitors: int = Field(0, ge=0, description="number of traitors: parties that lie or fail")
+    conduct: Annotated[Conduct, *conducts.choice] = conducts.option("silent", "behaviour of the traitors")
+    placement: Annotated[Placement, *placements.choice] = placements.option(
+        "random", "placement of the traitors in the network"
+    )
+    f: int | None = Field(
+        None,
+        ge=0,
+        description="number of traitors that the protocol is configured to tolerate; None: the number of traitors, or, "
+        "if they recover completely, the largest number that is faulty at the same time",
+    )
+    channel: Annotated[Channel, *channels.choice] = channels.option(
+        "constant", "delays and faults of the network"
+    )
+    scheduler: Annotated[Scheduler, *schedulers.choice] = schedulers.option(
+        "earliest", "order in which pending events happen"
+    )
+    pace: float = Field(
+        1.0,
+        gt=0,
+        description="length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds",
+        json_schema_extra={"unit": "rounds"},
+    )
+    allow_below_bound: bool = Field(
+        True,
+        description="whether to allow a run with too few parties or too many traitors for the protocol's guarantees",
+    )
+    max_events: int | None = Field(
+        None,
+        ge=1,
+        description="maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps",
+    )
+    parties: Parties = declare_parties_field()
+
+    problems: ClassVar[frozenset[Problem]]
+    """The model accepts protocols that solve one of these problems."""
+    least_honest: ClassVar[int] = 2
+    """The smallest number of honest parties for which a run can be judged."""
+    keeps_directions: ClassVar[bool | None] = True
+    setup_class: ClassVar[type[MessageSetup]] = MessageSetup
+
+    if TYPE_CHECKING:
+        # Derived scenarios define these: `initial` if the parties have inputs, and the last two if there are clients.
+        @property
+        def relay(self) -> bool | None: ...
+        @property
+        def liars(self) -> int: ...
+        @property
+        def initial(self) -> Opening: ...
+        @property
+        def clients(self) -> int: ...
+        @property
+        def client_conduct(self) -> Conduct: ...
+
+    @classmethod
+    def accepts(cls, parameter: str, entry: str) -> bool:
+        """Return whether a parameter accepts a catalogue entry.
+
+        A model accepts only protocols for its own problems. It rejects conducts that lie only about opinions or deals.
+        """
+        if parameter == "protocol":
+            return protocols[entry].problem in cls.problems
+        return "conduct" not in parameter or conducts[entry].works_on("messages")
+
+    def limited_sizes(self) -> Sizes:
+        nodes, edges = count_nodes_and_edges(self.network)
+
+        # with a relay, each party has routes to all others
+        pairs = nodes * (nodes - 1) if getattr(self, "relay", False) else 2 * edges
+        # an event makes only one party send
+        messages = min(pairs, (self.max_events or USUAL_EVENTS) * nodes) if self.protocol.all_to_all else 0
+        relayed = max(pairs - 2 * edges, 0)
+        return {**super().limited_sizes(), CONNECTIONS: pairs, RELAYED: relayed, MESSAGES: messages}
+
+    def _size_network(self) -> None:
+        """Give the network its size, and then choose whether it needs a relay."""
+        super()._size_network()
+        if "relay" not in self.__dict__:
+            return
+
+        if self.__dict__["relay"] is None:
+            self.model_fields_set.discard("relay")  # a changed copy chooses again
+        self._set_default("relay", not isinstance(self.protocol, Agents) and self._may_lack_links())
+        self._check_size_limits()
+
+    def _may_lack_links(self) -> bool:
+        return self.network.is_random or not is_complete(build(self.topology, UNUSED))
+
+    @property
+    def has_implied_relay(self) -> bool:
+        """Whether accord, and not the user, chose to relay messages."""
+        return bool(self.__dict__.get("relay")) and "relay" not in self.model_fields_set
+
+    def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
+        """Return the notes on the parameters, including a relay that accord chose."""
+        notes = super().list_notes_on_inputs(others)
+        if self.has_implied_relay:
+            notes.append(
+                "the protocol assumes a complete network, so parties relay messages where links are missing "
+                "(relay=True)"
+            )
+            if may_lie(self):
+                notes.append(
+                    "this protocol has no signatures, so its relay needs 2f + 1 disjoint routes to tolerate "
+                    "f traitors, even if they only crash"
+                )
+        return notes
+
+    @model_validator(mode="after")
+    def _fits(self) -> "MessageScenario":
+        self.check_setup()
+        return self
+
+    def check_setup(self) -> None:
+        """Check that the parameters fit the network, if the network is the same in every replicate."""
+        if not self.network.is_random:
+            self.setup_class.of(self, Seed(0))
+        elif self.traitors:
+            self.conduct.check(opinions=False)
+
+    def _find_step_limit(self) -> int:
+        """Return the limit, which a relay can extend. One draw stands for all those of a random network."""
+        limit = super()._find_step_limit()
+        if self.max_steps is None and any(steps > limit for steps in self.count_planned_steps().values()):
+            with suppress(InputError):  # the runs report a draw that does not fit
+                return limit * find_limit_factor(self.setup_class.of(self, Seed(0)))
+        return limit
+
+    def list_called_hooks(self) -> Calls:
+        """Return the methods of the conduct that the model can call."""
+        hooks = ["check", "of", "puppet", "tempted", *(["at_once"] if recovers_fully(self) else [])]
+        return conduct_calls(self.conduct, *hooks) if self.traitors else []
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each conduct that cannot act."""
+        return [*super().idle_settings(), *idle_traitors(self)]
+
+    def _describe_use_of_link_weights(self) -> str:
+        return describe_channel_use_of_weights(self.channel)
+
+    def cautions(self) -> list[str]:
+        """Add sentences on the delays of links. One draw stands for all those of a random network."""
+        sentences = super().cautions()
+        if has_link_delays(self.channel):
+            with suppress(InputError):  # the runs report a draw that does not fit
+                setup = self.setup_class.of(self, Seed(0))
+                sentences += describe_doubtful_weights(setup.network)
+                sentences += warn_of_timeouts(setup)
+        return sentences
+
+    def senders(self, nodes: int) -> int:
+        """Return the number of parties that send messages, for a network with `nodes` nodes."""
+        return nodes
+
+    def tolerated(self, nodes: int) -> int:
+        """Return the number of traitors that the protocol is configured to tolerate among `nodes` parties."""
+        return effective_traitors(self) if self.f is None else self.f

@@ -1,0 +1,71 @@
+"""Call: a client's command with its request and its answer, from which histories and frames are made."""
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.stores.command import Command
+from ..messages.simulation import Invocation, Response
+from .histories import Access, Operation
+
+__all__ = ["Call", "build_operation_columns"]
+
+_START_OF_RUN = Invocation(time=0, event=0)
+
+
+class Call(NamedTuple):
+    """A command, its invocation, and its response if it was answered.
+
+    The write of a faulty client has neither, because it may have happened at any time, or never.
+    """
+
+    command: Command
+    invocation: Invocation | None = None
+    response: Response | None = None
+
+    def to_operation(self, client_name: str) -> Operation:
+        """Return the call in the form that the checks of consistency need."""
+        command, invocation, response = self
+        invocation = invocation or _START_OF_RUN
+        is_read = command.value is None
+        answer_time, answer_event, result = response or (None, None, None)
+
+        return Operation(
+            client=command.client,
+            access=Access.READ if is_read else Access.WRITE,
+            key=command.key,
+            value=command.value,
+            result=result if is_read else None,
+            invoked=invocation.event,
+            returned=answer_event,
+            times=(invocation.time, answer_time),
+            name=client_name,
+        )
+
+
+def build_operation_columns(calls: Sequence[Call], request_times: Sequence[float]) -> dict[str, NDArray[Any]]:
+    """Return the columns of the frame `operations`, with one row for each call."""
+    commands = [call.command for call in calls]
+    accesses = [Access.READ if command.value is None else Access.WRITE for command in commands]
+    request_events = [call.invocation.event if call.invocation else np.nan for call in calls]
+
+    answer_times = [call.response.time if call.response else np.nan for call in calls]
+    answer_events = [call.response.event if call.response else np.nan for call in calls]
+    results = [
+        response.result if response and command.value is None else np.nan for command, _, response in calls
+    ]
+
+    return {
+        "client": np.array([command.client for command in commands], dtype=np.int64),
+        "number": np.array([command.number for command in commands], dtype=np.int64),
+        "access": np.array(accesses, dtype=object),
+        "key": np.array([command.key for command in commands], dtype=np.int64),
+        "value": np.array([command.value for command in commands], dtype=float),
+        "requested": np.array(request_times, dtype=float),
+        "answered": np.array(answer_times, dtype=float),
+        "result": np.array(results, dtype=float),
+        "request_event": np.array(request_events, dtype=float),
+        "answer_event": np.array(answer_events, dtype=float),
+    }

@@ -1,0 +1,120 @@
+"""The columns that the frames of all stores have."""
+
+from ..messages.base import CONNECTIVITY
+from ..records import Column
+
+__all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
+
+OUTCOMES = {
+    "nodes": Column("int64", "parties", "number of servers"),
+    "edges": Column("int64", "edges", "links between servers"),
+    "connectivity": CONNECTIVITY,
+    "f": Column("int64", "servers", "number of faulty servers that the protocol is configured to tolerate"),
+    "covered": Column("bool", "1", "whether the run is within the proven bounds for safety"),
+    "uncovered": Column("str", "1", "reason why the run is outside the proven bounds; empty if it is within"),
+    "ended": Column(
+        "str",
+        "1",
+        "ending of the run: answered (all commands of honest clients), blocked (some of them can no longer be "
+        "answered), step-limit, event-limit, or schedule-limit (the run was repeated from a schedule, and the "
+        "schedule ended)",
+    ),
+    "asked": Column("int64", "commands", "commands of all honest clients"),
+    "answered": Column("int64", "commands", "answered commands of honest clients"),
+    "unanswered": Column(
+        "float64", "1", "share of the commands of honest clients that got no answer; latencies omit them"
+    ),
+    "latency": Column(
+        "float64",
+        "rounds",
+        "mean time from a command to its answer; missing if there are no answers, and a lower bound if some "
+        "commands have none (see `unanswered`)",
+    ),
+    "latency_median": Column(
+        "float64", "rounds", "median time from a command to its answer; missing if there are no answers"
+    ),
+    "latency_p95": Column(
+        "float64",
+        "rounds",
+        "95th percentile of the time from a command to its answer; missing if there are no answers",
+    ),
+    "latency_p99": Column(
+        "float64",
+        "rounds",
+        "99th percentile of the time from a command to its answer; missing if there are no answers",
+    ),
+    "latency_max": Column(
+        "float64", "rounds", "longest time from a command to its answer; missing if there are no answers"
+    ),
+    "throughput": Column(
+        "float64",
+        "commands / round",
+        "answered commands per round after the warm-up; missing if no time passed",
+    ),
+    "messages": Column("int64", "messages", "messages that all parties sent to others"),
+    "bytes": Column("int64", "bytes", "total size of the messages sent to others"),
+    "events": Column("int64", "events", "events of the run: starts, arrivals of messages and timers"),
+    "accusations": Column(
+        "int64", "1", "number of times that an honest party accused another party of lying"
+    ),
+    "traitor_nodes": Column(
+        "str",
+        "1",
+        "names of the faulty servers and clients, or their node ids if the servers have no names; empty if there "
+        "are none",
+    ),
+}
+
+STEP_OUTCOMES = {
+    "answered": Column("int64", "commands", "answered commands of honest clients so far"),
+    "throughput": Column(
+        "float64", "commands / round", "commands answered in this step, which lasts one round"
+    ),
+    "messages": Column("int64", "messages", "messages sent to others so far"),
+}
+
+PARTY_OUTCOMES = {
+    "party": Column("int64", "1", "the party's node id"),
+    "label": Column("str", "1", "the node's name"),
+    "role": Column("str", "1", "server, client or traitor"),
+    "entries": Column(
+        "int64",
+        "entries",
+        "number of entries that a server stores; for a client, number of answered commands",
+    ),
+    "messages": Column("int64", "messages", "messages that the party sent to others"),
+}
+
+FRAME_OUTCOMES = {
+    "operations": {
+        "client": Column("int64", "1", "the client's node id"),
+        "number": Column("int64", "1", "number of the command among the client's commands, from 0"),
+        "access": Column("str", "1", "read or write"),
+        "key": Column("int64", "1", "storage key that the command reads or writes"),
+        "value": Column("float64", "1", "value to write; missing for a read"),
+        "requested": Column(
+            "float64",
+            "rounds",
+            "time of the request, or time at which it was due if `rate` is set; missing for a write of a faulty "
+            "client, which may have happened at any time or never",
+        ),
+        "answered": Column("float64", "rounds", "time of the answer; missing if there is none"),
+        "result": Column(
+            "float64",
+            "1",
+            "value that was read; missing for a write, without an answer, or if the client could not trust any "
+            "value",
+        ),
+        "request_event": Column(
+            "Int64",
+            "1",
+            "number of the event in which the client sent the request; it gives the order of requests and answers "
+            "at the same time; missing if `requested` is missing",
+        ),
+        "answer_event": Column(
+            "Int64",
+            "1",
+            "number of the event in which the client received the answer; missing if `answered` is missing",
+        ),
+    },
+}
