@@ -63,8 +63,10 @@ class Abstaining(Machine):
     def _voted(self, votes: tuple[Value, ...], step: Step) -> Step:
         """Return the step without the votes for values that the party does not approve."""
         inner, effects = step
-        sent: Sequence[Effect] = [each for each in effects if not self._is_unwanted(each)]
-        given = [each.message.about for each in sent if isinstance(each, Send) and each.message.is_vote]
+        sent: Sequence[Effect] = [effect for effect in effects if not self._is_unwanted(effect)]
+        given = [
+            effect.message.about for effect in sent if isinstance(effect, Send) and effect.message.is_vote
+        ]
         return Ballot(inner, (*votes, *given)), tuple(sent)
 
     def _is_unwanted(self, effect: Effect) -> bool:

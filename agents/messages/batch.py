@@ -23,7 +23,9 @@ __all__ = ["Batch", "Playable"]
 Numbers = NDArray[np.int64]
 Values = NDArray[np.float64]
 
-_MARKED = 9  # bytes added to a message that only one copy receives: one for the kind, 8 for the copy's number
+_COPY_MARK_BYTES = (
+    9  # bytes added to a message that only one copy receives: one for the kind, 8 for the copy's number
+)
 
 
 class Batch:
@@ -63,17 +65,20 @@ class Batch:
     """
 
     def __init__(self, parties: Sequence[Sequence[Sequence[HonestCopy]]]) -> None:
-        self.runs, self.n = len(parties), len(parties[0])
+        self.runs = len(parties)
+        self.n = n = len(parties[0])
         sides = max(1, max(len(party) for run in parties for party in run))
-        n, self.copies = self.n, sides * self.n
+        self.copies = sides * n
+
         shape = self.runs, self.copies
-        self.inputs, self._alive = np.zeros(shape), np.zeros(shape, dtype=bool)
+        self.inputs = np.zeros(shape)
+        self._alive = np.zeros(shape, dtype=bool)
         self.instead = np.full((2, *shape), np.nan)
-        to_audience, to_allies = np.zeros((2, *shape, n), dtype=bool)  # the recipients of each copy
+        to_audience, to_allies = np.zeros((2, *shape, n), dtype=bool)  # both (runs, copies, recipients)
         for run, members in enumerate(parties):
-            for party, spoken in enumerate(members):
+            for party, party_copies in enumerate(members):
                 self._alive[run, party] = True  # a silent party still has timers
-                for side, honest in enumerate(spoken):
+                for side, honest in enumerate(party_copies):
                     copy = side * n + party
                     self._alive[run, copy] = True
                     self.inputs[run, copy] = honest.value
@@ -82,10 +87,13 @@ class Batch:
                     )
                     to_audience[run, copy, list(honest.audience)] = True
                     to_allies[run, copy, list(honest.allies)] = True
-        self.hears = self._whom_each_hears(to_audience, to_allies)
-        others = ~np.tile(np.eye(n, dtype=bool), (sides, 1))
-        self._to_audience, self._to_allies = to_audience & others, to_allies & others
-        self._itself = ((to_audience | to_allies) & ~others).any(axis=2)
+
+        self.hears = self._find_heard_copies(to_audience, to_allies)
+        others = ~np.tile(np.eye(n, dtype=bool), (sides, 1))  # (copies, recipients)
+        self._to_audience = to_audience & others
+        self._to_allies = to_allies & others
+        self._hears_itself = ((to_audience | to_allies) & ~others).any(axis=2)
+
         self.time = 0
         self.decisions, self.times, self.rounds = np.full((3, self.runs, n), np.nan)
         self.sent = np.zeros((self.runs, n), dtype=np.int64)
@@ -93,7 +101,7 @@ class Batch:
         self.events = np.full(self.runs, n, dtype=np.int64)  # the start of each party is an event
         self.spoken: list[Numbers] = []
 
-    def _whom_each_hears(
+    def _find_heard_copies(
         self, to_audience: NDArray[np.bool_], to_allies: NDArray[np.bool_]
     ) -> NDArray[np.intp]:
         n = self.n
@@ -101,9 +109,10 @@ class Batch:
         hears = np.full((n, self.runs, self.copies), -1, dtype=np.intp)
         for listening in sides:
             for speaking in reversed(sides):  # a party hears the first copy that speaks to it
-                spoken_to = to_audience[:, speaking].transpose(1, 0, 2)
+                spoken_to = to_audience[:, speaking].transpose(1, 0, 2)  # (senders, runs, recipients)
                 number = np.arange(speaking.start, speaking.stop)[:, None, None]
                 hears[..., listening] = np.where(spoken_to, number, hears[..., listening])
+
             # but among allies, a copy hears the copies with its own number
             same_side = to_allies[:, listening].transpose(1, 0, 2)
             number = np.arange(listening.start, listening.stop)[:, None, None]
@@ -130,12 +139,15 @@ class Batch:
         quoted = self.told(said)
         heard = np.take_along_axis(quoted[None], np.maximum(self.hears, 0), axis=2)
         heard[self.hears < 0] = np.nan
+
+        # a copy hears its own honest value, even if it lies to others
         copies = np.arange(self.copies)
-        heard[copies % self.n, :, copies] = np.where(self._itself, said, np.nan).T
+        heard[copies % self.n, :, copies] = np.where(self._hears_itself, said, np.nan).T
         if speaker is not None:
             heard[np.arange(self.n) != speaker] = np.nan
+
         speak = self._alive & ((speaker is None) | (copies % self.n == speaker))
-        own = (speak & self._itself).sum(axis=1)
+        own = (speak & self._hears_itself).sum(axis=1)
         self.own += own
         self.events += own
         self.count(speak[..., None], size)
@@ -148,7 +160,8 @@ class Batch:
         Both arrays have the shape (runs, copies).
         """
         low, high = self.instead
-        return np.where(np.isnan(low), truth, np.where(np.abs(high - truth) > np.abs(low - truth), high, low))
+        farther_lie = np.where(np.abs(high - truth) > np.abs(low - truth), high, low)
+        return np.where(np.isnan(low), truth, farther_lie)
 
     def count(self, messages: NDArray[np.integer] | NDArray[np.bool_], size: int) -> None:
         """Count the messages to others in this round.
@@ -163,9 +176,10 @@ class Batch:
         """
         to_audience = (self._to_audience * messages).sum(axis=2)
         to_allies = (self._to_allies * messages).sum(axis=2)
+
         both = to_audience + to_allies
         self.sent += both.reshape(self.runs, -1, self.n).sum(axis=1)
-        self.bytes += (size * both + _MARKED * to_allies).sum(axis=1)
+        self.bytes += (size * both + _COPY_MARK_BYTES * to_allies).sum(axis=1)
         self.events += both.sum(axis=1)
 
     def pass_round(self) -> None:

@@ -17,7 +17,7 @@ from .relay import RelayState
 __all__ = ["FaultyState", "HonestCopy", "Puppet", "Role", "honest_state", "rewound", "taken_over"]
 
 
-def _directly(to: int, message: Message) -> Sequence[Effect]:
+def _send_directly(to: int, message: Message) -> Sequence[Effect]:
     return (Send((to,), message),)
 
 
@@ -51,7 +51,7 @@ class Role:
     honest: Callable[[Value], Machine]
     alphabet: tuple[Message, ...] = ()
     values: tuple[Value, ...] = (0, 1)
-    address: Callable[[int, Message], Sequence[Effect]] = _directly
+    address: Callable[[int, Message], Sequence[Effect]] = _send_directly
     within: bool = False
     stage: Any = None
 
@@ -85,9 +85,9 @@ class Role:
 
     def inside(self, wrap: Callable[["Role"], Machine]) -> "Role":
         """Return a role whose honest machine is the faulty machine of another conduct."""
-        return replace(self, honest=partial(self._wrapped, wrap))
+        return replace(self, honest=partial(self._build_inner_machine, wrap))
 
-    def _wrapped(self, wrap: Callable[["Role"], Machine], value: Value) -> Machine:
+    def _build_inner_machine(self, wrap: Callable[["Role"], Machine], value: Value) -> Machine:
         return wrap(replace(self, seat=self.seat.but(value=value), within=True))
 
 
@@ -226,58 +226,62 @@ class Puppet(Machine):
 
     def start(self) -> Step:
         """Start the wrapped machine and rewrite its effects."""
-        return self._begun(self.honest.start(), None)
+        return self._begin_conduct(self.honest.start(), None)
 
     def take_over(self, state: State, effects: Sequence[Effect], kept: Any = None) -> Step:
         """Take over from an honest machine, given its state, its next effects and its persisted data."""
-        return self._begun(taken_over(self.honest, state, effects, kept), kept)
+        return self._begin_conduct(taken_over(self.honest, state, effects, kept), kept)
 
     def receive(self, state: FaultyState, sender: int, message: Message) -> Step:
         """Show a message to the conduct, pass it to the wrapped machine, and rewrite the effects."""
         memory, before = self.heard(state.memory, sender, message)
-        return self._passed(memory, before, self.honest.receive(state.inner, sender, message))
+        return self._rewrite_step(memory, before, self.honest.receive(state.inner, sender, message))
 
     def timeout(self, state: FaultyState, name: Any) -> Step:
         """Pass an expired timer to the conduct or the wrapped machine, whichever set it."""
         if self._owns(name):
             memory, effects = self.rang(state.memory, name.key)
             return FaultyState(state.inner, memory), effects
-        return self._passed(state.memory, (), self.honest.timeout(state.inner, name))
+        return self._rewrite_step(state.memory, (), self.honest.timeout(state.inner, name))
 
     def flip(self, state: FaultyState, key: Any, value: Any) -> Step:
         """Pass the result of a coin flip to the conduct or the wrapped machine, whichever asked for it."""
         if self._owns(key):
             memory, effects = self.fell(state.memory, key.key, value)
             return FaultyState(state.inner, memory), effects
-        return self._passed(state.memory, (), self.honest.flip(state.inner, key, value))
+        return self._rewrite_step(state.memory, (), self.honest.flip(state.inner, key, value))
 
     def recover(self, kept: Any) -> Step:
         """Restart the wrapped machine.
 
         The conduct's memory is lost too.
         """
-        return self._begun(self.honest.recover(kept), kept)
+        return self._begin_conduct(self.honest.recover(kept), kept)
 
     def resume(self, state: FaultyState) -> Step:
         """Resume the wrapped machine."""
-        return self._passed(state.memory, (), self.honest.resume(state.inner))
+        return self._rewrite_step(state.memory, (), self.honest.resume(state.inner))
 
-    def _begun(self, step: Step, kept: Any) -> Step:
+    def _begin_conduct(self, step: Step, kept: Any) -> Step:
         memory, before = self.first(kept)
-        return self._passed(memory, before, step)
+        return self._rewrite_step(memory, before, step)
 
-    def _passed(self, memory: Any, before: Sequence[Effect], step: Step) -> Step:
-        inner, effects = step
-        memory, after = self.rewrite(memory, effects)
-        done = (*before, *after)
-        return FaultyState(inner, memory), done if self.role.within else self._muted(done)
+    def _rewrite_step(self, memory: Any, before: Sequence[Effect], step: Step) -> Step:
+        """Turn a step of the wrapped machine into the traitor's step. `before` has the conduct's own effects."""
+        inner, honest_effects = step
+        memory, rewritten = self.rewrite(memory, honest_effects)
+
+        effects: Sequence[Effect] = (*before, *rewritten)
+        if not self.role.within:  # an outer conduct must still see decisions and accusations
+            effects = self._mute_effects(effects)
+        return FaultyState(inner, memory), effects
 
     @property
     def is_truthful(self) -> bool:
         """Whether this machine and all faulty machines inside it are truthful."""
         return self.truthful and (not isinstance(self.honest, Puppet) or self.honest.is_truthful)
 
-    def _muted(self, effects: Sequence[Effect]) -> Sequence[Effect]:
+    def _mute_effects(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Return the effects without those that only honest parties, or only truthful ones, can have."""
         muted = _OF_HONEST if self.is_truthful else _OF_TRUTHFUL
         if any(type(effect) in muted for effect in effects):

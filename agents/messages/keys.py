@@ -90,7 +90,9 @@ class Keys:
     def join(self, signatures: Sequence[Any], content: Any, least: int, among: int) -> Joint | None:
         """Return a threshold signature, or None if fewer than `least` of the parties 0..among-1 signed the content."""
         signers = {
-            each.signer for each in signatures if isinstance(each, Signature) and self.verify(each, content)
+            signature.signer
+            for signature in signatures
+            if isinstance(signature, Signature) and self.verify(signature, content)
         }
         if sum(0 <= signer < among for signer in signers) < least:
             return None

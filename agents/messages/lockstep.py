@@ -98,16 +98,16 @@ class Lockstep(Machine):
     def start(self) -> Step:
         """Begin the first round."""
         memory = self.opening(np.asarray(self.seat.value, dtype=np.float64))
-        return self._opened(1, memory, (None,) * self.seat.n)
+        return self._begin_round(1, memory, (None,) * self.seat.n)
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
         """Store the value if it belongs to this round or the next."""
         r, memory, heard, early = state
         if isinstance(message, Said) and r <= self.rounds:
             if message.round == r:
-                return _State(r, memory, _with(heard, sender, message.value), early), ()
+                return _State(r, memory, _store_first_value(heard, sender, message.value), early), ()
             if message.round == r + 1:
-                return _State(r, memory, heard, _with(early, sender, message.value)), ()
+                return _State(r, memory, heard, _store_first_value(early, sender, message.value)), ()
         return state, ()
 
     def timeout(self, state: _State, name: Any) -> Step:
@@ -115,17 +115,21 @@ class Lockstep(Machine):
         r = state.round
         if name != r or r > self.rounds:
             return state, ()
+
         heard = np.array([said if is_value(said) else nan for said in state.heard], dtype=np.float64)
         memory = self.hears(tuple(map(np.asarray, state.memory)), r, heard)
-        if r < self.rounds:
-            return self._opened(r + 1, memory, state.early)
-        return _State(r + 1, (), (), ()), (Decide(_plain(self.concludes(memory)), r),)
 
-    def _opened(self, r: int, memory: Memory, heard: tuple[Any, ...]) -> Step:
+        if r < self.rounds:
+            return self._begin_round(r + 1, memory, state.early)
+        return _State(r + 1, (), (), ()), (Decide(_simplify_number(self.concludes(memory)), r),)
+
+    def _begin_round(self, r: int, memory: Memory, heard: tuple[Any, ...]) -> Step:
         effects: Sequence[Effect] = (Timer(r, 1),)
         if self.speaker(r) in (None, self.seat.node):
-            effects = (Send(self.seat.everyone, Said(r, _plain(self.says(memory, r)))), *effects)
-        scalars = tuple(each.item() for each in memory)
+            effects = (Send(self.seat.everyone, Said(r, _simplify_number(self.says(memory, r)))), *effects)
+
+        # a state must be hashable, and arrays are not
+        scalars = tuple(array.item() for array in memory)
         return _State(r, scalars, heard, (None,) * self.seat.n), effects
 
     # Many runs at once --------------------------------------------------------------------------
@@ -145,13 +149,13 @@ class Lockstep(Machine):
         batch.decide(self.concludes(memory))
 
 
-def _plain(value: Any) -> Value:
+def _simplify_number(value: Any) -> Value:
     """Return a whole number as an int, so that votes are 0 and 1, not 0.0 and 1.0."""
     number = float(value)
     return int(number) if number.is_integer() else number
 
 
-def _with(heard: tuple[Any, ...], sender: int, value: Any) -> tuple[Any, ...]:
+def _store_first_value(heard: tuple[Any, ...], sender: int, value: Any) -> tuple[Any, ...]:
     if heard[sender] is not None:
         return heard
     return (*heard[:sender], value, *heard[sender + 1 :])

@@ -52,19 +52,21 @@ __all__ = [
 Value = int | float
 State = Any  # immutable and hashable; each machine has its own type
 
-_BEYOND = 1 << 63
+_VALUE_LIMIT = 1 << 63
 # constants, because Python builds `int | float` at each use, which takes longer than the type check
-_NUMBERS, _SEVERAL, _WRITTEN = (int, float), (tuple, frozenset), (bytes, str)
+_NUMBERS = (int, float)
+_COLLECTIONS = (tuple, frozenset)
+_TEXTS = (bytes, str)
 
 
 def is_value(said: Any) -> bool:
     """Return whether the value of a message is valid: a number from -2^63 to below 2^63."""
-    return isinstance(said, _NUMBERS) and -_BEYOND <= said < _BEYOND
+    return isinstance(said, _NUMBERS) and -_VALUE_LIMIT <= said < _VALUE_LIMIT
 
 
 def is_count(*said: Any) -> bool:
     """Return whether each argument is a non-negative integer that fits into eight bytes."""
-    return all([type(each) is int and 0 <= each < _BEYOND for each in said])  # noqa: C419
+    return all([type(number) is int and 0 <= number < _VALUE_LIMIT for number in said])  # noqa: C419
 
 
 class Message:
@@ -118,26 +120,28 @@ class Message:
         object take 1 byte.
         """
         kind: Any = type(self)
-        total, parts = 1, _inside(kind)(self)
+        parts = _build_field_reader(kind)(self)
+
+        total = 1
         for part in parts:  # the list grows while nested parts are unpacked
             kind = type(part)
             if kind is int or kind is float:
                 total += 8
             elif part is None or kind is bool:
                 total += 1
-            elif isinstance(part, _SEVERAL):
+            elif isinstance(part, _COLLECTIONS):
                 parts.extend(part)
-            elif isinstance(part, _WRITTEN):
+            elif isinstance(part, _TEXTS):
                 total += len(part)
             elif isinstance(part, _NUMBERS):
                 total += 8
             else:
                 total += 1
-                parts.extend(_inside(kind)(part))
+                parts.extend(_build_field_reader(kind)(part))
         return total
 
     def __str__(self) -> str:
-        parts = ((each.default, getattr(self, each.name)) for each in fields(self))  # type: ignore[arg-type]
+        parts = ((member.default, getattr(self, member.name)) for member in fields(self))  # type: ignore[arg-type]
         inside = ", ".join(
             _format_part(part) for usual, part in parts if part is not None or usual is not None
         )
@@ -159,9 +163,9 @@ def _format_part(part: Any) -> str:
 
 
 @cache
-def _inside(kind: Any) -> Callable[[Any], list[Any]]:
+def _build_field_reader(kind: Any) -> Callable[[Any], list[Any]]:
     """Return the function that lists the contents of a kind of message."""
-    names = [each.name for each in fields(kind)]
+    names = [member.name for member in fields(kind)]
     if len(names) < 2:
         return lambda message: [getattr(message, name) for name in names]
     contents = attrgetter(*names)

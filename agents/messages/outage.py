@@ -116,7 +116,7 @@ class Falling(Puppet):
         """
         if life.phase is not Phase.UP:
             return life, ()
-        return (life._replace(phase=Phase.DOOMED), ()) if self.reach > 0 else self._fallen(life)
+        return (life._replace(phase=Phase.DOOMED), ()) if self.reach > 0 else self._crash_party(life)
 
     def rewrite(self, memory: Life, effects: Sequence[Effect]) -> Step:
         """Return the honest effects while the party is up.
@@ -124,20 +124,24 @@ class Falling(Puppet):
         While it is down, it sends, persists and decides nothing.
         """
         if memory.phase is Phase.DOWN:  # the result of a coin flip in the last step may still arrive
-            return self._cut(memory, effects, 0)
-        sent = sum(len(self._abroad(effect)) for effect in effects)
+            return self._truncate_effects(memory, effects, 0)
+
+        sent = sum(len(self._list_other_recipients(effect)) for effect in effects)
         if memory.phase is Phase.DOOMED and sent:
-            life, left = self._cut(memory, effects, round(self.reach * sent))
-            life, later = self._fallen(life)
+            life, left = self._truncate_effects(memory, effects, round(self.reach * sent))
+            life, later = self._crash_party(life)
             return life, (*left, *later)
+
         life = memory
         for effect in effects:
             if isinstance(effect, Persist):
                 life = life._replace(kept=effect.kept)
+
+        # timers get the number of this life, so that those from before a loss of data can be ignored
         if life.number:
             effects = tuple(
-                Timer(_Again(life.number, each.name), each.after) if isinstance(each, Timer) else each
-                for each in effects
+                Timer(_Again(life.number, effect.name), effect.after) if isinstance(effect, Timer) else effect
+                for effect in effects
             )
         return life, effects
 
@@ -152,36 +156,40 @@ class Falling(Puppet):
         """
         inner, life = state
         if name == self.own("recover"):
-            return self._back(state)
+            return self._restart_party(state)
         if self._owns(name):
             return super().timeout(state, name)
         if life.phase is Phase.DOWN:
             return FaultyState(inner, life._replace(missed=(*life.missed, name))), ()
+
         if not life.number:
             return super().timeout(state, name)
         own = isinstance(name, _Again) and name.life == life.number
         return super().timeout(state, name.name) if own else (state, ())
 
-    def _fallen(self, life: Life) -> Step:
+    def _crash_party(self, life: Life) -> Step:
         rise = self.outage.recover
         later = () if rise is None else (Timer(self.own("recover"), rise),)
         return life._replace(phase=Phase.DOWN), (Stop(self.outage.loses), *later)
 
-    def _back(self, state: FaultyState) -> Step:
+    def _restart_party(self, state: FaultyState) -> Step:
         inner, life = state
         back = life._replace(phase=Phase.UP, missed=())
         if self.outage.loses == "nothing":
-            state, effects = self._passed(back, (Restart(),), self.honest.resume(inner))
+            state, effects = self._rewrite_step(back, (Restart(),), self.honest.resume(inner))
             # each timer as its own event, because the result of a coin flip may come between two of them
             return state, (*effects, *(Timer(name, 0) for name in life.missed))
+
         kept = life.kept if self.outage.loses == "memory" else None
         back = back._replace(number=life.number + 1, kept=kept)
-        return self._passed(back, (Restart(),), self.honest.recover(kept))
+        return self._rewrite_step(back, (Restart(),), self.honest.recover(kept))
 
-    def _abroad(self, effect: Effect) -> tuple[int, ...]:
+    def _list_other_recipients(self, effect: Effect) -> tuple[int, ...]:
         return tuple(node for node in effect.to if node != self.seat.node) if isinstance(effect, Send) else ()
 
-    def _cut(self, life: Life, effects: Sequence[Effect], reached: int) -> tuple[Life, Sequence[Effect]]:
+    def _truncate_effects(
+        self, life: Life, effects: Sequence[Effect], reached: int
+    ) -> tuple[Life, Sequence[Effect]]:
         """Return the effects, with messages to only the first `reached` recipients.
 
         After the last of these messages, nothing is sent, persisted or decided.
@@ -189,7 +197,7 @@ class Falling(Puppet):
         left: list[Effect] = []
         for effect in effects:
             if isinstance(effect, Send):
-                to = self._abroad(effect)[:reached]
+                to = self._list_other_recipients(effect)[:reached]
                 reached -= len(to)
                 if to:
                     left.append(Send(to, effect.message))

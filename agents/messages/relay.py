@@ -145,12 +145,13 @@ class Relay(Machine):
         return self.routes.neighbours[self.seat.node] | {self.seat.node}
 
     def start(self) -> Step:
-        return self._carried(self._fresh(), self.machine.start())
+        return self._route_effects(self._create_state(), self.machine.start())
 
     def receive(self, state: RelayState, sender: int, message: Message) -> Step:
         """Pass a packet on, count a packet that has reached its target, or handle a neighbour's message."""
         if not isinstance(message, _Packet):
-            return self._carried(state, self.machine.receive(state.inner, sender, message))
+            return self._route_effects(state, self.machine.receive(state.inner, sender, message))
+
         ahead = self._find_way_ahead(message, sender)
         if ahead is None:
             return state, ()
@@ -158,26 +159,27 @@ class Relay(Machine):
             if sender != message.origin:
                 return state, ()
             message = replace(message, intact=True)  # a traitor can authenticate its own lies
+
         if ahead:
             return state, (Send(ahead, message),)
-        return self._arrived(state, message)
+        return self._count_packet(state, message)
 
     def timeout(self, state: RelayState, name: Any) -> Step:
-        return self._carried(state, self.machine.timeout(state.inner, name))
+        return self._route_effects(state, self.machine.timeout(state.inner, name))
 
     def flip(self, state: RelayState, key: Any, value: Any) -> Step:
-        return self._carried(state, self.machine.flip(state.inner, key, value))
+        return self._route_effects(state, self.machine.flip(state.inner, key, value))
 
     def recover(self, kept: _Kept | None) -> Step:
         """Restart the wrapped machine, and continue the numbering of messages."""
         if kept is None:
-            return self._carried(self._fresh(), self.machine.recover(None))
-        return self._carried(
-            self._fresh()._replace(sent=kept.sent, kept=kept.kept), self.machine.recover(kept.kept)
+            return self._route_effects(self._create_state(), self.machine.recover(None))
+        return self._route_effects(
+            self._create_state()._replace(sent=kept.sent, kept=kept.kept), self.machine.recover(kept.kept)
         )
 
     def resume(self, state: RelayState) -> Step:
-        return self._carried(state, self.machine.resume(state.inner))
+        return self._route_effects(state, self.machine.resume(state.inner))
 
     def address(self, to: int, message: Message) -> Sequence[Effect]:
         """Return the effects that send an invented message to a party.
@@ -186,14 +188,14 @@ class Relay(Machine):
         """
         if to in self._near or isinstance(message, _Packet):
             return (Send((to,), message),)
-        return self._packed(to, -1 - crc32(repr(message).encode()), message)
+        return self._send_packets(to, -1 - crc32(repr(message).encode()), message)
 
     def _find_way_ahead(self, packet: _Packet, sender: int) -> Route | None:
         """Return a tuple with the next party on a packet's route, which is empty at its end.
 
         Return None if the route does not lead from the sender to this party.
         """
-        if not _sound(packet):
+        if not _is_well_formed(packet):
             return None
         routes = self.routes.between.get((packet.origin, packet.target), ())
         if not 0 <= packet.path < len(routes):
@@ -205,16 +207,18 @@ class Relay(Machine):
         place = route.index(node)
         return route[place + 1 : place + 2] if route[place - 1] == sender else None
 
-    def _fresh(self) -> RelayState:
+    def _create_state(self) -> RelayState:
         n = self.seat.n
         return RelayState(None, (0,) * n, (_Inbox(),) * n, None)
 
-    def _carried(self, state: RelayState, step: Step) -> Step:
+    def _route_effects(self, state: RelayState, step: Step) -> Step:
         """Replace messages to distant parties by packets, and convert timers into rounds of the network."""
         inner, effects = step
         if not effects:
             return state._replace(inner=inner), ()
-        sent, carried = list(state.sent), list[Effect]()
+
+        sent = list(state.sent)
+        carried: list[Effect] = []
         for effect in effects:
             if isinstance(effect, Send):
                 near = tuple(to for to in effect.to if to in self._near)
@@ -222,17 +226,18 @@ class Relay(Machine):
                     carried.append(Send(near, effect.message))
                 for to in effect.to:
                     if to not in self._near:
-                        carried += self._packed(to, sent[to], effect.message)
+                        carried += self._send_packets(to, sent[to], effect.message)
                         sent[to] += 1
             elif isinstance(effect, Timer):
                 carried.append(Timer(effect.name, effect.after * self.routes.longest))
             else:
                 carried.append(effect)
-        return self._written(state._replace(inner=inner), tuple(sent), carried)
+        return self._persist_counters(state._replace(inner=inner), tuple(sent), carried)
 
-    def _written(self, state: RelayState, sent: tuple[int, ...], effects: list[Effect]) -> Step:
+    def _persist_counters(self, state: RelayState, sent: tuple[int, ...], effects: list[Effect]) -> Step:
         """Return state and effects that persist the counters together with the data of the wrapped machine."""
-        kept, written = state.kept, list[Effect]()
+        kept = state.kept
+        written: list[Effect] = []
         if sent != state.sent:  # persisted before anything is sent
             written.append(Persist(_Kept(kept, sent)))
         for effect in effects:
@@ -242,48 +247,56 @@ class Relay(Machine):
             written.append(effect)
         return state._replace(sent=sent, kept=kept), tuple(written)
 
-    def _arrived(self, state: RelayState, packet: _Packet) -> Step:
+    def _count_packet(self, state: RelayState, packet: _Packet) -> Step:
         """Count a packet at the end of its route.
 
         Pass its message to the wrapped machine once enough routes agree.
         """
         origin, number, message = packet.origin, packet.number, packet.message
         if self.signed:
-            return self._carried(state, self.machine.receive(state.inner, origin, message))
+            return self._route_effects(state, self.machine.receive(state.inner, origin, message))
+
         inbox = state.inboxes[origin]
         if 0 <= number < inbox.believed or number in inbox.ahead:
             return state, ()
+
+        # bit k says that route k has brought this message
         brought = 1 << packet.path
         others = []
         for entry in inbox.open:
-            if entry[0] == number and entry[1] == message:
-                brought |= entry[2]
+            open_number, open_message, paths = entry
+            if open_number == number and open_message == message:
+                brought |= paths
             else:
                 others.append(entry)
+
         routes = len(self.routes.between[origin, packet.target])
         if self.liars and 2 * brought.bit_count() <= routes:
-            return _with(state, origin, inbox._replace(open=(*others, (number, message, brought)))), ()
-        state = _with(state, origin, _believing(inbox, number, others))
-        return self._carried(state, self.machine.receive(state.inner, origin, message))
+            return _replace_inbox(
+                state, origin, inbox._replace(open=(*others, (number, message, brought)))
+            ), ()
+        state = _replace_inbox(state, origin, _accept_message(inbox, number, others))
+        return self._route_effects(state, self.machine.receive(state.inner, origin, message))
 
-    def _packed(self, to: int, number: int, message: Message) -> list[Send]:
-        node, kind = self.seat.node, _Authenticated if self.authenticated else _Packet
+    def _send_packets(self, to: int, number: int, message: Message) -> list[Send]:
+        node = self.seat.node
+        kind = _Authenticated if self.authenticated else _Packet
         return [
             Send((route[1],), kind(node, to, path, number, message))
             for path, route in enumerate(self.routes.between.get((node, to), ()))
         ]
 
 
-def _sound(packet: _Packet) -> bool:
+def _is_well_formed(packet: _Packet) -> bool:
     has_ends = isinstance(packet.origin, int) and isinstance(packet.target, int)
     return has_ends and isinstance(packet.path, int) and isinstance(packet.number, int)
 
 
-def _with(state: RelayState, origin: int, inbox: _Inbox) -> RelayState:
+def _replace_inbox(state: RelayState, origin: int, inbox: _Inbox) -> RelayState:
     return state._replace(inboxes=(*state.inboxes[:origin], inbox, *state.inboxes[origin + 1 :]))
 
 
-def _believing(inbox: _Inbox, number: int, others: Sequence[tuple[int, Message, int]]) -> _Inbox:
+def _accept_message(inbox: _Inbox, number: int, others: Sequence[tuple[int, Message, int]]) -> _Inbox:
     """Return the inbox after a message was accepted. Other messages with the same number are then ignored."""
     ahead, believed = inbox.ahead | {number}, inbox.believed
     while believed in ahead:

@@ -57,7 +57,7 @@ class Signed(Message):
     def is_genuine(self, keys: Keys, n: int) -> bool:
         """Return whether all signatures are valid and come from different parties 0..n-1, with party 0 first."""
         if not is_value(self.value) or not all(
-            isinstance(each, Signature) and type(each.signer) is int for each in self.signatures
+            isinstance(link, Signature) and type(link.signer) is int for link in self.signatures
         ):
             return False
         signers = self.signers
@@ -141,8 +141,9 @@ class Gatherer(Machine):
             return state, ()
         if len(state.held) == self.most or not message.is_genuine(self.seat.keys, self.seat.n):
             return state, ()
+
         # a traitor can sign any number of values, so a party stores no more than its limit
-        return state._replace(waiting=_with(state.waiting, message)[: self.most]), ()
+        return state._replace(waiting=_add_chain(state.waiting, message)[: self.most]), ()
 
     def timeout(self, state: _State, name: Any) -> Step:
         """End round r: accept chains of r signatures, sign and pass them on, and decide after the last round."""
@@ -154,6 +155,7 @@ class Gatherer(Machine):
             audience = self.audience(order)
             if now < self.rounds and audience:
                 effects.append(Send(audience, order.by(seat.node, seat.keys)))
+
         held = tuple(sorted(held))
         if len(state.held) < 2 <= len(held):
             effects.append(Accuse(0, f"it signed {held[0]} and {held[1]}"))
@@ -161,18 +163,19 @@ class Gatherer(Machine):
             effects.append(Timer(now + 1, 1))
         else:
             effects.append(Decide(held[0] if len(held) == 1 else 0, now))
+
         waiting = tuple(order for order in state.waiting if len(order.signatures) > now)
         return _State(now, held, waiting), tuple(effects)
 
 
-def _with(waiting: tuple[Signed, ...], order: Signed) -> tuple[Signed, ...]:
+def _add_chain(waiting: tuple[Signed, ...], order: Signed) -> tuple[Signed, ...]:
     """Add a chain.
 
     Keep only one chain for each value (see `Gatherer`), and sort the chains by length and value.
     """
     first = min(
-        (order, *(each for each in waiting if each.value == order.value)),
-        key=lambda each: (len(each.signatures), each.signers),
+        (order, *(chain for chain in waiting if chain.value == order.value)),
+        key=lambda chain: (len(chain.signatures), chain.signers),
     )
-    others = (each for each in waiting if each.value != order.value)
-    return tuple(sorted((first, *others), key=lambda each: (len(each.signatures), each.value)))
+    others = (chain for chain in waiting if chain.value != order.value)
+    return tuple(sorted((first, *others), key=lambda chain: (len(chain.signatures), chain.value)))

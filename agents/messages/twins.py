@@ -72,24 +72,24 @@ class Twins(Puppet):
 
     def is_stopped(self, state: tuple[State, ...]) -> bool:
         """Return whether all copies have stopped."""
-        return all(copy.is_stopped(each) for copy, each in zip(self.copies, state, strict=True))
+        return all(copy.is_stopped(copy_state) for copy, copy_state in zip(self.copies, state, strict=True))
 
     def start(self) -> Step:
         """Start all copies."""
-        return self._gathered([copy.start() for copy in self.copies])
+        return self._merge_steps([copy.start() for copy in self.copies])
 
     def take_over(self, state: State, effects: Sequence[Effect], kept: Any = None) -> Step:
         """Let all copies continue from the state of an honest machine.
 
         If the honest machine has only just started, start all copies from the beginning.
         """
-        if (state, tuple(effects)) == _frozen(self.honest.start()):
+        if (state, tuple(effects)) == _freeze_step(self.honest.start()):
             return self.start()
-        return self._gathered([taken_over(copy, state, effects, kept) for copy in self.copies])
+        return self._merge_steps([taken_over(copy, state, effects, kept) for copy in self.copies])
 
     def recover(self, kept: Any) -> Step:
         """Restart all copies without persisted data, because the copies persist nothing."""
-        return self._gathered([copy.recover(None) for copy in self.copies])
+        return self._merge_steps([copy.recover(None) for copy in self.copies])
 
     def receive(self, state: tuple[State, ...], sender: int, message: Message) -> Step:
         """Pass a message to every copy that should hear it.
@@ -100,49 +100,58 @@ class Twins(Puppet):
         if isinstance(message, _Aside):
             if sender not in self.allies:
                 return state, ()
-            return self._only(
+            return self._update_copy(
                 state,
                 message.side,
                 self.copies[message.side].receive(state[message.side], sender, message.message),
             )
-        asked = sender in self.seat.kinds[1]
-        return self._gathered(
+
+        _, clients = self.seat.kinds
+        is_from_client = sender in clients
+        return self._merge_steps(
             [
-                (each, ()) if asked and sender not in audience else copy.receive(each, sender, message)
-                for copy, each, audience in zip(self.copies, state, self.audiences, strict=True)
+                (copy_state, ())
+                if is_from_client and sender not in audience
+                else copy.receive(copy_state, sender, message)
+                for copy, copy_state, audience in zip(self.copies, state, self.audiences, strict=True)
             ]
         )
 
     def timeout(self, state: tuple[State, ...], name: Any) -> Step:
         """Pass an expired timer to the copy that set it, or to all copies if it was set before they existed."""
         if not isinstance(name, _Of):
-            return self._gathered(
-                [copy.timeout(each, name) for copy, each in zip(self.copies, state, strict=True)]
+            return self._merge_steps(
+                [copy.timeout(copy_state, name) for copy, copy_state in zip(self.copies, state, strict=True)]
             )
-        return self._only(state, name.side, self.copies[name.side].timeout(state[name.side], name.key))
+        return self._update_copy(state, name.side, self.copies[name.side].timeout(state[name.side], name.key))
 
     def flip(self, state: tuple[State, ...], key: Any, value: object) -> Step:
         """Pass the result of a coin flip to the copy that asked for it, or to all copies if no copy did."""
         if not isinstance(key, _Of):
-            return self._gathered(
-                [copy.flip(each, key, value) for copy, each in zip(self.copies, state, strict=True)]
+            return self._merge_steps(
+                [
+                    copy.flip(copy_state, key, value)
+                    for copy, copy_state in zip(self.copies, state, strict=True)
+                ]
             )
-        return self._only(state, key.side, self.copies[key.side].flip(state[key.side], key.key, value))
+        return self._update_copy(state, key.side, self.copies[key.side].flip(state[key.side], key.key, value))
 
     def honest_copies(self) -> tuple[HonestCopy, ...] | None:
         """Return both copies."""
         copies = zip(self.copies, self.audiences, strict=True)
         return self.alone(*(HonestCopy(copy.seat.value, audience, self.allies) for copy, audience in copies))
 
-    def _gathered(self, steps: Sequence[Step]) -> Step:
-        effects = [each for side, (_, some) in enumerate(steps) for each in self._from(side, some)]
+    def _merge_steps(self, steps: Sequence[Step]) -> Step:
+        effects = [
+            effect for side, (_, some) in enumerate(steps) for effect in self._restrict_effects(side, some)
+        ]
         return tuple(state for state, _ in steps), tuple(effects)
 
-    def _only(self, state: tuple[State, ...], side: int, step: Step) -> Step:
+    def _update_copy(self, state: tuple[State, ...], side: int, step: Step) -> Step:
         after, effects = step
-        return (*state[:side], after, *state[side + 1 :]), tuple(self._from(side, effects))
+        return (*state[:side], after, *state[side + 1 :]), tuple(self._restrict_effects(side, effects))
 
-    def _from(self, side: int, effects: Sequence[Effect]) -> Sequence[Effect]:
+    def _restrict_effects(self, side: int, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Return the effects of a copy, restricted to its audience."""
         rewritten: list[Effect] = []
         for effect in effects:
@@ -164,6 +173,6 @@ class Twins(Puppet):
         return rewritten
 
 
-def _frozen(step: Step) -> Step:
+def _freeze_step(step: Step) -> Step:
     state, effects = step
     return state, tuple(effects)

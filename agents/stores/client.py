@@ -103,7 +103,7 @@ class Caller(Machine):
             return self.fresh(), (Timer(DUE, self.seat.gaps[0]),)
         if self.seat.warmup:
             return self.fresh(), (Timer((0, NOT_ASKED), self.seat.warmup),)
-        return self._begun(self.fresh())
+        return self._begin_command(self.fresh())
 
     def recover(self, kept: Any) -> Step:
         """Stop after a crash. The client sends none of its remaining commands."""
@@ -114,10 +114,12 @@ class Caller(Machine):
         if name == DUE:
             state = state._replace(due=state.due + 1)
             later = tuple([Timer(DUE, gap) for gap in self.seat.gaps[state.due : state.due + 1]])
-            return self._begun(state, *later) if state.attempt == NOT_ASKED else (state, later)
+            return self._begin_command(state, *later) if state.attempt == NOT_ASKED else (state, later)
+
+        # timers cannot be cancelled, so those of earlier requests still expire
         if name != (state.turn, state.attempt):
             return state, ()
-        return self._begun(state) if state.attempt == NOT_ASKED else self.again(state)
+        return self._begin_command(state) if state.attempt == NOT_ASKED else self.again(state)
 
     def is_about(self, message: Message, state: Any) -> bool:
         """Return whether a message can be an answer to the current command."""
@@ -133,10 +135,11 @@ class Caller(Machine):
         after = left._replace(turn=left.turn + 1, attempt=NOT_ASKED)
         if self.seat.pause and after.turn < len(self.seat.commands):
             return after, (*before, returned, Timer((after.turn, NOT_ASKED), self.seat.pause))
-        return self._begun(after, *before, returned)
+        return self._begin_command(after, *before, returned)
 
-    def _begun(self, state: Any, *before: Effect) -> Step:
-        if state.turn == (state.due if self.seat.gaps else len(self.seat.commands)):
+    def _begin_command(self, state: Any, *before: Effect) -> Step:
+        available = state.due if self.seat.gaps else len(self.seat.commands)
+        if state.turn == available:
             return state, before
         return self.asked(state._replace(attempt=0), *before, Invoke(self.seat.commands[state.turn]))
 
@@ -186,6 +189,7 @@ class Client(Caller):
         """Send the request to one server, or to all servers."""
         everybody = self.broadcast or (self.matching > 1 and state.attempt > 0)
         to = tuple(range(self.seat.servers)) if everybody else (state.server,)
+
         command = self.seat.commands[state.turn]
         signature = self.seat.keys.sign(self.seat.node, command) if self.signed else None
         again = Timer((state.turn, state.attempt), self.patience)
@@ -201,22 +205,25 @@ class Client(Caller):
         if sender >= self.seat.servers or not self.is_about(message, state):
             return state, ()
         if isinstance(message, Elsewhere):
-            server = message.server
-            if (
-                self.matching > 1
-                or sender != state.server
-                or not _is_server(server, self.seat)
-                or server == sender
-            ):
-                return state, ()
-            return self.asked(state._replace(attempt=state.attempt + 1, server=server))
+            return self._follow_advice(state, sender, message.server)
         if not isinstance(message, Reply) or not is_value(message.value):
             return state, ()
-        replies = (*(each for each in state.replies if each[0] != sender), (sender, message.value))
+
+        # only the latest reply of a server counts, so that a liar cannot vote twice
+        others = [(server, value) for server, value in state.replies if server != sender]
+        replies = (*others, (sender, message.value))
         if sum(value == message.value for _, value in replies) < self.matching:
             return state._replace(replies=replies), ()
-        left = state._replace(server=sender if self.matching == 1 else state.server, replies=())
-        return self.answered(left, message.value)
+
+        next_server = sender if self.matching == 1 else state.server
+        return self.answered(state._replace(server=next_server, replies=()), message.value)
+
+    def _follow_advice(self, state: _State, sender: int, server: int) -> Step:
+        """Ask the recommended server. A client that needs several replies trusts no single server's advice."""
+        is_trusted = self.matching <= 1 and sender == state.server
+        if not is_trusted or not _is_server(server, self.seat) or server == sender:
+            return state, ()
+        return self.asked(state._replace(attempt=state.attempt + 1, server=server))
 
 
 def _is_server(node: Any, seat: Seat) -> bool:

@@ -50,7 +50,7 @@ class OpenLoop(Machine):
 
     def start(self) -> Step:
         """Wait for the time of the first command."""
-        return _State(self.caller.fresh()), self._next(0)
+        return _State(self.caller.fresh()), self._set_due_timer(0)
 
     def recover(self, kept: Any) -> Step:
         """Stop after a crash. The client sends none of its remaining commands."""
@@ -59,10 +59,12 @@ class OpenLoop(Machine):
     def timeout(self, state: _State, name: Any) -> Step:
         """Send the command that is due, or repeat a command that lacks its answer."""
         if name != DUE:
-            return self._passed(state, name[0], lambda call: self.caller.timeout(call, name), late=True)
+            return self._pass_event(state, name[0], lambda call: self.caller.timeout(call, name), late=True)
+
         number = state.due
         if number == len(self.seat.commands):
             return state, ()
+
         # no later command is due for this copy, so it ends after its command
         call = self.caller.fresh()._replace(turn=number, due=number + 1)
         call = self.caller.informed(call, by=state.latest)._replace(attempt=0)
@@ -70,27 +72,29 @@ class OpenLoop(Machine):
         state = state._replace(
             latest=call, due=number + 1, copies=(*state.copies, _Copy(call, state.doublings))
         )
-        return state, (*self._next(number + 1), *_waiting(effects, state.doublings))
+        return state, (*self._set_due_timer(number + 1), *_lengthen_timers(effects, state.doublings))
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
         """Pass an answer to the copy that asked."""
         number = getattr(message, "number", None)
-        return self._passed(state, number, lambda call: self.caller.receive(call, sender, message))
+        return self._pass_event(state, number, lambda call: self.caller.receive(call, sender, message))
 
-    def _next(self, number: int) -> tuple[Timer, ...]:
+    def _set_due_timer(self, number: int) -> tuple[Timer, ...]:
         return tuple([Timer(DUE, gap) for gap in self.seat.gaps[number : number + 1]])
 
-    def _passed(
+    def _pass_event(
         self, state: _State, number: Any, handle: Callable[[Any], Step], *, late: bool = False
     ) -> Step:
         """Let the copy for a command handle an event, and forget the copy when it has its answer."""
         place = next((place for place, copy in enumerate(state.copies) if copy.state.turn == number), None)
         if place is None:
             return state, ()
+
         before = state.copies[place]
         call, effects = handle(self.caller.informed(before.state, by=state.latest))
         if call == before.state:
             return state, effects
+
         copy = _Copy(call, min(before.doublings + late, _DOUBLINGS), before.repeated or late)
         doublings, left = state.doublings, [copy]
         if late:
@@ -99,14 +103,16 @@ class OpenLoop(Machine):
             left = []
             if not copy.repeated:
                 doublings = max(0, copy.doublings - 1)
+
         copies = (*state.copies[:place], *left, *state.copies[place + 1 :])
-        return _State(call, state.due, doublings, copies), _waiting(effects, copy.doublings)
+        return _State(call, state.due, doublings, copies), _lengthen_timers(effects, copy.doublings)
 
 
-def _waiting(effects: Sequence[Effect], doublings: int) -> Sequence[Effect]:
+def _lengthen_timers(effects: Sequence[Effect], doublings: int) -> Sequence[Effect]:
     """Return effects with longer timers."""
     if not doublings:
         return effects
     return [
-        Timer(each.name, each.after * 2**doublings) if isinstance(each, Timer) else each for each in effects
+        Timer(effect.name, effect.after * 2**doublings) if isinstance(effect, Timer) else effect
+        for effect in effects
     ]

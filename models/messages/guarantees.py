@@ -104,22 +104,22 @@ def most_tolerated(scenario: MessageScenario, n: int) -> int:
 
 def routes_needed(scenario: MessageScenario, n: int) -> int:
     """Return the number of disjoint routes that messages need, so that traitors can neither forge nor stop them."""
-    return _routes_against(scenario, int(scenario.tolerated(n)))
+    return _count_routes_against(scenario, int(scenario.tolerated(n)))
 
 
-def _routes_against(scenario: MessageScenario, traitors: int) -> int:
+def _count_routes_against(scenario: MessageScenario, traitors: int) -> int:
     return (2 if may_lie(scenario) else 1) * traitors + 1
 
 
-def _on_routes(scenario: MessageScenario) -> int:
+def _count_traitors_on_routes(scenario: MessageScenario) -> int:
     """Return the number of traitors that the routes must tolerate: the user's `f`, or else those of the scenario."""
     return scenario.f if isinstance(scenario.f, int) else effective_traitors(scenario)
 
 
-def _cut(scenario: MessageScenario, network: Network) -> str:
+def _describe_cut(scenario: MessageScenario, network: Network) -> str:
     """Return why traitors can stop or forge the messages between some honest parties; empty if they cannot."""
-    traitors = _on_routes(scenario)
-    needed = _routes_against(scenario, traitors)
+    traitors = _count_traitors_on_routes(scenario)
+    needed = _count_routes_against(scenario, traitors)
     if not scenario.relay or is_complete(network) or (least := connectivity(network)) >= needed:
         return ""
     return (
@@ -145,7 +145,7 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
         raise InputError(
             f"protocol={protocol}: {_name(scenario)} is not for this model; use one of {fitting}"
         )
-    named = "f" if isinstance(scenario.f, int) else "traitors"  # the parameter that the user should change
+
     parties = scenario.senders(n)
     faulty = effective_traitors(scenario)
     # if there are clients, all servers may fail one after the other, because the clients are honest parties
@@ -156,6 +156,7 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
         raise InputError(
             f"f={f} must be less than the number of nodes, {n} in {network.name}; use f <= {n - 1}"
         )
+
     scenario.channel.among(n, parties).check(parties)
     scenario.scheduler.check(parties)
     if traitors:
@@ -164,6 +165,7 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
         part.assign_parts_to_parties(network.node_labels)
     if acting:
         _check_agents(scenario)
+
     if not scenario.relay and not is_complete(network) and protocol not in acting:
         raise InputError(
             f"{_name(scenario)} needs a complete network, and {network.name} is not complete; use "
@@ -176,11 +178,21 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
         )
     if protocol not in acting:  # this raises an error if the protocol needs too much memory
         protocol.machine(Seat(0, parties, f, inputs[0], servers=n))
+
     # a quorum of more than all parties is a mistake, unless the user insists on it
     is_mistake = (protocol.needed(n, 0) or 0) > n
     if scenario.allow_below_bound and (not is_mistake or "allow_below_bound" in scenario.model_fields_set):
         return
+    _check_bounds(scenario, network, f, unsuited)
+
+
+def _check_bounds(scenario: MessageScenario, network: Network, f: int, unsuited: str) -> None:
+    """Raise InputError if a run is outside the protocol's bounds. `unsuited` is its objection to the inputs, if any."""
+    n, traitors, protocol = network.n, scenario.traitors, scenario.protocol
+    faulty = effective_traitors(scenario)
+    named = "f" if isinstance(scenario.f, int) else "traitors"  # the parameter that the user should change
     on_purpose = "(or allow_below_bound=True to watch it fail)"
+
     if unsuited:
         raise InputError(
             f"initial={scenario.initial}: {_name(scenario)}: {unsuited}; use protocol.spread=... {on_purpose}"
@@ -190,6 +202,7 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
             f"traitors={traitors}, f={f}: {_name(scenario)} is configured to tolerate f traitors; "
             f"use f >= {faulty} {on_purpose}"
         )
+
     if n < protocol.least(f):
         most = max((fewer for fewer in range(f) if protocol.least(fewer) <= n), default=None)
         fewer = f" or {named} <= {most}" if most is not None else ""
@@ -197,13 +210,15 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
             f"{named}={f}, n={n}: {_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}; "
             f"use n >= {protocol.least(f)}{fewer} {on_purpose}"
         )
+
     try:
         protocol.check(n, f)
     except InputError as wrong:
         raise InputError(f"protocol={protocol}: {wrong} {on_purpose}") from None
-    if _cut(scenario, network):
-        f, least = _on_routes(scenario), connectivity(network)
-        needed = _routes_against(scenario, f)
+
+    if _describe_cut(scenario, network):
+        f, least = _count_traitors_on_routes(scenario), connectivity(network)
+        needed = _count_routes_against(scenario, f)
         most = (least - 1) // (2 if may_lie(scenario) else 1)
         fewer = f", or {named} <= {most}" if most >= 0 else ""
         raise InputError(
@@ -216,11 +231,11 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
 def _check_agents(scenario: MessageScenario) -> None:
     """Raise InputError if a conduct cannot work with classes of agents."""
     singles = scenario.conduct.singles if scenario.traitors else ()
-    if any(isinstance(each, Stale) for each in singles):
+    if any(isinstance(single, Stale) for single in singles):
         raise InputError(
             "conduct=stale stops the steps of an agent, so it would only crash it; use conduct=crash"
         )
-    if scenario.conduct.adaptive and any(isinstance(each, Agents) for each in singles):
+    if scenario.conduct.adaptive and any(isinstance(single, Agents) for single in singles):
         raise InputError(
             f"conduct={scenario.conduct}: an agent cannot change its class during a run; remove adaptive"
         )
@@ -230,30 +245,30 @@ def uncovered(scenario: MessageScenario, network: Network, inputs: Sequence[Valu
     """Return the reason why the protocol does not guarantee safety in a run; empty if safety is guaranteed."""
     if isinstance(scenario.protocol, Agents):
         return f"{scenario.protocol} is a class of agents, for which accord knows no proof"
-    if reason := _beyond(scenario, network, inputs):
+    if reason := _find_broken_condition(scenario, network, inputs):
         return reason
     unproven = scenario.protocol.unproven(network.n, _count_assumed_traitors(scenario, network.n))
     return f"{_name(scenario)} is {unproven}" if unproven else ""
 
 
-def _beyond(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
+def _find_broken_condition(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
     """Return the condition of the protocol that a run breaks; empty if it breaks none.
 
     Thresholds that the user can weaken, such as the size of a quorum, are not checked here.
     """
-    protocol, f, traitors = (
-        scenario.protocol,
-        _count_assumed_traitors(scenario, network.n),
-        effective_traitors(scenario),
-    )
+    protocol = scenario.protocol
+    f = _count_assumed_traitors(scenario, network.n)
+    traitors = effective_traitors(scenario)
     if network.n < protocol.least(f):
         return (
             f"{_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}, and n={network.n}"
         )
+
     # a cut can only withhold authenticated messages, which harms the safety of synchronous protocols alone
     is_safe_when_cut = protocol.authenticates and protocol.timing is not Timing.SYNCHRONOUS
-    if not is_safe_when_cut and (reason := _cut(scenario, network)):
+    if not is_safe_when_cut and (reason := _describe_cut(scenario, network)):
         return reason
+
     if traitors > f:
         are = "is" if traitors == 1 else "are"
         return f"{_name(scenario)} is configured to tolerate {_traitors(f)}, and there {are} {traitors}"
@@ -261,6 +276,7 @@ def _beyond(scenario: MessageScenario, network: Network, inputs: Sequence[Value]
         return f"{_name(scenario)} tolerates only {protocol.faults.name.lower()} faults"
     if scenario.liars and scenario.client_conduct.faults > protocol.client_faults:
         return f"{_name(scenario)} tolerates only {protocol.client_faults.name.lower()} faults of clients"
+
     if unsuited := protocol.unsuited(inputs):
         return f"{_name(scenario)}: {unsuited}"
     if protocol.timing is Timing.SYNCHRONOUS:
@@ -295,10 +311,11 @@ def unguaranteed(scenario: MessageScenario, network: Network, inputs: Sequence[V
     Weakened thresholds are ignored, because a run with weakened thresholds must also terminate.
     """
     protocol, row = scenario.protocol, Row.of(scenario.channel.with_network(network))
-    if reason := _beyond(scenario, network, inputs) or _cut(scenario, network):
+    if reason := _find_broken_condition(scenario, network, inputs) or _describe_cut(scenario, network):
         return reason
     if protocol.blocks and scenario.traitors:
         return f"{_name(scenario)} may block if a party fails"
+
     # allowed, because they do not all fail at the same time
     if scenario.traitors > scenario.tolerated(network.n):
         if not scenario.conduct.passes:

@@ -87,7 +87,7 @@ def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator
             setup = scenario.setup_class
             inputs += setup.draw_inputs(scenario, setup.draw_network(scenario, Seed(0)), Seed(0))
         if value not in inputs:
-            nearest = min(sorted({0, 1, *inputs}), key=lambda each: abs(each - value))
+            nearest = min(sorted({0, 1, *inputs}), key=lambda candidate: abs(candidate - value))
             yield (
                 f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
                 f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value"
@@ -177,7 +177,7 @@ def _is_too_late(conduct: Stale | Crash, scenario: MessageScenario) -> bool:
         max_events=_MOST_EVENTS,
     )
     is_cut = simulation.drain(inf)
-    events = [each for each in simulation.trace or () if isinstance(each, Choice)]
+    events = [choice for choice in simulation.trace or () if isinstance(choice, Choice)]
     if is_cut or len(events) < len(simulation.trace or ()):  # the rest of the trace are coin flips
         return False
     begin = conduct.at * scenario.pace
@@ -190,7 +190,7 @@ def _is_too_late(conduct: Stale | Crash, scenario: MessageScenario) -> bool:
         if (
             event.sender == TIMER
             and event.time >= begin
-            and any(isinstance(each, changed) for each in effects)
+            and any(isinstance(effect, changed) for effect in effects)
         ):
             return False
     return True

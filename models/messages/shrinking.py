@@ -74,7 +74,7 @@ def shrink(
             "choose a run that does"
         )
     run = _Run(model, violated or verdict.violated[0], watch)
-    choices = [each for each in whole if not _is_own(each)]
+    choices = [choice for choice in whole if not _is_own(choice)]
     kept = run.violating(choices)
     if kept is None:  # the violation depends on when parties receive their own messages
         run.prompt, choices = False, list(whole)
@@ -88,7 +88,7 @@ def shrink(
         )
     # Start from all choices, because choices after the violation may replace the omitted ones.
     for party in range(run.parties):
-        fewer = [each for each in choices if party not in _parties(each)]
+        fewer = [choice for choice in choices if party not in _parties(choice)]
         if (without := run.violating(fewer)) is not None:
             choices, kept = fewer, without
     for group in _recipient, _sender, _pair, _content:
@@ -134,7 +134,7 @@ def _minimised_by(
     def of_groups(chosen: list[Hashable]) -> list[Hashable] | None:
         nonlocal items
         kept = set(chosen)
-        fewer = attempt([each for each in items if group(each) in kept])
+        fewer = attempt([item for item in items if group(item) in kept])
         if fewer is None:
             return None
         items = fewer
@@ -179,29 +179,29 @@ class _Run:
         return made
 
 
-def _parties(each: Choice | Coin) -> tuple[int, ...]:
-    return (each.node, each.sender) if isinstance(each, Choice) else (each.node,)
+def _parties(choice: Choice | Coin) -> tuple[int, ...]:
+    return (choice.node, choice.sender) if isinstance(choice, Choice) else (choice.node,)
 
 
 # Groups of choices that are left out together: all messages to a party, all messages from a party, all messages from
 # one party to another, and all copies of one message
 
 
-def _recipient(each: Choice | Coin) -> Hashable:
-    return each.node if isinstance(each, Choice) and each.sender >= 0 else None
+def _recipient(choice: Choice | Coin) -> Hashable:
+    return choice.node if isinstance(choice, Choice) and choice.sender >= 0 else None
 
 
-def _sender(each: Choice | Coin) -> Hashable:
-    return each.sender if isinstance(each, Choice) else None
+def _sender(choice: Choice | Coin) -> Hashable:
+    return choice.sender if isinstance(choice, Choice) else None
 
 
-def _pair(each: Choice | Coin) -> Hashable:
-    return each.node, _sender(each)
+def _pair(choice: Choice | Coin) -> Hashable:
+    return choice.node, _sender(choice)
 
 
-def _content(each: Choice | Coin) -> Hashable:
-    return (each.sender, each.what) if isinstance(each, Choice) else (each.node, each.key)
+def _content(choice: Choice | Coin) -> Hashable:
+    return (choice.sender, choice.what) if isinstance(choice, Choice) else (choice.node, choice.key)
 
 
-def _is_own(each: Choice | Coin) -> bool:
-    return isinstance(each, Choice) and each.sender == each.node
+def _is_own(choice: Choice | Coin) -> bool:
+    return isinstance(choice, Choice) and choice.sender == choice.node

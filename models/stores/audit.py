@@ -44,7 +44,7 @@ class Audit:
     --------
     >>> from accord.models import Disks
     >>> model = Disks(traitors=4, conduct="corrupting", rng=1).run()
-    >>> lie = next(each for each in model.audits() if not each.believed)
+    >>> lie = next(audit for audit in model.audits() if not audit.believed)
     >>> lie.told, lie.computed == lie.root, lie.why
     ('block 61 = 1', False, 'leads to another root')
     """

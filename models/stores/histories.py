@@ -183,6 +183,6 @@ class Finding(Judgement):
 def by_key(history: Iterable[Operation]) -> dict[Hashable, list[Operation]]:
     """Return the operations of each key, in order of invocation. Keys are in the order of their first operation."""
     keys: dict[Hashable, list[Operation]] = {}
-    for operation in sorted(history, key=lambda each: each.invoked):
+    for operation in sorted(history, key=lambda entry: entry.invoked):
         keys.setdefault(operation.key, []).append(operation)
     return keys

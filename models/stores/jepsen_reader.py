@@ -52,7 +52,7 @@ def read_history(path: Path | str, *, keyed: bool = False) -> list[Operation]:
             f"{file}: there is nothing to check, because no operation took effect in the {len(events)} events; record "
             "the reads and writes of the clients"
         )
-    times = [each["time"] for each in events if isinstance(each.get("time"), int | float)]
+    times = [event["time"] for event in events if isinstance(event.get("time"), int | float)]
     if "index" not in events[0] and any(later < earlier for earlier, later in pairwise(times)):
         _LOG.warning(
             "%s: the events are not in the order of their times; their order in the file counts", file
@@ -156,7 +156,7 @@ def operations(events: Sequence[Any], *, keyed: bool = False) -> list[Operation]
             last = _step(number, event, keyed) if kind == "ok" else None
             found.append(_operation(process, clients[process], first, last))
     found += [_operation(process, clients[process], first, None) for process, first in open_.items()]
-    return sorted(found, key=lambda each: each.invoked)
+    return sorted(found, key=lambda operation: operation.invoked)
 
 
 class _Step(NamedTuple):
@@ -195,10 +195,10 @@ def _process(number: int, event: Any) -> int | str:
 def _clients(processes: Iterable[int | str]) -> dict[int | str, int]:
     """Return the number of each client. Clients with names get the numbers that follow those of all others."""
     distinct = dict.fromkeys(processes)
-    spare = 1 + max((each for each in distinct if isinstance(each, int)), default=-1)
-    named = (each for each in distinct if isinstance(each, str))
-    return {each: each for each in distinct if isinstance(each, int)} | {
-        each: number for number, each in enumerate(named, spare)
+    spare = 1 + max((process for process in distinct if isinstance(process, int)), default=-1)
+    named = (process for process in distinct if isinstance(process, str))
+    return {process: process for process in distinct if isinstance(process, int)} | {
+        process: number for number, process in enumerate(named, spare)
     }
 
 
@@ -273,9 +273,9 @@ def _pair(number: int, value: Any, meaning: str) -> tuple[Any, Any]:
 
 def _hashable(number: int, value: Any) -> Hashable:
     if isinstance(value, list):
-        return tuple(_hashable(number, each) for each in value)
+        return tuple(_hashable(number, item) for item in value)
     if isinstance(value, Mapping):
-        return tuple(sorted(((key, _hashable(number, each)) for key, each in value.items()), key=repr))
+        return tuple(sorted(((key, _hashable(number, item)) for key, item in value.items()), key=repr))
     if value != value:  # a read of NaN would never equal a write of NaN
         raise InputError(f"event {number}: NaN is not a valid value; write null")
     return value  # type: ignore[no-any-return]

@@ -72,19 +72,21 @@ def linearizable(history: Iterable[Operation], initial: Hashable = None, budget:
     spent: list[Hashable] = []
     tested = False
     for key, operations in by_key(history).items():
-        tested = tested or any(each.returned is not None and each.sees for each in operations)
+        tested = tested or any(operation.returned is not None and operation.sees for operation in operations)
         status = _Register(operations, initial).search(budget)
         if status is Status.INCONCLUSIVE:
             spent.append(key)
         elif status is Status.VIOLATED:
-            violated.append(_first_offence(operations, initial, budget))
+            violated.append(_find_first_violation(operations, initial, budget))
+
     if violated:
         time, until = min(violated, key=itemgetter(0))
-        window = _window(until, initial, budget)
+        window = _minimise_evidence(until, initial, budget)
         text = "; ".join(operation.describe() for operation in window)
-        clients = tuple(dict.fromkeys(each.client for each in window))
+        clients = tuple(dict.fromkeys(operation.client for operation in window))
         reason = f"no order of the operations explains this: {text}"
         return Finding(Status.VIOLATED, ceil(time), clients, reason, operations=window)
+
     if spent:
         keys = ", ".join(map(str, spent))
         return Finding(
@@ -94,7 +96,7 @@ def linearizable(history: Iterable[Operation], initial: Hashable = None, budget:
     return Finding(Status.HELD, vacuous=not tested)
 
 
-class _Way(NamedTuple):
+class _Prefix(NamedTuple):
     """A partial linearization: its operations, and the value of the key after them.
 
     The operations that returned are sorted by invocation. The partial linearization contains the first `low` of them.
@@ -107,15 +109,15 @@ class _Way(NamedTuple):
     open: int
     value: Hashable
 
-    def done(self, index: int) -> bool:
+    def has_operation(self, index: int) -> bool:
         return index < self.low or bool(self.beyond >> (index - self.low) & 1)
 
-    def doing(self, indices: Iterable[int], value: Hashable) -> "_Way":
+    def add_operations(self, indices: Iterable[int], value: Hashable) -> "_Prefix":
         beyond = self.beyond
         for index in indices:
             beyond |= 1 << (index - self.low)
         ready = (~beyond & (beyond + 1)).bit_length() - 1  # number of successive ones at the low end
-        return _Way(self.low + ready, beyond >> ready, self.open, value)
+        return _Prefix(self.low + ready, beyond >> ready, self.open, value)
 
 
 class _Register:
@@ -123,35 +125,43 @@ class _Register:
 
     def __init__(self, operations: Sequence[Operation], initial: Hashable) -> None:
         self.initial = initial
-        self.closed = [each for each in operations if each.returned is not None]
-        self.pending = [each for each in operations if each.returned is None and each.writes]
+        self.completed = [operation for operation in operations if operation.returned is not None]
+        self.pending = [
+            operation for operation in operations if operation.returned is None and operation.writes
+        ]
+
         self.ends: dict[tuple[int, float | None], list[int]] = defaultdict(list)
-        for index, each in enumerate(self.closed):
-            self.ends[each.client, each.returned].append(index)
-        sources = Counter([initial, *(each.value for each in operations if each.writes)])
-        self.seers: dict[Hashable, list[int]] = {value: [] for value, times in sources.items() if times == 1}
-        for index, each in enumerate(self.closed):
-            if each.sees and not each.failed and each.saw in self.seers:
-                self.seers[each.saw].append(index)
+        for index, operation in enumerate(self.completed):
+            self.ends[operation.client, operation.returned].append(index)
+
+        # a value that is written only once cannot return, so all its readers must come before the next write
+        sources = Counter([initial, *(operation.value for operation in operations if operation.writes)])
+        self.readers: dict[Hashable, list[int]] = {
+            value: [] for value, times in sources.items() if times == 1
+        }
+        for index, operation in enumerate(self.completed):
+            if operation.sees and not operation.failed and operation.saw in self.readers:
+                self.readers[operation.saw].append(index)
 
     def search(self, budget: int) -> Status:
         """Search for an order. The result is inconclusive if the budget is not enough."""
-        seen: set[_Way] = set()
-        stack = [_Way(0, 0, 0, self.initial)]
+        seen: set[_Prefix] = set()
+        stack = [_Prefix(0, 0, 0, self.initial)]
         while stack:
-            way = stack.pop()
-            if way in seen:
+            prefix = stack.pop()
+            if prefix in seen:
                 continue
             if len(seen) == budget:
                 return Status.INCONCLUSIVE
-            seen.add(way)
-            way, free, deadline = self._advanced(way)
-            if way.low == len(self.closed):
+            seen.add(prefix)
+
+            prefix, free, deadline = self._add_idle_operations(prefix)
+            if prefix.low == len(self.completed):
                 return Status.HELD
-            stack.extend(reversed([*self._next(way, free, deadline)]))
+            stack.extend(reversed([*self._extend_prefix(prefix, free, deadline)]))
         return Status.VIOLATED
 
-    def _advanced(self, way: _Way) -> tuple[_Way, list[int], float]:
+    def _add_idle_operations(self, prefix: _Prefix) -> tuple[_Prefix, list[int], float]:
         """Add all possible next operations that change nothing.
 
         Return the new partial linearization, the other possible next operations, and the earliest return of a remaining
@@ -161,84 +171,97 @@ class _Register:
             free: list[int] = []
             idle: list[int] = []
             deadline = inf
-            rest = ~way.beyond
+            rest = ~prefix.beyond  # a bit for each remaining operation; `rest & -rest` is the lowest one
             while True:
-                index = way.low + (rest & -rest).bit_length() - 1
-                if index >= len(self.closed) or self.closed[index].invoked > deadline:
+                index = prefix.low + (rest & -rest).bit_length() - 1
+                if index >= len(self.completed) or self.completed[index].invoked > deadline:
                     break
-                each = self.closed[index]
-                deadline = min(deadline, each.returned)  # type: ignore[type-var,assignment]
-                if self._is_turn(each, way):
-                    (idle if _changes_nothing(each, way.value) else free).append(index)
+                operation = self.completed[index]
+                deadline = min(deadline, operation.returned)  # type: ignore[type-var,assignment]
+                if self._is_turn(operation, prefix):
+                    (idle if _changes_nothing(operation, prefix.value) else free).append(index)
                 rest &= rest - 1
             if not idle:
-                return way, free, deadline
-            way = way.doing(idle, way.value)
+                return prefix, free, deadline
+            prefix = prefix.add_operations(idle, prefix.value)
 
-    def _is_turn(self, each: Operation, way: _Way) -> bool:
+    def _is_turn(self, operation: Operation, prefix: _Prefix) -> bool:
         """Return whether the same client's previous operation allows this operation to be next.
 
         If the previous operation returned exactly at the time of this invocation, it must have been added before.
         """
-        return all(map(way.done, self.ends.get((each.client, each.invoked), ())))
+        return all(map(prefix.has_operation, self.ends.get((operation.client, operation.invoked), ())))
 
-    def _next(self, way: _Way, free: Iterable[int], deadline: float) -> Iterator[_Way]:
+    def _extend_prefix(self, prefix: _Prefix, free: Iterable[int], deadline: float) -> Iterator[_Prefix]:
         """Yield all partial linearizations with one more operation that may change the value."""
-        blind = [index for index in self.seers.get(way.value, ()) if not way.done(index)]
+        waiting_readers = [
+            index for index in self.readers.get(prefix.value, ()) if not prefix.has_operation(index)
+        ]
         for index in free:
-            each = self.closed[index]
-            if each.writes and blind in ([], [index]) and _fits(each, way.value):
-                yield way.doing((index,), each.value)
-        tried = {way.value}
-        for place, each in enumerate(self.pending):
-            if blind or each.invoked > deadline:
+            operation = self.completed[index]
+            if operation.writes and waiting_readers in ([], [index]) and _can_write(operation, prefix.value):
+                yield prefix.add_operations((index,), operation.value)
+
+        tried = {prefix.value}
+        for place, operation in enumerate(self.pending):
+            if waiting_readers or operation.invoked > deadline:
                 break
-            if way.open >> place & 1 or each.value in tried or not _fits(each, way.value):
+            if (
+                prefix.open >> place & 1
+                or operation.value in tried
+                or not _can_write(operation, prefix.value)
+            ):
                 continue
-            if self._is_turn(each, way):
-                tried.add(each.value)
-                yield way._replace(open=way.open | 1 << place, value=each.value)
+            if self._is_turn(operation, prefix):
+                tried.add(operation.value)
+                yield prefix._replace(open=prefix.open | 1 << place, value=operation.value)
 
 
-def _changes_nothing(each: Operation, value: Hashable) -> bool:
-    if each.access is Access.READ:
-        return each.result == value
-    return each.failed and each.expected != value
+def _changes_nothing(operation: Operation, value: Hashable) -> bool:
+    if operation.access is Access.READ:
+        return operation.result == value
+    return operation.failed and operation.expected != value
 
 
-def _fits(each: Operation, value: Hashable) -> bool:
-    return each.access is Access.WRITE or each.expected == value
+def _can_write(operation: Operation, value: Hashable) -> bool:
+    return operation.access is Access.WRITE or operation.expected == value
 
 
-def _first_offence(
+def _find_first_violation(
     operations: Sequence[Operation], initial: Hashable, budget: int
 ) -> tuple[float, list[Operation]]:
     """Return the time of the first violation, and the operations up to this time that can prove the violation."""
-    returns = sorted({each.returned for each in operations if each.returned is not None})
+    returns = sorted({operation.returned for operation in operations if operation.returned is not None})
 
     def explained(time: float) -> bool:
         by_then = [
-            each if each.over(time) else replace(each, returned=None)
-            for each in operations
-            if each.invoked <= time
+            operation if operation.over(time) else replace(operation, returned=None)
+            for operation in operations
+            if operation.invoked <= time
         ]
         return _Register(by_then, initial).search(budget) is not Status.VIOLATED
 
     time = returns[bisect_left(returns, True, key=lambda time: not explained(time))]
-    return time, [each for each in operations if each.invoked <= time and (each.writes or each.over(time))]
+    return time, [
+        operation
+        for operation in operations
+        if operation.invoked <= time and (operation.writes or operation.over(time))
+    ]
 
 
-def _window(operations: Sequence[Operation], initial: Hashable, budget: int) -> tuple[Operation, ...]:
+def _minimise_evidence(
+    operations: Sequence[Operation], initial: Hashable, budget: int
+) -> tuple[Operation, ...]:
     """Return a minimal subset of the operations on a key that no order explains."""
 
     def unexplained(some: list[Operation]) -> list[Operation] | None:
-        kept = _closed_under_reading(some, operations)
+        kept = _drop_dependent_operations(some, operations)
         return kept if _Register(kept, initial).search(budget) is Status.VIOLATED else None
 
     return tuple(minimised(operations, unexplained))
 
 
-def _closed_under_reading(some: Iterable[Operation], whole: Iterable[Operation]) -> list[Operation]:
+def _drop_dependent_operations(some: Iterable[Operation], whole: Iterable[Operation]) -> list[Operation]:
     """Remove the operations whose results can depend on a missing write, and return the others.
 
     If an order explains the whole history, it then also explains the remaining operations.
@@ -246,8 +269,12 @@ def _closed_under_reading(some: Iterable[Operation], whole: Iterable[Operation])
     kept = list(some)
     while True:
         kept_ids = set(map(id, kept))
-        gone = {each.value for each in whole if each.writes and id(each) not in kept_ids}
-        left = [each for each in kept if not gone or not (each.failed or (each.sees and each.saw in gone))]
+        gone = {operation.value for operation in whole if operation.writes and id(operation) not in kept_ids}
+        left = [
+            operation
+            for operation in kept
+            if not gone or not (operation.failed or (operation.sees and operation.saw in gone))
+        ]
         if len(left) == len(kept):
             return kept
         kept = left

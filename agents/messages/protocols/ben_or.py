@@ -115,7 +115,7 @@ class BenOr(Protocol):
 
     def phase(self, message: Message) -> int | None:
         """Return the stage of a report or a proposal. Each round has two stages."""
-        return _stage(message)
+        return _find_stage(message)
 
     def renumbered(self, part: Any, rounds: int) -> Any:
         if not isinstance(part, _State):
@@ -173,29 +173,33 @@ class _Machine(Machine):
         return state.stage is None
 
     def start(self) -> Step:
-        return self._reported(1 if self.seat.value == 1 else 0, 1, ())
+        return self._begin_round(1 if self.seat.value == 1 else 0, 1, ())
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
-        stage, now = _stage(message), state.stage
+        stage, now = _find_stage(message), state.stage
         if stage is None or now is None or stage < now:
             return state, ()
+
         said = message.value  # type: ignore[attr-defined]
         if stage == now:
             value, _, heard, early = state
-            return self._onward(_State(value, now, _with(heard, sender, said), early))
+            return self._advance_stages(_State(value, now, _add_message(heard, sender, said), early))
+
         before, heard, after = _split_early_messages(state.early, stage)
-        return state._replace(early=(*before, (stage, _with(heard, sender, said)), *after)), ()
+        return state._replace(early=(*before, (stage, _add_message(heard, sender, said)), *after)), ()
 
     def flip(self, state: _State, key: Any, value: int) -> Step:
         if state.stage is None:
             return state, ()
-        return self._reported(value, state.stage // 2 + 1, state.early)
+        return self._begin_round(value, state.stage // 2 + 1, state.early)
 
-    def _reported(self, value: int, r: int, early: _Early) -> Step:
+    def _begin_round(self, value: int, r: int, early: _Early) -> Step:
         """Begin round r."""
-        return self._onward(_enter_stage(value, 2 * r, early), Send(self.seat.everyone, _Report(r, value)))
+        return self._advance_stages(
+            _enter_stage(value, 2 * r, early), Send(self.seat.everyone, _Report(r, value))
+        )
 
-    def _onward(self, state: _State, *effects: Effect) -> Step:
+    def _advance_stages(self, state: _State, *effects: Effect) -> Step:
         """Continue as long as there are enough messages.
 
         Messages of later stages may have arrived already.
@@ -203,7 +207,9 @@ class _Machine(Machine):
         enough = self.seat.n - self.seat.f
         if state.heard.everybody.bit_count() < enough:
             return state, effects
-        everyone, done = self.seat.everyone, list(effects)
+
+        everyone = self.seat.everyone
+        done = list(effects)
         while state.stage is not None and state.heard.everybody.bit_count() >= enough:
             value, votes = state.heard.favourite
             r, proposals = divmod(state.stage, 2)
@@ -211,6 +217,7 @@ class _Machine(Machine):
                 done.append(Send(everyone, _Proposal(r, value if votes >= self.propose else None)))
                 state = _enter_stage(state.value, 2 * r + 1, state.early)
             elif votes >= self.decide:
+                # the party stops, so it sends now what the others need from it in the next round
                 last = Send(everyone, _Report(r + 1, value)), Send(everyone, _Proposal(r + 1, value))
                 return _State(value, None), (*done, Decide(value, r), *last)
             elif votes >= self.adopt:
@@ -242,7 +249,7 @@ def _split_early_messages(early: _Early, stage: int) -> tuple[_Early, _Heard, _E
     return early[:at], _Heard(), early[at:]
 
 
-def _stage(message: Message) -> int | None:
+def _find_stage(message: Message) -> int | None:
     """Return the stage of a message, or None if it is invalid."""
     proposals = isinstance(message, _Proposal)
     if not (proposals or isinstance(message, _Report)) or not isinstance(message.round, int):  # type: ignore[attr-defined]
@@ -252,9 +259,10 @@ def _stage(message: Message) -> int | None:
     return None
 
 
-def _with(heard: _Heard, sender: int, value: Value | None) -> _Heard:
+def _add_message(heard: _Heard, sender: int, value: Value | None) -> _Heard:
     """Add a party's message to those of a stage. Only the first message of each party counts."""
-    bit, (everybody, zeros, ones) = 1 << sender, heard
+    everybody, zeros, ones = heard
+    bit = 1 << sender
     if everybody & bit:
         return heard
     if value is None:

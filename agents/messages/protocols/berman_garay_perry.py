@@ -119,7 +119,7 @@ class _Machine(Lockstep):
 
     def hears(self, memory: Memory, r: int, heard: Values) -> Memory:
         value, proposals = memory
-        zeros, ones, _ = counts = [(heard == each).sum(axis=0) for each in (0, 1, _UNDECIDED)]
+        zeros, ones, _ = counts = [(heard == option).sum(axis=0) for option in (0, 1, _UNDECIDED)]
         if r % 3 == 1:
             proposal = np.where(ones >= self.support, 1, np.where(zeros >= self.support, 0, _UNDECIDED))
             return proposal, np.zeros_like(proposal)

@@ -123,35 +123,39 @@ class _Machine(Machine):
         return state.echoed and state.readied and state.delivered
 
     def start(self) -> Step:
-        first = _State(False, False, False, (), ())
+        first = _State(echoed=False, readied=False, delivered=False, echoes=(), readies=())
         seat = self.seat
         return first, (Send(seat.everyone, _Initial(seat.value)),) if seat.node == 0 else ()
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
         everyone = self.seat.everyone
         if isinstance(message, _Echo):
-            echoes, votes = _with_vote(state.echoes, message.value, sender)
+            echoes, votes = _add_vote(state.echoes, message.value, sender)
             echoed, readied, delivered, _, readies = state
             if votes >= self.echo and not readied:
-                return _State(echoed, True, delivered, echoes, readies), (
-                    Send(everyone, _Ready(message.value)),
-                )
+                ready = Send(everyone, _Ready(message.value))
+                return _State(echoed, True, delivered, echoes, readies), (ready,)
             return _State(echoed, readied, delivered, echoes, readies), ()
+
         if isinstance(message, _Ready):
-            readies, votes = _with_vote(state.readies, message.value, sender)
+            readies, votes = _add_vote(state.readies, message.value, sender)
             echoed, readied, delivered, echoes, _ = state
             effects: tuple[Effect, ...] = ()
             if votes >= self.amplify and not readied:
-                readied, effects = True, (Send(everyone, _Ready(message.value)),)
+                # with the usual threshold, one of these parties is honest, so it is safe to join them
+                readied = True
+                effects = (Send(everyone, _Ready(message.value)),)
             if votes >= self.deliver and not delivered:
-                delivered, effects = True, (*effects, Decide(message.value))
+                delivered = True
+                effects = (*effects, Decide(message.value))
             return _State(echoed, readied, delivered, echoes, readies), effects
+
         if isinstance(message, _Initial) and sender == 0 and not state.echoed and is_value(message.value):
             return state._replace(echoed=True), (Send(everyone, _Echo(message.value)),)
         return state, ()
 
 
-def _with_vote(votes: _Votes, value: Value, voter: int) -> tuple[_Votes, int]:
+def _add_vote(votes: _Votes, value: Value, voter: int) -> tuple[_Votes, int]:
     """Add a vote.
 
     Return all votes, and the number of votes for the same value. Repeated and invalid votes do not count.
@@ -161,5 +165,6 @@ def _with_vote(votes: _Votes, value: Value, voter: int) -> tuple[_Votes, int]:
         if known == value:
             voters |= bit
             return (*votes[:place], (value, voters), *votes[place + 1 :]), voters.bit_count()
+
     # sorted, so that the state does not depend on the order of the votes, and the explorer visits fewer states
     return (tuple(sorted((*votes, (value, bit)))), 1) if is_value(value) else (votes, 0)

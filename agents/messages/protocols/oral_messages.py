@@ -155,14 +155,14 @@ class _Machine(Machine):
         place = self._tree.places.get((*message.path, sender))
         if place is None:
             return state, ()
-        return _State(state.round, _with(state.heard, message.value, 1 << place)), ()
+        return _State(state.round, _add_value(state.heard, message.value, 1 << place)), ()
 
     def timeout(self, state: _State, name: Any) -> Step:
         now = state.round + 1
         values = self._values_by_path(state.heard)
         if now <= self.m:
-            return state._replace(round=now), (*self._reports(values, now), Timer(now + 1, 1))
-        value = self.seat.value if self.seat.node == 0 else self._verdict(values, (0,))
+            return state._replace(round=now), (*self._send_reports(values, now), Timer(now + 1, 1))
+        value = self.seat.value if self.seat.node == 0 else self._resolve_path(values, (0,))
         return _State(now, ()), (Decide(value, now),)
 
     @property
@@ -178,7 +178,7 @@ class _Machine(Machine):
                     values[place] = value
         return values
 
-    def _reports(self, values: list[Value], now: int) -> list[Effect]:
+    def _send_reports(self, values: list[Value], now: int) -> list[Effect]:
         """Return the messages that pass on the values of the round that has just ended."""
         tree, node = self._tree, self.seat.node
         if now > len(tree.levels):
@@ -191,20 +191,22 @@ class _Machine(Machine):
                 reports.append(Send(others, _Order(values[tree.places[path]], path)))
         return reports
 
-    def _verdict(self, values: list[Value], path: _Path) -> Value:
+    def _resolve_path(self, values: list[Value], path: _Path) -> Value:
         """Return the majority of several values: the order that came on a path, and what the others report about it."""
         own = values[self._tree.places[path]]
         if len(path) > self.m:
             return own
-        reports = [self._verdict(values, (*path, other)) for other in self.seat.others if other not in path]
-        return _majority([own, *reports])
+        reports = [
+            self._resolve_path(values, (*path, other)) for other in self.seat.others if other not in path
+        ]
+        return _find_majority([own, *reports])
 
     # Many runs at once --------------------------------------------------------------------------
 
     @property
     def load(self) -> int:
         """Number of entries that one run of a batch adds to the largest array."""
-        return 2 * self.seat.n * len(_branches(self.seat.n, self.m)[-1].last)
+        return 2 * self.seat.n * len(_build_levels(self.seat.n, self.m)[-1].last)
 
     def play(self, batch: Batch) -> None:
         """Simulate all runs of a batch. Each level of the tree is an array (runs, copies, paths)."""
@@ -215,8 +217,10 @@ class _Machine(Machine):
         default = int(np.searchsorted(values, 0.0))
         ranks = [np.searchsorted(values, batch.told(np.full_like(batch.inputs, value))) for value in values]
         reported = np.stack(ranks, axis=2).astype(np.int8)  # last axis: the rank of the copy's honest value
+
+        # down the tree: in each round, the parties report what they heard in the round before
         received = [np.searchsorted(values, batch.inputs)[..., None].astype(np.int8)]
-        tree = _branches(n, self.m)
+        tree = _build_levels(n, self.m)
         party = np.arange(batch.copies) % n
         for level, (parent, last, _) in enumerate(tree, 1):
             heard = np.full((batch.runs, batch.copies, len(last)), default, dtype=np.int8)
@@ -228,14 +232,18 @@ class _Machine(Machine):
                 claims = np.take_along_axis(claims, np.maximum(hearers // n, 0), axis=1)
                 heard[..., paths] = np.where(hearers >= 0, claims, default)
             received.append(heard)
+
             # for each speaker and listener, the number of paths of the previous round that contain neither of them
             speak, listen = (party == 0, True) if level == 1 else (party > 0, np.arange(n) > 0)
             reports = perm(n - 3, level - 2) if 1 < level < n else int(level == 1)
             batch.count(reports * (speak[:, None] & listen), 1 + 8 * level)
             batch.pass_round()
+
+        # up the tree: the verdict on a path is the majority of its own value and the verdicts on its extensions
         verdict = received.pop()
         for level in range(self.m, 0, -1):
-            own, place = received.pop(), tree[level][2][party]
+            own = received.pop()
+            place = tree[level].place[party]
             reported = verdict.reshape(*own.shape, n - level)
             to_itself = np.take_along_axis(reported, np.maximum(place, 0)[None, ..., None], axis=3)[..., 0]
             verdict = np.full_like(own, default)
@@ -243,6 +251,7 @@ class _Machine(Machine):
                 votes = (reported == code).sum(axis=3, dtype=np.int16) + (own == code)
                 votes -= (to_itself == code) & (place >= 0)
                 verdict[2 * votes > n - level] = code
+
         decisions = values[verdict[..., 0]]
         decisions[:, ::n] = batch.inputs[:, ::n]  # the general obeys its own order
         batch.decide(decisions)
@@ -258,7 +267,7 @@ class _Level(NamedTuple):
 
 
 @lru_cache(maxsize=4)
-def _branches(n: int, m: int) -> tuple[_Level, ...]:
+def _build_levels(n: int, m: int) -> tuple[_Level, ...]:
     levels = []
     paths = np.zeros((1, 0), dtype=np.intp)
     for level in range(m + 1):
@@ -277,22 +286,22 @@ def _is_sound(order: _Order) -> bool:
     return is_value(order.value) and isinstance(path, tuple) and all(type(node) is int for node in path)
 
 
-def _with(heard: _Heard, value: Value, bit: int) -> _Heard:
+def _add_value(heard: _Heard, value: Value, bit: int) -> _Heard:
     """Add a value that came on a path. Of two values on one path only the smaller one counts."""
     for at, (known, places) in enumerate(heard):
         if known <= value and places & bit:
             return heard
         if known == value:
-            return (*heard[:at], (known, places | bit), *_without(heard[at + 1 :], bit))
+            return (*heard[:at], (known, places | bit), *_remove_path(heard[at + 1 :], bit))
         if known > value:
-            return (*heard[:at], (value, bit), *_without(heard[at:], bit))
+            return (*heard[:at], (value, bit), *_remove_path(heard[at:], bit))
     return (*heard, (value, bit))
 
 
-def _without(heard: _Heard, bit: int) -> _Heard:
+def _remove_path(heard: _Heard, bit: int) -> _Heard:
     return tuple((known, places & ~bit) for known, places in heard if places != bit)
 
 
-def _majority(votes: list[Value]) -> Value:
+def _find_majority(votes: list[Value]) -> Value:
     middle = sorted(votes)[len(votes) // 2]  # a majority value is always in the middle
     return middle if 2 * votes.count(middle) > len(votes) else 0

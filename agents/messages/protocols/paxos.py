@@ -168,10 +168,10 @@ class _Machine(Machine):
         if kept.decided:
             return state, ()
         if kept.opened < 0 and self.seat.node == 0:
-            return self._opened(state, 0)
-        return state, (self._turn(kept.opened),)
+            return self._open_ballot(state, 0)
+        return state, (self._set_ballot_timer(kept.opened),)
 
-    def _turn(self, opened: int) -> Timer:
+    def _set_ballot_timer(self, opened: int) -> Timer:
         """Return the timer for the party's next ballot.
 
         The timer starts when the party opens its previous ballot, or when the party starts or restarts.
@@ -183,30 +183,34 @@ class _Machine(Machine):
         # of the next n gaps between ballots, the last `node` gaps are in the next cycle, so they are longer
         return Timer(opened + n, self.patience * (cycle * n + node))
 
-    def _opened(self, state: _State, ballot: int) -> Step:
+    def _open_ballot(self, state: _State, ballot: int) -> Step:
         kept = state.kept._replace(opened=ballot)
         state = state._replace(kept=kept, promises=0, latest=-1, found=None, asked=False)
-        return state, (Persist(kept), Send(self.seat.everyone, _Prepare(ballot)), self._turn(ballot))
+        return state, (
+            Persist(kept),
+            Send(self.seat.everyone, _Prepare(ballot)),
+            self._set_ballot_timer(ballot),
+        )
 
     def timeout(self, state: _State, name: int) -> Step:
         if state.kept.decided or name <= state.kept.opened:
             return state, ()
-        return self._opened(state, name)
+        return self._open_ballot(state, name)
 
     def receive(self, state: _State, sender: int, message: Any) -> Step:
         if not isinstance(getattr(message, "ballot", None), int):
             return state, ()
         if isinstance(message, _Prepare):
-            return self._prepare(state, sender, message)
+            return self._handle_prepare(state, sender, message)
         if isinstance(message, _Promise):
-            return self._promise(state, sender, message)
+            return self._handle_promise(state, sender, message)
         if isinstance(message, _Accept):
-            return self._accept(state, message)
+            return self._handle_accept(state, message)
         if isinstance(message, _Accepted):
-            return self._accepted(state, sender, message)
+            return self._handle_accepted(state, sender, message)
         return state, ()
 
-    def _prepare(self, state: _State, sender: int, message: _Prepare) -> Step:
+    def _handle_prepare(self, state: _State, sender: int, message: _Prepare) -> Step:
         kept, ballot = state.kept, message.ballot
         if ballot <= kept.joined:
             return state, ()
@@ -214,19 +218,22 @@ class _Machine(Machine):
         promise = _Promise(ballot, kept.accepted, kept.value)
         return state._replace(kept=after), (Persist(after), Send((sender,), promise))
 
-    def _promise(self, state: _State, sender: int, message: _Promise) -> Step:
+    def _handle_promise(self, state: _State, sender: int, message: _Promise) -> Step:
         if message.ballot != state.kept.opened or state.asked or not isinstance(message.accepted, int):
             return state, ()
+
         state = state._replace(promises=state.promises | 1 << sender)
         if message.accepted > state.latest:
             state = state._replace(latest=message.accepted, found=message.value)
         if state.promises.bit_count() < self.phase1:
             return state, ()
+
+        # an earlier ballot may have chosen a value; if so, it is the value of the highest ballot in the promises
         value = self.seat.value if state.found is None else state.found
         asked = Send(self.seat.everyone, _Accept(message.ballot, value))
         return state._replace(asked=True), (asked,)
 
-    def _accept(self, state: _State, message: _Accept) -> Step:
+    def _handle_accept(self, state: _State, message: _Accept) -> Step:
         kept, ballot = state.kept, message.ballot
         if ballot < kept.joined or ballot <= kept.accepted or not is_value(message.value):
             return state, ()
@@ -234,14 +241,16 @@ class _Machine(Machine):
         accepted = Send(self.seat.everyone, _Accepted(ballot, message.value))
         return state._replace(kept=after), (Persist(after), accepted)
 
-    def _accepted(self, state: _State, sender: int, message: _Accepted) -> Step:
+    def _handle_accepted(self, state: _State, sender: int, message: _Accepted) -> Step:
         accepted = (message.ballot, message.value)
         if state.kept.decided or message.ballot <= state.heard[sender][0]:
             return state, ()
+
         heard = (*state.heard[:sender], accepted, *state.heard[sender + 1 :])
         state = state._replace(heard=heard)
         if heard.count(accepted) < self.phase2 or not is_value(message.value):
             return state, ()
+
         kept = state.kept._replace(decided=True)
         effects: tuple[Effect, ...] = (Persist(kept), Decide(message.value, message.ballot + 1))
         return state._replace(kept=kept), effects

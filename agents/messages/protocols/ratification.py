@@ -77,7 +77,7 @@ class _Certificate(Message):
         """Return whether a quorum of the parties 0..n-1 has signed the value."""
         if not isinstance(self.signatures, tuple) or len(self.signatures) != quorum:
             return False
-        if not all(_is_vote(each, self.value, keys, n) for each in self.signatures):
+        if not all(_is_vote(signature, self.value, keys, n) for signature in self.signatures):
             return False
         return all(one < other for one, other in zip(self.signers, self.signers[1:], strict=False))
 
@@ -190,7 +190,7 @@ class _Machine(Machine):
         seat = self.seat
         if not _is_vote(vote.signature, seat.value, seat.keys, seat.n):
             return state, ()
-        votes = {each.signer: each for each in (vote.signature, *state.votes)}
+        votes = {signature.signer: signature for signature in (vote.signature, *state.votes)}
         state = state._replace(votes=tuple(votes[signer] for signer in sorted(votes)))
         if len(votes) < self.quorum:
             return state, ()

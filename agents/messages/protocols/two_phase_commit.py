@@ -114,9 +114,9 @@ class _Coordinator(Machine):
     def start(self) -> Step:
         yes = 1 << _COORDINATOR
         if self.seat.value != 1:
-            return self._settled(0, 0)
+            return self._decide_outcome(0, 0)
         if self.seat.n == 1:
-            return self._settled(yes, 1)
+            return self._decide_outcome(yes, 1)
         request = Send(self.seat.others, _Request())
         return (yes, None), (request,) if self.patience is None else (request, Timer("votes", self.patience))
 
@@ -136,16 +136,17 @@ class _Coordinator(Machine):
             return state, (Send((sender,), _Outcome(outcome)),) if isinstance(message, _Inquiry) else ()
         if not isinstance(message, _Vote | _Inquiry):
             return state, ()
+
         if isinstance(message, _Vote) and message.value != 1:
-            return self._settled(yes, 0)
+            return self._decide_outcome(yes, 0)
         yes |= 1 << sender
-        return self._settled(yes, 1) if yes.bit_count() == self.seat.n else ((yes, None), ())
+        return self._decide_outcome(yes, 1) if yes.bit_count() == self.seat.n else ((yes, None), ())
 
     def timeout(self, state: tuple[int, Value | None], name: str) -> Step:
         yes, outcome = state
-        return self._settled(yes, 0) if outcome is None else (state, ())
+        return self._decide_outcome(yes, 0) if outcome is None else (state, ())
 
-    def _settled(self, yes: int, outcome: Value) -> Step:
+    def _decide_outcome(self, yes: int, outcome: Value) -> Step:
         announced = Send(self.seat.others, _Outcome(outcome))
         return (yes, outcome), (Persist(outcome), Decide(outcome), announced)
 
@@ -182,19 +183,20 @@ class _Participant(Machine):
             if state.vote is not None:  # the party was asked before, so the coordinator has restarted
                 return state, (Send((_COORDINATOR,), _Vote(state.vote)),)
             if self.seat.value != 1:
-                after, effects = self._settled(0, 0)
+                after, effects = self._decide_outcome(0, 0)
                 return after, (*effects, Send((_COORDINATOR,), _Vote(0)))
             after = state._replace(vote=1)
             return after, (Persist(after), Send((_COORDINATOR,), _Vote(1)))
+
         if isinstance(message, _Outcome) and state == (1, None) and message.value in (0, 1):
-            return self._settled(1, message.value)
+            return self._decide_outcome(1, message.value)
         if isinstance(message, _Outcome) and state == (None, None) and message.value == 0:
-            return self._settled(0, 0)
+            return self._decide_outcome(0, 0)
         return state, ()
 
     def timeout(self, state: _Ballot, name: str) -> Step:
-        return self._settled(0, 0) if state.vote is None else (state, ())
+        return self._decide_outcome(0, 0) if state.vote is None else (state, ())
 
-    def _settled(self, vote: Value, outcome: Value) -> Step:
+    def _decide_outcome(self, vote: Value, outcome: Value) -> Step:
         after = _Ballot(vote, outcome)
         return after, (Persist(after), Decide(outcome))

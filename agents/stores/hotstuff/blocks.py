@@ -55,7 +55,7 @@ class Block:
         return blake2b(repr((self.view, self.justify, self.requests)).encode(), digest_size=16).digest()
 
     def __str__(self) -> str:
-        return f"{self.justify.view}<-{self.view}: {', '.join(str(each.command) for each in self.requests)}"
+        return f"{self.justify.view}<-{self.view}: {', '.join(str(request.command) for request in self.requests)}"
 
 
 FIRST = Block(0, None)  # type: ignore[arg-type]  # the first block has no parent

@@ -197,7 +197,7 @@ class Notary:
             and len(batch) > 0
             and isinstance(vouched, tuple)
             and len(vouched) == len(batch)
-            and all(self._is_asked(*each) for each in zip(batch, vouched, strict=True))
+            and all(self._is_asked(*signed_command) for signed_command in zip(batch, vouched, strict=True))
             and self.is_signed(
                 proposal.signature, view % self.servers, "prepare", view, proposal.number, digest(batch)
             )
@@ -208,7 +208,7 @@ class Notary:
         return (
             isinstance(batch, tuple)
             and len(batch) <= self.batch
-            and all(self._is_command(each) for each in batch)
+            and all(self._is_command(command) for command in batch)
         )
 
     def is_stable(self, stable: Any) -> bool:
@@ -233,22 +233,22 @@ class Notary:
         if not (signer < self.servers and self.is_stable(stable) and isinstance(prepared, tuple)):
             return False
         last = stable.number
-        for each in prepared:
-            if not (isinstance(each, Prepared) and is_count(each.view, each.number)):
+        for proof in prepared:
+            if not (isinstance(proof, Prepared) and is_count(proof.view, proof.number)):
                 return False
-            if not (each.view < change.view and last < each.number <= stable.number + self.window):
+            if not (proof.view < change.view and last < proof.number <= stable.number + self.window):
                 return False
-            last = each.number
-            if not self._is_prepared(each):
+            last = proof.number
+            if not self._is_prepared(proof):
                 return False
         return self.is_signed(change.signature, signer, "view-change", change.view, stable, prepared)
 
     def beginning(self, changes: Iterable[ViewChange]) -> tuple[Stable, tuple[Batch, ...]]:
         """Return the checkpoint with which a view starts, and the batches for the sequence numbers after it."""
         changes = tuple(changes)
-        stable = max((change.stable for change in changes), key=lambda each: each.number)
+        stable = max((change.stable for change in changes), key=lambda checkpoint: checkpoint.number)
         latest: dict[int, Prepared] = {}
-        for prepared in [each for change in changes for each in change.prepared if self.keep]:
+        for prepared in [proof for change in changes for proof in change.prepared if self.keep]:
             known = latest.get(prepared.number)
             if prepared.number > stable.number and (known is None or prepared.view > known.view):
                 latest[prepared.number] = prepared
@@ -271,7 +271,9 @@ class Notary:
             return False
         if not self.change <= len(changes) <= self.servers:
             return False
-        if not all(any(change is each for each in known) or self.is_change(change) for change in changes):
+        if not all(
+            any(change is checked for checked in known) or self.is_change(change) for change in changes
+        ):
             return False
         signers = {change.signature.signer for change in changes}
         if len(signers) < len(changes) or any(change.view != new.view for change in changes):
@@ -317,7 +319,11 @@ class Notary:
 def _signers(signatures: Iterable[Any]) -> list[int]:
     """Return the different signers. Values that are not signatures are ignored."""
     signers: list[int] = []
-    for each in signatures:
-        if isinstance(each, Signature) and is_count(each.signer) and each.signer not in signers:
-            signers.append(each.signer)
+    for signature in signatures:
+        if (
+            isinstance(signature, Signature)
+            and is_count(signature.signer)
+            and signature.signer not in signers
+        ):
+            signers.append(signature.signer)
     return signers

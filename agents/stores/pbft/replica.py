@@ -39,17 +39,17 @@ class Replica(Phases):
 
     def start(self) -> Step:
         """Wait for requests."""
-        return self._empty, self._leading(0)
+        return self._empty, self._announce_leader(0)
 
     def recover(self, kept: Any) -> Step:
         """Start with an empty state, and ask the other servers for the missed messages."""
-        return self._empty, (*self._leading(0), Send(self._others, Fetch(0, True, 0)))
+        return self._empty, (*self._announce_leader(0), Send(self._others, Fetch(0, True, 0)))
 
     @property
     def _empty(self) -> State:
         return State(store=empty_store(self.seat))
 
-    def _leading(self, view: int) -> tuple[Lead, ...]:
+    def _announce_leader(self, view: int) -> tuple[Lead, ...]:
         """Return the announcement that this server leads a view, if it is the view's primary."""
         return (Lead(view + 1),) if view % self.servers == self.seat.node else ()
 
@@ -62,33 +62,34 @@ class Replica(Phases):
             state.awaited or state.checkpoints or len(state.slots) > state.executed - state.stable.number
         ):
             return state, effects
-        cause = self._cause(state)
-        return (state, effects) if cause is None else self._watch(state, cause, 0, effects)
+
+        cause = self._find_cause_of_wait(state)
+        return (state, effects) if cause is None else self._watch_progress(state, cause, 0, effects)
 
     def heard(self, state: State, sender: int, message: Message) -> Step:
         """Handle a message, but do not start the timer for missing progress."""
-        hears = self._hears.get(type(message))
-        if hears is None or (sender >= self.servers and type(message) is not Request):
+        handle = self._handlers.get(type(message))
+        if handle is None or (sender >= self.servers and type(message) is not Request):
             return state, ()
-        return hears(state, sender, message)
+        return handle(state, sender, message)
 
     @cached_property
-    def _hears(self) -> dict[type[Message], Callable[[State, int, Any], Step]]:
+    def _handlers(self) -> dict[type[Message], Callable[[State, int, Any], Step]]:
         return {
-            Request: self._requested,
-            PrePrepare: self._proposed,
-            Prepare: self._prepare,
-            Commit: self._commit,
-            Checkpoint: self._checkpoint,
-            ViewChange: self._changing,
-            NewView: self._new_view,
-            Fetch: self._fetched,
-            Transfer: self._transferred,
+            Request: self._handle_request,
+            PrePrepare: self._handle_pre_prepare,
+            Prepare: self._handle_prepare,
+            Commit: self._handle_commit,
+            Checkpoint: self._handle_checkpoint,
+            ViewChange: self._handle_view_change,
+            NewView: self._handle_new_view,
+            Fetch: self._handle_fetch,
+            Transfer: self._handle_transfer,
         }
 
     # Checkpoints ------------------------------------------------------------------------------------------
 
-    def _checkpoint(self, state: State, sender: int, message: Checkpoint) -> Step:
+    def _handle_checkpoint(self, state: State, sender: int, message: Checkpoint) -> Step:
         number, name = message.number, message.digest
         if not is_count(number) or number <= state.stable.number or number % self.interval:
             return state, ()
@@ -96,13 +97,14 @@ class Replica(Phases):
             return state, ()
         if not self.notary.is_signed(message.signature, sender, "checkpoint", number, name):
             return state, ()
+
         state = state._replace(checkpoints=voted(state.checkpoints, message))
         state = state.settled(self.notary.commit)
-        return self._propose(state, []) if state.stable.number == number else (state, ())
+        return self._propose_batches(state, []) if state.stable.number == number else (state, ())
 
     # Catching up ------------------------------------------------------------------------------------------
 
-    def _cause(self, state: State) -> Command | int | None:
+    def _find_cause_of_wait(self, state: State) -> Command | int | None:
         """Return the command for which the server waits, or None if it waits for nothing.
 
         This is the first pending command. If no command is pending but batches are in progress, here or at other
@@ -110,19 +112,20 @@ class Replica(Phases):
         """
         if state.awaited:
             return state.awaited[0].command
+
         f, executed = self.seat.f, state.executed
-        if len([each for each in state.checkpoints if each.number > executed]) > f:
+        if len([checkpoint for checkpoint in state.checkpoints if checkpoint.number > executed]) > f:
             return executed
         for slot in state.slots[executed - state.stable.number :]:
             if slot.view == state.view or len({sender for sender, _ in slot.early}) > f:
                 return executed
         return None
 
-    def _watch(self, state: State, cause: Any, tries: int, effects: Iterable[Effect] = ()) -> Step:
-        timer = Timer(("watch", state.view, cause, tries), self._period(state) / 2)
+    def _watch_progress(self, state: State, cause: Any, tries: int, effects: Iterable[Effect] = ()) -> Step:
+        timer = Timer(("watch", state.view, cause, tries), self._compute_timeout(state) / 2)
         return (state if state.watched else state._replace(watched=True)), (*effects, timer)
 
-    def _period(self, state: State) -> float:
+    def _compute_timeout(self, state: State) -> float:
         return float(self.patience * 2 ** max(0, state.doubled - 1))
 
     def timeout(self, state: State, name: Any) -> Step:
@@ -131,26 +134,30 @@ class Replica(Phases):
         if view != state.view or state.active is not (kind == "watch"):
             return state, ()
         if kind == "new-view":
-            return self._leave(state, view + 1)
+            return self._leave_view(state, view + 1)
+
         fetch = Send(self._others, Fetch(view, state.active, state.executed))
         if kind == "change":  # the view has not started: send the view change again, because it may be lost
             (times,) = rest
-            mine = tuple(each for each in state.changes if each.signature.signer == self.seat.node)
-            again = Timer(("change", view, min(times + 1, _DOUBLINGS)), self._period(state) * 2**times)
+            mine = tuple(change for change in state.changes if change.signature.signer == self.seat.node)
+            again = Timer(
+                ("change", view, min(times + 1, _DOUBLINGS)), self._compute_timeout(state) * 2**times
+            )
             return state, (Send(self._others, mine[0]), fetch, again)
+
         before, tries = rest
-        cause = self._cause(state)
+        cause = self._find_cause_of_wait(state)
         if cause is None:
             return state._replace(watched=False), ()
         if cause != before:
-            return self._watch(state, cause, 0)
+            return self._watch_progress(state, cause, 0)
         if tries and isinstance(cause, Command):
-            return self._leave(state, view + 1)
+            return self._leave_view(state, view + 1)
         if tries >= _TRIES:
             return state._replace(watched=False), ()
-        return self._watch(state, cause, tries + 1, (fetch,))
+        return self._watch_progress(state, cause, tries + 1, (fetch,))
 
-    def _fetched(self, state: State, sender: int, asked: Fetch) -> Step:
+    def _handle_fetch(self, state: State, sender: int, asked: Fetch) -> Step:
         """Send a server the messages that it may have missed.
 
         These are the message that starts the view or asks for it, the batches up to the last stable checkpoint, the
@@ -158,11 +165,13 @@ class Replica(Phases):
         """
         if not is_count(asked.view, asked.executed) or sender == self.seat.node:
             return state, ()
+
         messages: list[Message] = []
         if state.active and state.began and (asked.view < state.view or not asked.active):
             messages.append(state.began)
         if not state.active and asked.view <= state.view:
-            messages += [each for each in state.changes if each.signature.signer == self.seat.node]
+            messages += [change for change in state.changes if change.signature.signer == self.seat.node]
+
         stable = state.stable
         if asked.executed < stable.number:
             messages.append(Transfer(stable, asked.executed, state.batches[asked.executed : stable.number]))
@@ -184,7 +193,7 @@ class Replica(Phases):
         if slot.commits >> me & 1:
             yield Commit(slot.view, number, slot.digest)
 
-    def _transferred(self, state: State, _: int, message: Transfer) -> Step:
+    def _handle_transfer(self, state: State, _: int, message: Transfer) -> Step:
         """Execute missed batches if a stable checkpoint proves that they are correct."""
         stable, after, batches = message.stable, message.after, message.batches
         if not isinstance(batches, tuple) or not is_count(after) or after > state.executed:
@@ -193,6 +202,7 @@ class Replica(Phases):
             return state, ()
         if len(batches) != stable.number - after:
             return state, ()
+
         batches, name = batches[state.executed - after :], state.digest
         if not self.notary.is_stable(stable) or not all(map(self.notary.is_batch, batches)):
             return state, ()
@@ -200,15 +210,16 @@ class Replica(Phases):
             name = digest((name, batch))
         if name != stable.digest:
             return state, ()
-        state, effects = self._executed(state, batches, answer=False)
+
+        state, effects = self._execute_batches(state, batches, answer=False)
         state = state.let_go(stable)
         # later messages may be missing too
         effects.append(Send(self._others, Fetch(state.view, state.active, state.executed)))
-        return self._propose(state, effects)
+        return self._propose_batches(state, effects)
 
     # Views ------------------------------------------------------------------------------------------------
 
-    def _leave(self, state: State, view: int) -> Step:
+    def _leave_view(self, state: State, view: int) -> Step:
         """Leave the current view, and ask for the given one."""
         prepared = tuple(slot.proof for slot in state.slots if slot.proof is not None)
         signature = self.notary.sign("view-change", view, state.stable, prepared)
@@ -221,74 +232,83 @@ class Replica(Phases):
             doubled=min(state.doubled + 1, _DOUBLINGS),
             watched=False,
         )
-        effects = (Send(self._others, change), Timer(("change", view, 0), self._period(state)))
-        state, more = self._gathered(state)
+
+        effects = (Send(self._others, change), Timer(("change", view, 0), self._compute_timeout(state)))
+        state, more = self._count_view_changes(state)
         return state, (*effects, *more)
 
-    def _changing(self, state: State, _: int, change: ViewChange) -> Step:
+    def _handle_view_change(self, state: State, _: int, change: ViewChange) -> Step:
         if not is_count(change.view) or change.view < state.view + state.active:
             return state, ()
         signature = change.signature
-        if any(each.signature == signature for each in state.changes) or not self.notary.is_change(change):
+        if any(known.signature == signature for known in state.changes) or not self.notary.is_change(change):
             return state, ()
+
         changes = latest(state.changes, change)
         if changes == state.changes:
             return state, ()
-        return self._gathered(state._replace(changes=changes))
+        return self._count_view_changes(state._replace(changes=changes))
 
-    def _gathered(self, state: State) -> Step:
+    def _count_view_changes(self, state: State) -> Step:
         """Act on the view changes that have arrived.
 
         If more than f servers want later views, ask for the earliest of these views. If a quorum wants the current view
         or a later view, wait for the start of the current view. If this server is the primary of the current view, and
         a quorum wants exactly this view, start it.
         """
-        later = sorted(each.view for each in state.changes if each.view > state.view)
+        later = sorted(change.view for change in state.changes if change.view > state.view)
         if len(later) > self.seat.f:
-            return self._leave(state, later[0])
+            return self._leave_view(state, later[0])
+
         # a server that wants a later view has left all earlier views, so it counts here too
         if (
             state.active
-            or len([each for each in state.changes if each.view >= state.view]) < self.notary.change
+            or len([change for change in state.changes if change.view >= state.view]) < self.notary.change
         ):
             return state, ()
-        here = tuple(each for each in state.changes if each.view == state.view)
+
+        here = tuple(change for change in state.changes if change.view == state.view)
         if state.view % self.servers != self.seat.node or len(here) < self.notary.change:
-            return state, (Timer(("new-view", state.view), self._period(state)),)
+            return state, (Timer(("new-view", state.view), self._compute_timeout(state)),)
+
         new = self.notary.begins(state.view, here[: self.notary.change])
-        state, effects = self._enter(state, new)
+        state, effects = self._enter_view(state, new)
         return state, (Send(self._others, new), *effects)
 
-    def _new_view(self, state: State, _: int, new: NewView) -> Step:
+    def _handle_new_view(self, state: State, _: int, new: NewView) -> Step:
         if not is_count(new.view) or new.view < state.view + state.active:
             return state, ()
-        return self._enter(state, new) if self.notary.is_new_view(new, state.changes) else (state, ())
+        return self._enter_view(state, new) if self.notary.is_new_view(new, state.changes) else (state, ())
 
-    def _enter(self, state: State, new: NewView) -> Step:
+    def _enter_view(self, state: State, new: NewView) -> Step:
         """Start a view with the batches that were prepared in earlier views, and prepare them again."""
         view = new.view
         stable, batches = self.notary.beginning(new.changes)
-        effects: list[Effect] = [*self._leading(view)]
+        effects: list[Effect] = [*self._announce_leader(view)]
         state = state._replace(
             view=view,
             active=True,
             floor=stable.number,
             assigned=stable.number + len(batches),
-            changes=tuple(each for each in state.changes if each.view > view),
+            changes=tuple(change for change in state.changes if change.view > view),
             began=new,
             watched=False,
         )
+
         if state.stable.number < stable.number <= state.executed:
             state = state.let_go(stable)
         elif stable.number > state.executed:
             effects.append(Send(self._others, Fetch(view, True, state.executed)))
+
         for number, (batch, signature) in enumerate(
             zip(batches, new.prepares, strict=True), stable.number + 1
         ):
             if state.is_open(view, number, self.notary.window):
                 proposal = PrePrepare(view, number, batch, signature)
-                state, more = self._accept(state, proposal, digest(batch))
+                state, more = self._accept_batch(state, proposal, digest(batch))
                 effects += more
+
+        # handle the messages that arrived before this view began
         low = state.stable.number
         for number in range(low + 1, low + len(state.slots) + 1):
             slot = state.slot(number)
@@ -297,4 +317,4 @@ class Replica(Phases):
                 for sender, message in slot.early:
                     state, more = self.heard(state, sender, message)
                     effects += more
-        return self._propose(state, effects)
+        return self._propose_batches(state, effects)

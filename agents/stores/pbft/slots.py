@@ -85,7 +85,11 @@ class State(NamedTuple):
         The message replaces an earlier message of the same kind from the same sender.
         """
         early = tuple(
-            [each for each in slot.early if each[0] != sender or type(each[1]) is not type(message)]
+            [
+                (node, stored)
+                for node, stored in slot.early
+                if node != sender or type(stored) is not type(message)
+            ]
         )
         return self.with_slot(number, slot._replace(early=(*early, (sender, message))))
 
@@ -95,8 +99,8 @@ class State(NamedTuple):
         A checkpoint is stable if a quorum has signed it, and this server has executed all batches up to it.
         """
         votes: dict[tuple[int, bytes], list[Signature]] = {}
-        for each in self.checkpoints:
-            votes.setdefault((each.number, each.digest), []).append(each.signature)
+        for checkpoint in self.checkpoints:
+            votes.setdefault((checkpoint.number, checkpoint.digest), []).append(checkpoint.signature)
         stable = [
             Stable(number, name, tuple(signatures))
             for (number, name), signatures in votes.items()
@@ -110,7 +114,7 @@ class State(NamedTuple):
         return self._replace(
             slots=self.slots[number - self.stable.number :],
             stable=stable,
-            checkpoints=tuple([each for each in self.checkpoints if each.number > number]),
+            checkpoints=tuple([checkpoint for checkpoint in self.checkpoints if checkpoint.number > number]),
         )
 
 
@@ -120,11 +124,11 @@ def voted(checkpoints: tuple[Checkpoint, ...], vote: Checkpoint) -> tuple[Checkp
     For each server, only the two messages with the highest sequence numbers are stored.
     """
     signer, number = vote.signature.signer, vote.number
-    same = [each for each in checkpoints if each.signature.signer == signer]
-    if any(each.number == number for each in same):
+    same = [checkpoint for checkpoint in checkpoints if checkpoint.signature.signer == signer]
+    if any(checkpoint.number == number for checkpoint in same):
         return checkpoints
-    kept = sorted((*same, vote), key=lambda each: -each.number)[:2]
-    return (*(each for each in checkpoints if each.signature.signer != signer), *kept)
+    kept = sorted((*same, vote), key=lambda checkpoint: -checkpoint.number)[:2]
+    return (*(checkpoint for checkpoint in checkpoints if checkpoint.signature.signer != signer), *kept)
 
 
 def latest(changes: tuple[ViewChange, ...], change: ViewChange) -> tuple[ViewChange, ...]:
@@ -133,7 +137,7 @@ def latest(changes: tuple[ViewChange, ...], change: ViewChange) -> tuple[ViewCha
     For each server, only the change to the latest view is stored.
     """
     signer = change.signature.signer
-    known = {each.signature.signer: each for each in changes}
+    known = {earlier.signature.signer: earlier for earlier in changes}
     if signer not in known or known[signer].view < change.view:
         known[signer] = change
-    return tuple(known[each] for each in sorted(known))
+    return tuple(known[node] for node in sorted(known))

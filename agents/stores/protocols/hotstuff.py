@@ -139,11 +139,15 @@ class HotStuff(Protocol):
             for command in (Command(client, 0, 0, value) for client in signers for value in values)
             if command.client >= servers
         )
-        blocks += [Block(1, CERTAIN, (each,)) for each in requests]
+        blocks += [Block(1, CERTAIN, (request,)) for request in requests]
         return (
             *requests,
             *(Proposal(block) for block in blocks),
-            *(Vote(each.view, each.digest, voted(seat, node, each)) for node in signers for each in blocks),
+            *(
+                Vote(block.view, block.digest, voted(seat, node, block))
+                for node in signers
+                for block in blocks
+            ),
             *(
                 NewView(view, CERTAIN, 1, requests, seat.keys.sign(node, ("new-view", view)))
                 for node in signers

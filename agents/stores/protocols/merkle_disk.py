@@ -255,9 +255,9 @@ class _Server(Machine):
         kept = state[owner - self.servers]
         have = len(kept.writes)
         if version > have + 1:
-            if version <= have + _EARLY and all(each.version != version for each in kept.early):
+            if version <= have + _EARLY and all(queued.version != version for queued in kept.early):
                 early = [*kept.early]
-                insort(early, write, key=lambda each: each.version)
+                insort(early, write, key=lambda queued: queued.version)
                 kept = kept._replace(early=tuple(early))
             return self._heard_of(state, owner, kept, version)
         effects: list[Effect] = []
@@ -267,9 +267,9 @@ class _Server(Machine):
                 if early[0].version == version + len(writes):
                     writes.append(early[0])
                 del early[0]
-            for each in writes:
-                disk = disk.put(each.command.key, as_block(each.command.value) or BLANK)
-                effects.append(Commit(each.version - 1, each.command))
+            for queued in writes:
+                disk = disk.put(queued.command.key, as_block(queued.command.value) or BLANK)
+                effects.append(Commit(queued.version - 1, queued.command))
             kept = kept._replace(
                 disk=disk,
                 writes=kept.writes.and_then(*writes),

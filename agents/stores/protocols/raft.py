@@ -72,11 +72,10 @@ from ..log import Log
 
 __all__ = ["Raft"]
 
-_BATCH = 1000  # greatest number of entries in a message
+_MAX_ENTRIES = 1000  # greatest number of entries in a message
 _TICK = Timer("tick", 1)
-_MAX_TIED_SERVERS = (
-    3  # mean number of servers with the same timeout up to which relayed elections soon succeed
-)
+# mean number of servers with the same timeout up to which relayed elections soon succeed
+_MAX_TIED_SERVERS = 3
 _NARROW_ROUNDS = 1000  # of the network, for which even more servers try the usual timeouts
 
 
@@ -287,9 +286,9 @@ class _Server(Machine):
     def recover(self, kept: _Kept | None) -> Step:
         kept = kept or _Kept(0, None, Log())
         state = _State(kept, _Role.FOLLOWER, None, 0, None, 0, empty_store(self.seat))
-        return state, (self._coin(kept.term), _TICK)
+        return state, (self._draw_timeout(kept.term), _TICK)
 
-    def _coin(self, term: int) -> Flip:
+    def _draw_timeout(self, term: int) -> Flip:
         route = self.seat.longest_route
         splits_votes = route > 1 and self.servers > _MAX_TIED_SERVERS * self.patience
         is_overdue = term * self.patience * route >= _NARROW_ROUNDS
@@ -303,147 +302,162 @@ class _Server(Machine):
         kept, role, leader, quiet, patience, committed, store, votes, sent, match = state
         quiet += 1
         state = _State(kept, role, leader, quiet, patience, committed, store, votes, sent, match)
+
         effects: Sequence[Effect]
         if role is _Role.LEADER:
             if quiet < self.heartbeat:
                 return state, (_TICK,)
-            state, effects = self._replicate(state)
+            state, effects = self._replicate_log(state)
         else:
             if patience is None or quiet < patience:
                 return state, (_TICK,)
-            state, effects = self._ask_first(state) if self.pre_vote else self._start_election(state)
+            state, effects = self._request_pre_votes(state) if self.pre_vote else self._start_election(state)
         return state, (*effects, _TICK)
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
         if sender >= self.servers:
-            return self._requested(state, sender, message) if isinstance(message, Request) else (state, ())
+            return (
+                self._handle_request(state, sender, message) if isinstance(message, Request) else (state, ())
+            )
         if not isinstance(message, _Call) or not message.is_sane:
             return state, ()
         if message.term <= state.kept.term:
-            return self._heard(state, sender, message)
-        state, effects = self._in_term(state, message.term)
-        state, more = self._heard(state, sender, message)
+            return self._handle_call(state, sender, message)
+
+        # a later term makes any server a follower, before it reads the message
+        state, effects = self._enter_term(state, message.term)
+        state, more = self._handle_call(state, sender, message)
         return state, (*effects, *more)
 
-    def _heard(self, state: _State, sender: int, message: _Call) -> Step:
+    def _handle_call(self, state: _State, sender: int, message: _Call) -> Step:
         if isinstance(message, _Append):
-            return self._append(state, sender, message)
+            return self._handle_append(state, sender, message)
         if isinstance(message, _Appended):
-            return self._appended(state, sender, message)
+            return self._handle_append_reply(state, sender, message)
         if isinstance(message, _RequestVote):
-            return self._asked_for_vote(state, sender, message)
+            return self._handle_vote_request(state, sender, message)
         if isinstance(message, _Vote):
-            return self._voted(state, sender, message, _Role.CANDIDATE)
+            return self._count_vote(state, sender, message, _Role.CANDIDATE)
         if isinstance(message, _RequestPreVote):
-            return self._asked_for_pre_vote(state, sender, message)
+            return self._handle_pre_vote_request(state, sender, message)
         if isinstance(message, _PreVote):
-            return self._voted(state, sender, message, _Role.PRE_CANDIDATE)
+            return self._count_vote(state, sender, message, _Role.PRE_CANDIDATE)
         return state, ()
 
     # Elections ----------------------------------------------------------------------------------------------
 
-    def _in_term(self, state: _State, term: int, voted: int | None = None) -> Step:
+    def _enter_term(self, state: _State, term: int, voted: int | None = None) -> Step:
         """Become a follower in a later term, and draw a new election timeout."""
         kept = _Kept(term, voted, state.kept.log)
         state = _State(kept, _Role.FOLLOWER, None, state.quiet, None, state.committed, state.store)
-        return state, (Persist(kept), self._coin(term))
+        return state, (Persist(kept), self._draw_timeout(term))
 
-    def _ask_first(self, state: _State) -> Step:
+    def _request_pre_votes(self, state: _State) -> Step:
         """Become a pre-candidate: ask the other servers whether they would vote for this server."""
         if self.quorum == 1:
             return self._start_election(state)
         log = state.kept.log
         state = state._replace(role=_Role.PRE_CANDIDATE, leader=None, quiet=0, votes=1 << self.seat.node)
-        return state, (Send(self._others, _RequestPreVote(state.kept.term, len(log), _last(log))),)
+        return state, (Send(self._others, _RequestPreVote(state.kept.term, len(log), _get_last_term(log))),)
 
-    def _asked_for_pre_vote(self, state: _State, sender: int, message: _RequestPreVote) -> Step:
-        (term, _, log), leader = state.kept, state.leader
-        ahead = (message.last, message.length) >= (_last(log), len(log))
-        is_led = leader is not None and state.quiet < self.patience
-        granted = message.term == term and ahead and not is_led
+    def _handle_pre_vote_request(self, state: _State, sender: int, message: _RequestPreVote) -> Step:
+        term, _, log = state.kept
+        is_up_to_date = (message.last, message.length) >= (_get_last_term(log), len(log))
+        is_led = state.leader is not None and state.quiet < self.patience
+        granted = message.term == term and is_up_to_date and not is_led
         return state, (Send((sender,), _PreVote(term, granted)),)
 
     def _start_election(self, state: _State) -> Step:
         """Become a candidate in a new term."""
         me = self.seat.node
-        state, effects = self._in_term(state, state.kept.term + 1, voted=me)
+        state, effects = self._enter_term(state, state.kept.term + 1, voted=me)
         state = state._replace(role=_Role.CANDIDATE, quiet=0)
         if self.quorum == 1:
-            state, more = self._elected(state)
+            state, more = self._become_leader(state)
             return state, (*effects, *more)
+
         kept = state.kept
-        ask = Send(self._others, _RequestVote(kept.term, len(kept.log), _last(kept.log)))
+        ask = Send(self._others, _RequestVote(kept.term, len(kept.log), _get_last_term(kept.log)))
         return state._replace(votes=1 << me), (*effects, ask)
 
-    def _asked_for_vote(self, state: _State, sender: int, message: _RequestVote) -> Step:
+    def _handle_vote_request(self, state: _State, sender: int, message: _RequestVote) -> Step:
         kept = state.kept
-        ahead = (message.last, message.length) >= (_last(kept.log), len(kept.log))
-        if message.term < kept.term or kept.voted not in (None, sender) or not ahead:
+        # only a candidate with a log that is at least as recent gets the vote, so leaders have all committed entries
+        is_up_to_date = (message.last, message.length) >= (_get_last_term(kept.log), len(kept.log))
+        if message.term < kept.term or kept.voted not in (None, sender) or not is_up_to_date:
             return state, (Send((sender,), _Vote(kept.term, False)),)
+
+        # the vote is persisted before it is sent, so that a restart cannot lead to a second vote
         kept = kept._replace(voted=sender)
         state = state._replace(kept=kept, role=_Role.FOLLOWER, quiet=0)
         return state, (Persist(kept), Send((sender,), _Vote(kept.term, True)))
 
-    def _voted(self, state: _State, sender: int, message: _Vote | _PreVote, asking: _Role) -> Step:
+    def _count_vote(self, state: _State, sender: int, message: _Vote | _PreVote, asking: _Role) -> Step:
         """Count a vote for a candidate, or a pre-vote for a pre-candidate. `asking` is this role."""
         if state.role is not asking or message.term != state.kept.term or message.granted is not True:
             return state, ()
+
         state = state._replace(votes=state.votes | 1 << sender)
         if state.votes.bit_count() < self.quorum:
             return state, ()
-        return self._elected(state) if asking is _Role.CANDIDATE else self._start_election(state)
+        return self._become_leader(state) if asking is _Role.CANDIDATE else self._start_election(state)
 
-    def _elected(self, state: _State) -> Step:
+    def _become_leader(self, state: _State) -> Step:
         """Become the leader, and begin the term with an empty entry."""
-        start, me = len(state.kept.log), self.seat.node
-        nobody = (0,) * self.servers
-        state, effects = self._entered(
-            state._replace(role=_Role.LEADER, leader=me, sent=(start,) * self.servers, match=nobody), None
-        )
+        # the leader assumes that all followers have its log, and goes back if one of them refuses
+        sent = (len(state.kept.log),) * self.servers
+        state = state._replace(role=_Role.LEADER, leader=self.seat.node, sent=sent, match=(0,) * self.servers)
+
+        state, effects = self._append_command(state, None)
         return state, (Lead(state.kept.term), *effects)
 
     # Replication ----------------------------------------------------------------------------------------------
 
-    def _requested(self, state: _State, sender: int, request: Request) -> Step:
+    def _handle_request(self, state: _State, sender: int, request: Request) -> Step:
         command = request.command
         if not _is_command(command) or command.client != sender:
             return state, ()
+
         number = command.number
         if state.role is not _Role.LEADER:
             known = () if state.leader is None else (Send((sender,), Elsewhere(number, state.leader)),)
             return state, known
+
+        # clients repeat requests, and a command that was executed only gets its answer again
         last, result = state.store.answered(state.store.session(command))
         if number <= last:
             return state, (Send((sender,), Reply(number, result)),) if number == last else ()
-        return self._entered(state, command)
+        return self._append_command(state, command)
 
-    def _entered(self, state: _State, command: Command | None) -> Step:
+    def _append_command(self, state: _State, command: Command | None) -> Step:
         """Append a command to the leader's log, and send it to the followers."""
         kept = state.kept
         kept = _Kept(kept.term, kept.voted, kept.log.and_then(_Entry(kept.term, command)))
-        state, effects = self._replicate(state._replace(kept=kept))
-        state, more = self._matched(state, self.seat.node, len(kept.log))
+        state, effects = self._replicate_log(state._replace(kept=kept))
+        state, more = self._record_match(state, self.seat.node, len(kept.log))
         return state, (Persist(kept), *effects, *more)
 
-    def _replicate(self, state: _State) -> Step:
+    def _replicate_log(self, state: _State) -> Step:
         """Send each follower the entries that the leader has not sent it yet."""
-        return self._sent(state._replace(quiet=0), self._others)
+        return self._send_entries(state._replace(quiet=0), self._others)
 
-    def _sent(self, state: _State, to: tuple[int, ...]) -> Step:
+    def _send_entries(self, state: _State, to: tuple[int, ...]) -> Step:
         """Send some followers their next entries. Followers with the same next entry get the same message."""
-        (term, _, log), sent = state.kept, list(state.sent)
+        term, _, log = state.kept
+        sent = list(state.sent)
+
         effects: list[Effect] = []
         places = {sent[node] for node in to}
         for before in sorted(places):
-            alike = to if len(places) == 1 else tuple([node for node in to if state.sent[node] == before])
-            entries = log[before : before + _BATCH]
+            followers = to if len(places) == 1 else tuple([node for node in to if state.sent[node] == before])
+            entries = log[before : before + _MAX_ENTRIES]
             last = log[before - 1].term if before else 0
-            effects.append(Send(alike, _Append(term, before, last, entries, state.committed)))
-            for node in alike:
+            effects.append(Send(followers, _Append(term, before, last, entries, state.committed)))
+            for node in followers:
                 sent[node] = before + len(entries)
         return state._replace(sent=tuple(sent)), effects
 
-    def _append(self, state: _State, sender: int, message: _Append) -> Step:
+    def _handle_append(self, state: _State, sender: int, message: _Append) -> Step:
         kept, role, _, _, patience, committed, store, *_ = state
         term, log, before, entries = kept.term, kept.log, message.before, message.entries
         if message.term < term:
@@ -452,61 +466,72 @@ class _Server(Machine):
         # an answer would cause endless messages
         if role is _Role.LEADER:
             return state, ()
+
+        # log matching: if the logs agree in the entry before the sent ones, they agree in all earlier entries
         length, upto = len(log), before + len(entries)
         if before > length or (before and log[before - 1].term != message.last):
             state = _State(kept, _Role.FOLLOWER, sender, 0, patience, committed, store)
             return state, (Send((sender,), _Appended(term, False, min(length, before - 1))),)
+
+        # the log is cut only at a conflict, because a late message must not remove newer entries
         effects: list[Effect] = [Send((sender,), _Appended(term, True, upto))]
-        alike = before
-        while alike < length and alike < upto and log[alike].term == entries[alike - before].term:
-            alike += 1
-        if alike < upto:
-            kept = _Kept(term, kept.voted, log.cut(alike).and_then(*entries[alike - before :]))
+        matching = before
+        while matching < length and matching < upto and log[matching].term == entries[matching - before].term:
+            matching += 1
+        if matching < upto:
+            kept = _Kept(term, kept.voted, log.cut(matching).and_then(*entries[matching - before :]))
             effects.insert(0, Persist(kept))
+
         if message.committed > committed and upto > committed:
-            store, more = _done(store, kept.log, committed, min(message.committed, upto))
+            store, more = _apply_entries(store, kept.log, committed, min(message.committed, upto))
             effects += more
             committed = min(message.committed, upto)
         return _State(kept, _Role.FOLLOWER, sender, 0, patience, committed, store), effects
 
-    def _appended(self, state: _State, sender: int, message: _Appended) -> Step:
+    def _handle_append_reply(self, state: _State, sender: int, message: _Appended) -> Step:
         kept, upto = state.kept, message.upto
         if state.role is not _Role.LEADER or message.term != kept.term or upto > len(kept.log):
             return state, ()
+
         sent, match = state.sent[sender], state.match[sender]
         if not message.done:
             # the follower has confirmed more entries before: its message is old, or it has lost its data
             if upto < match:
                 return state, ()
-            return self._sent(state._replace(sent=_with(state.sent, sender, min(upto, sent))), (sender,))
+            return self._send_entries(
+                state._replace(sent=_replace_number(state.sent, sender, min(upto, sent))), (sender,)
+            )
+
         if upto <= match:
             return state, ()
         if upto > sent:
-            state = state._replace(sent=_with(state.sent, sender, upto))
-        state, effects = self._matched(state, sender, upto)
+            state = state._replace(sent=_replace_number(state.sent, sender, upto))
+        state, effects = self._record_match(state, sender, upto)
         if max(upto, sent) == len(kept.log):
             return state, effects
-        state, more = self._sent(state, (sender,))  # the next batch of entries
+
+        state, more = self._send_entries(state, (sender,))  # the next batch of entries
         return state, (*effects, *more)
 
-    def _matched(self, state: _State, node: int, upto: int) -> Step:
+    def _record_match(self, state: _State, node: int, upto: int) -> Step:
         """Record that a server has the first `upto` entries, and commit the entries that a quorum now has.
 
         An entry that a quorum has is committed only if it is from the current term. All entries before it are then
         committed too. The leader answers the clients whose commands are committed.
         """
         kept, role, leader, quiet, patience, committed, store, votes, sent, match = state
-        match = _with(match, node, upto)
+        match = _replace_number(match, node, upto)
+
         effects: Sequence[Effect] = ()
         if upto > committed:
             common = sorted(match)[-self.quorum]
             if common > committed and kept.log[common - 1].term == kept.term:
-                store, effects = _done(store, kept.log, committed, common, answer=True)
+                store, effects = _apply_entries(store, kept.log, committed, common, answer=True)
                 committed = common
         return _State(kept, role, leader, quiet, patience, committed, store, votes, sent, match), effects
 
 
-def _done(
+def _apply_entries(
     store: Store, log: Log[_Entry], start: int, end: int, *, answer: bool = False
 ) -> tuple[Store, list[Effect]]:
     """Return the store after the entries `start` to `end` - 1 of the log, and the effects of these entries."""
@@ -521,11 +546,11 @@ def _done(
     return store, effects
 
 
-def _last(log: Log[_Entry]) -> int:
+def _get_last_term(log: Log[_Entry]) -> int:
     return log[-1].term if log else 0
 
 
-def _with(numbers: tuple[int, ...], place: int, number: int) -> tuple[int, ...]:
+def _replace_number(numbers: tuple[int, ...], place: int, number: int) -> tuple[int, ...]:
     return (*numbers[:place], number, *numbers[place + 1 :])
 
 
@@ -541,7 +566,7 @@ def _is_command(said: Any) -> bool:
 
 
 def _are_counts(*said: Any) -> bool:
-    for each in said:  # noqa: SIM110 - three times as fast as all() with a generator
-        if type(each) is not int or each < 0:
+    for number in said:  # noqa: SIM110 - three times as fast as all() with a generator
+        if type(number) is not int or number < 0:
             return False
     return True

@@ -245,7 +245,7 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
         try:
             return _system(n, tuple(map(self.find_ids, self.quorums)))
         except InputError as wrong:
-            raise InputError(f"quorums={[list(each) for each in self.quorums]}: {wrong}") from None
+            raise InputError(f"quorums={[list(quorum) for quorum in self.quorums]}: {wrong}") from None
 
 
 @cache

@@ -124,10 +124,10 @@ class RegisterClient(Caller):
         """
         believed = versions
         if self.vouchers > 1:
-            believed = tuple([each for each in versions if versions.count(each) >= self.vouchers])
-        return max(believed, key=lambda each: each.stamp, default=None)
+            believed = tuple([version for version in versions if versions.count(version) >= self.vouchers])
+        return max(believed, key=lambda version: version.stamp, default=None)
 
     def _number(self, versions: tuple[Version, ...]) -> int:
         """Return the greatest number that the stamps of at least `vouchers` servers reach or exceed."""
-        numbers = sorted(each.stamp[0] for each in versions)
+        numbers = sorted(version.stamp[0] for version in versions)
         return numbers[-min(self.vouchers, len(numbers))]

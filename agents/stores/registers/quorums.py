@@ -157,12 +157,12 @@ class Listed(Quorums):
         sets = tuple(map(frozenset, self.sets))
         if not sets:
             raise InputError("sets=[]: there is no quorum; give at least one set of parties")
-        for place, each in enumerate(sets):
-            if not each:
+        for place, quorum in enumerate(sets):
+            if not quorum:
                 raise InputError(
                     f"sets[{place}] is empty: a quorum must share a party with every other quorum; list its parties"
                 )
-            for party in each:
+            for party in quorum:
                 if not isinstance(party, int) or not 0 <= party < self.n:
                     raise InputError(
                         f"sets[{place}] has party {quote_value(party)}, which does not exist; "
@@ -174,7 +174,7 @@ class Listed(Quorums):
     def masks(self) -> tuple[int, ...]:
         """The quorums as bit masks, the smallest first, without quorums that include another quorum."""
         masks: list[int] = []
-        for mask in sorted((sum(1 << party for party in each) for each in self.sets), key=int.bit_count):
+        for mask in sorted((sum(1 << party for party in quorum) for quorum in self.sets), key=int.bit_count):
             if not any(mask & other == other for other in masks):
                 masks.append(mask)
         return tuple(masks)

@@ -36,7 +36,11 @@ class Duplication(Channel):
     ) -> Arrivals:
         """Duplicate some arrivals."""
         return tuple(
-            [arrival for each in arrivals for arrival in (each,) * (2 if rng.random() < self.p else 1)]
+            [
+                arrival
+                for original in arrivals
+                for arrival in (original,) * (2 if rng.random() < self.p else 1)
+            ]
         )
 
     @property

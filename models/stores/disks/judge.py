@@ -85,14 +85,14 @@ class Account:
 def judge(account: Account) -> list[Judgement]:
     """Return the judgements on `PROPERTIES`, in their order."""
     return [
-        _agreement(account),
-        _validity(account),
-        _authenticity(account),
+        _judge_agreement(account),
+        _judge_validity(account),
+        _judge_authenticity(account),
         *stores.judge(account.answers),
     ]
 
 
-def _agreement(account: Account) -> Judgement:
+def _judge_agreement(account: Account) -> Judgement:
     """Judge whether servers execute each honest client's writes in the same order.
 
     The writes of a faulty client are ignored, because the client may send them in different orders.
@@ -103,11 +103,11 @@ def _agreement(account: Account) -> Judgement:
             if command.client in writes:
                 writes[command.client].setdefault(node, []).append(command)
     found = [stores.same_order(ledgers) for ledgers in writes.values()]
-    violated = [each for each in found if each.status is Status.VIOLATED]
-    return next(iter(violated), Judgement(Status.HELD, vacuous=all(each.vacuous for each in found)))
+    violated = [judgement for judgement in found if judgement.status is Status.VIOLATED]
+    return next(iter(violated), Judgement(Status.HELD, vacuous=all(judgement.vacuous for judgement in found)))
 
 
-def _validity(account: Account) -> Judgement:
+def _judge_validity(account: Account) -> Judgement:
     invented = (
         (time, node, f"no client asked for {stores.describe_entry(command)}")
         for node, written in account.written.items()
@@ -117,8 +117,8 @@ def _validity(account: Account) -> Judgement:
     return Judgement.of_violations(invented, vacuous=not any(map(len, account.written.values())))
 
 
-def _authenticity(account: Account) -> Judgement:
-    believed = [each for each in account.checked if each.claim.believed]
+def _judge_authenticity(account: Account) -> Judgement:
+    believed = [check for check in account.checked if check.claim.believed]
     lies = (
         (
             time,

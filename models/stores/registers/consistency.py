@@ -121,7 +121,7 @@ def durable(history: Iterable[Operation], initial: Hashable = None, *, overlappi
             if later and all(register.is_older(read.result, write) for read in later):
                 lost.append((write, *later))
     if lost:
-        first = min(lost, key=lambda each: (each[0].invoked, each[0].client))
+        first = min(lost, key=lambda evidence: (evidence[0].invoked, evidence[0].client))
         write, *reads = first
         last_reads = "; ".join(read.describe() for read in reads)
         return _report_violation(
@@ -153,7 +153,7 @@ def read_your_writes(history: Iterable[Operation], initial: Hashable = None) -> 
             own[write.client].append(write)
         for read in register.reads:
             earlier = own[read.client][: bisect_right(own[read.client], read.invoked, key=_begin)]
-            last = next((each for each in reversed(earlier) if each.precedes(read)), None)
+            last = next((write for write in reversed(earlier) if write.precedes(read)), None)
             tested = tested or last is not None
             if last is not None and register.is_older(read.result, last):
                 stale.append((last, read))
@@ -207,7 +207,7 @@ def _steps_back(register: "_Register", reads: Sequence[Operation]) -> Iterator[t
                     del current[value]
             current.setdefault(earlier.result, earlier)
             source = min(
-                register.sources.get(earlier.result, ()), key=lambda each: each.invoked, default=None
+                register.sources.get(earlier.result, ()), key=lambda write: write.invoked, default=None
             )
             if source is not None and (newest is None or source.invoked > newest[0].invoked):
                 newest = source, earlier
@@ -220,7 +220,7 @@ def _steps_back(register: "_Register", reads: Sequence[Operation]) -> Iterator[t
 def _session(stale: Sequence[tuple[Operation, ...]], *, vacuous: bool) -> Finding:
     if not stale:
         return Finding(Status.HELD, vacuous=vacuous)
-    first = min(stale, key=lambda each: (_end(each[-1]), each[-1].client))
+    first = min(stale, key=lambda evidence: (_end(evidence[-1]), evidence[-1].client))
     earlier, read = first
     return _report_violation(
         first, _end(read), f"{read.describe()}, which was outdated after {earlier.describe()}"
@@ -235,22 +235,32 @@ class _Register:
 
     def __init__(self, operations: Sequence[Operation], initial: Hashable, overlapping: bool) -> None:
         self.initial = initial
-        self.writes = [each for each in operations if each.access is Access.WRITE]
+        self.writes = [operation for operation in operations if operation.access is Access.WRITE]
         self.sources: dict[Hashable, list[Operation]] = defaultdict(list)
         self._from: dict[tuple[int, float | None], list[Operation]] = defaultdict(list)
         self._until: dict[tuple[int, float | None], list[Operation]] = defaultdict(list)
-        for each in self.writes:
-            self.sources[each.value].append(each)
-            self._from[each.client, each.invoked].append(each)
-            self._until[each.client, each.returned].append(each)
-        self._invoked = [each.invoked for each in self.writes]
-        done = sorted((each.returned, each.invoked) for each in self.writes if each.returned is not None)
+        for operation in self.writes:
+            self.sources[operation.value].append(operation)
+            self._from[operation.client, operation.invoked].append(operation)
+            self._until[operation.client, operation.returned].append(operation)
+        self._invoked = [operation.invoked for operation in self.writes]
+        done = sorted(
+            (operation.returned, operation.invoked)
+            for operation in self.writes
+            if operation.returned is not None
+        )
         self._returned = [returned for returned, _ in done]
         self._newest = [-inf, *accumulate((invoked for _, invoked in done), max)]
-        reads = [each for each in operations if each.access is Access.READ and each.returned is not None]
-        self.reads = reads if overlapping else [each for each in reads if not self.overlaps(each)]
-        latest = [each for each in self.reads if each.invoked == self.reads[-1].invoked]
-        self.last_reads = [each for each in self.reads if not any(map(each.precedes, latest))]
+        reads = [
+            operation
+            for operation in operations
+            if operation.access is Access.READ and operation.returned is not None
+        ]
+        self.reads = (
+            reads if overlapping else [operation for operation in reads if not self.overlaps(operation)]
+        )
+        latest = [operation for operation in self.reads if operation.invoked == self.reads[-1].invoked]
+        self.last_reads = [operation for operation in self.reads if not any(map(operation.precedes, latest))]
 
     def explains(self, read: Operation) -> bool:
         """Return whether a read returned the last written value, or the value of a write that overlapped the read."""
@@ -278,7 +288,7 @@ class _Register:
         value.
         """
         sources = self.sources.get(value, ())
-        return bool(sources or value == self.initial) and all(each.precedes(than) for each in sources)
+        return bool(sources or value == self.initial) and all(write.precedes(than) for write in sources)
 
     def has_one_source(self, value: Hashable) -> bool:
         """Return whether a value is the initial value or was written, but not both and not twice."""
@@ -290,34 +300,34 @@ class _Register:
         These are the latest write of the value that the read returned, a write that replaced this value, and the read.
         If the value is not the initial value and no client had written it, only the read is returned.
         """
-        sources = [each for each in self.sources.get(read.result, ()) if not read.precedes(each)]
+        sources = [write for write in self.sources.get(read.result, ()) if not read.precedes(write)]
         if not sources and read.result != self.initial:
             return (read,)
         replaced = [
-            each
-            for each in self.writes
-            if each.precedes(read) and all(source.precedes(each) for source in sources[-1:])
+            write
+            for write in self.writes
+            if write.precedes(read) and all(source.precedes(write) for source in sources[-1:])
         ]
         return (*sources[-1:], replaced[-1], read)
 
     def _newest_before(self, read: Operation) -> float:
         newest = self._newest[bisect_left(self._returned, read.invoked)]
         own = self._until.get((read.client, read.invoked), ())
-        return max([newest, *(each.invoked for each in own)])
+        return max([newest, *(write.invoked for write in own)])
 
     def _is_replaced(self, write: Operation, read: Operation, newest: float) -> bool:
         if write.returned is None:
             return False
         own = self._from.get((write.client, write.returned), ())
-        return write.returned < newest or any(each.precedes(read) for each in own)
+        return write.returned < newest or any(later.precedes(read) for later in own)
 
 
 def _registers(history: Iterable[Operation], initial: Hashable, overlapping: bool) -> Iterator[_Register]:
     for operations in by_key(history).values():
-        for each in operations:
-            if each.access is Access.CAS:
+        for operation in operations:
+            if operation.access is Access.CAS:
                 raise InputError(
-                    f"access=cas: {each}: this check supports only reads and writes; use `linearizable` instead"
+                    f"access=cas: {operation}: this check supports only reads and writes; use `linearizable` instead"
                 )
         yield _Register(operations, initial, overlapping)
 
@@ -327,10 +337,10 @@ def _judge_reads(history: Iterable[Operation], initial: Hashable, *, overlapping
     wrong: list[tuple[Operation, ...]] = []
     for register in _registers(history, initial, overlapping):
         tested = tested or bool(register.reads)
-        wrong += (register.evidence(each) for each in register.reads if not register.explains(each))
+        wrong += (register.evidence(read) for read in register.reads if not register.explains(read))
     if not wrong:
         return Finding(Status.HELD, vacuous=not tested)
-    first = min(wrong, key=lambda each: (_end(each[-1]), each[-1].client))
+    first = min(wrong, key=lambda evidence: (_end(evidence[-1]), evidence[-1].client))
     *others, read = first
     if others:
         why = f"after {others[-1].describe()}"
@@ -342,7 +352,7 @@ def _judge_reads(history: Iterable[Operation], initial: Hashable, *, overlapping
 
 
 def _report_violation(operations: tuple[Operation, ...], time: float, reason: str) -> Finding:
-    clients = tuple(dict.fromkeys(each.client for each in operations))
+    clients = tuple(dict.fromkeys(operation.client for operation in operations))
     return Finding(Status.VIOLATED, ceil(time), clients, reason, operations=operations)
 
 

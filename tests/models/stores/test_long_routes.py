@@ -47,7 +47,7 @@ def test_the_default_limit_of_events_grows_with_the_routes(monkeypatch, limit, e
 )
 def test_many_relayed_servers_spread_their_timeouts_in_late_terms(servers, route, term, choices):
     server = Raft().machine(Seat(0, servers, 0, longest_route=route))
-    assert server._coin(term).domain == range(10, 10 + choices)
+    assert server._draw_timeout(term).domain == range(10, 10 + choices)
 
 
 def test_raft_answers_on_a_grid_of_90():

@@ -30,7 +30,8 @@ class Normal(Phases):
 
     def heard(self, state: State, sender: int, message: Any) -> Step:
         hears: dict[type[Message], Callable[..., Step]] = {
-            Request: self._requested, PrePrepare: self._proposed, Prepare: self._prepare, Commit: self._commit
+            Request: self._handle_request, PrePrepare: self._handle_pre_prepare,
+            Prepare: self._handle_prepare, Commit: self._handle_commit
         }  # fmt: skip
         return hears[type(message)](state, sender, message)
 

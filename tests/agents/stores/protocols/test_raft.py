@@ -25,17 +25,17 @@ from accord.agents.stores.protocols.raft import (
     Raft,
     _Append,
     _Appended,
-    _done,
+    _apply_entries,
     _Entry,
     _Kept,
     _PreVote,
+    _replace_number,
     _RequestPreVote,
     _RequestVote,
     _Role,
     _Server,
     _State,
     _Vote,
-    _with,
 )
 from accord.core.errors import InputError
 from accord.models import Servers
@@ -247,7 +247,7 @@ def test_a_leader_speaks_to_all_in_time_however_much_it_has_to_tell_one() -> Non
 
 
 def test_a_long_row_is_sent_piece_by_piece(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(raft, "_BATCH", 2)
+    monkeypatch.setattr(raft, "_MAX_ENTRIES", 2)
     machine, state = leader(1, 1, 1, 1, 1, term=2)
     state, effects = machine.receive(state, 2, _Appended(2, False, 0))
     told = spoken(effects)
@@ -392,7 +392,7 @@ def figure_8(kind: type[_Server], *, last: bool = False) -> Play:
 
 @pytest.fixture
 def one_by_one(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(raft, "_BATCH", 1)
+    monkeypatch.setattr(raft, "_MAX_ENTRIES", 1)
 
 
 @pytest.mark.usefixtures("one_by_one")
@@ -504,30 +504,30 @@ class Forgetful(_Server):
 class Unrestricted(_Server):
     """Votes for anybody, however little it knows."""
 
-    def _asked_for_vote(self, state: _State, sender: int, message: _RequestVote) -> Any:
-        return super()._asked_for_vote(state, sender, replace(message, length=10**9, last=10**9))
+    def _handle_vote_request(self, state: _State, sender: int, message: _RequestVote) -> Any:
+        return super()._handle_vote_request(state, sender, replace(message, length=10**9, last=10**9))
 
 
 class Counting(_Server):
     """Commits what a majority has, of whatever term."""
 
-    def _matched(self, state: _State, node: int, upto: int) -> Any:
-        match = _with(state.match, node, upto)
+    def _record_match(self, state: _State, node: int, upto: int) -> Any:
+        match = _replace_number(state.match, node, upto)
         state, common = state._replace(match=match), sorted(match)[-self.quorum]
         if common <= state.committed:
             return state, ()
-        store, effects = _done(state.store, state.kept.log, state.committed, common, answer=True)
+        store, effects = _apply_entries(state.store, state.kept.log, state.committed, common, answer=True)
         return state._replace(committed=common, store=store), effects
 
 
 class Hasty(_Server):
     """Answers reads at once, from what it has done itself."""
 
-    def _requested(self, state: _State, sender: int, request: Request) -> Any:
+    def _handle_request(self, state: _State, sender: int, request: Request) -> Any:
         command = request.command
         if state.role is _Role.LEADER and command.value is None:
             return state, (Send((sender,), Reply(command.number, state.store.after(command)[1])),)
-        return super()._requested(state, sender, request)
+        return super()._handle_request(state, sender, request)
 
 
 class Sessionless:
