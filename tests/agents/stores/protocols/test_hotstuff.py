@@ -235,7 +235,7 @@ def test_a_partitioned_server_catches_up() -> None:
 def test_a_long_partition_needs_several_messages() -> None:
     channel = "partition(groups=[[3]], at=0, until=1000)"
     run = played(HotStuff(tenure=40), each=120, clients=1, channel=channel, until=5000)
-    assert len(run.states[0].chain) > 3 * validator._MOST
+    assert len(run.states[0].chain) > 3 * validator._MAX_BLOCKS
     assert [len(run.ledgers[node]) for node in range(4)] == [120] * 4
 
 
