@@ -12,7 +12,7 @@ def citation() -> str:
     """Return the reference for accord, in the form in which docstrings cite other works.
 
     >>> citation()
-    'accord maintainers, "accord: agent-based models of agreement", version 0.5.0 (...).'
+    'accord maintainers, "accord: agent-based models of agreement", version 0.6.0 (...).'
     """
     field = _fields()
     address = f", {field['url']}" if "url" in field else ""
