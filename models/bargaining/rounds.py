@@ -265,11 +265,8 @@ class Rounds:
 
     def _catch_silent_traitors(self, table: Table, traitors: Sequence[int]) -> None:
         """Catch the traitors that stayed silent in a session without a deal."""
-        if table.ending in (
-            *UNANSWERED,
-            Ending.OUTBID,
-        ):  # a failed answer or a rival deal cut the session short
-            return
+        if table.ending in (*UNANSWERED, Ending.OUTBID):
+            return  # a failed answer or a rival deal cut the session short
 
         for node in traitors:
             if self._was_silent(table, table.nodes.index(node)):

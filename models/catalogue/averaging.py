@@ -352,7 +352,8 @@ class Averaging(AgreementModel[AveragingScenario]):
         return draw_initial_settings(self.scenario, self.seed)[worst]
 
     def advance(self) -> None:
-        """Make one synchronous step."""
+        """Update the opinions once: all together, or in a series of random meetings."""
+        # `opinions/engine.py` describes a step, and where a new rule belongs.
         self._simulation.advance()
         if self.network.changes is not None:
             self.refresh_network_and_matrix()

@@ -237,6 +237,7 @@ class Generals(MessageModel[GeneralsScenario]):
 
     def advance(self) -> None:
         """Handle the events of the next round. After the last one, check the names of the agents' attributes."""
+        # `messages/base.py` describes a step, and where a new rule belongs.
         super().advance()
         if self.stage is not None and not self.running:
             self.stage.check_names()

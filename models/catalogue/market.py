@@ -221,6 +221,7 @@ class Market(DealingModel[MarketScenario]):
         """Open a period, let the institution trade, and close it. `market/session.py` explains these stages."""
         periods = self._periods
         finished = periods.forgotten.periods + len(self.closes)
+        # A long run is summed in stretches of periods, so that a sweep can forget their deals.
         if finished - periods.summed.periods == STRETCH:
             checked = check_deals(self._build_account()) if periods.forgets else None
             periods.add_finished_periods_to_totals(

@@ -92,6 +92,8 @@ class Servers(StoreModel[ServersScenario]):
         },
     }
 
+    # `advance` is inherited. `stores/base.py` describes a step, and where a new rule belongs.
+
     def setup(self) -> None:
         super().setup()
 
@@ -104,9 +106,8 @@ class Servers(StoreModel[ServersScenario]):
         for node in range(self.network.n):
             commits = self.simulation.ledgers[node]
             for _, place, _ in commits.since(self._commits_read[node]):
-                if (
-                    place == self._ledger_lengths[node]
-                ):  # a repeated commit, or one after a gap, adds no entry
+                # a repeated commit, or one after a gap, adds no entry
+                if place == self._ledger_lengths[node]:
                     self._ledger_lengths[node] += 1
             self._commits_read[node] = len(commits)
 

@@ -5,8 +5,8 @@ what changes: the state of each party's machine, the pending events, and the res
 protocols only show this state.
 
 **One step** (`advance`) is one round of the network. The simulation handles all events that are due in this round
-(`simulation.py` explains how), and the model records a row of the frame `steps` (`noted`). The run ends when no pending
-event matters to an honest party (`is_done`), or when it reaches the limit of steps or events.
+(`simulation.py` explains how), and the model records a row of the frame `steps` (`noted`). The run ends when the
+parties have finished their task (`is_done`), when no events are left, or when it reaches the limit of steps or events.
 
 **Invariants.** A traitor never becomes honest again. The choices of a run (the order of events and the results of coin
 flips) form a schedule, from which accord can repeat the run, even if some choices are left out (`trace.py`).
