@@ -98,9 +98,8 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
     made = solara.use_ref(None)  # the run that the control panel created to check new settings
     latest = solara.use_ref(None)
     scene = solara.use_ref(None)
-    origins: dict[str, Scene | None] = solara.use_memo(
-        dict, []
-    )  # the scene of each visited run, for going back
+    # the scene of each visited run, for going back
+    origins: dict[str, Scene | None] = solara.use_memo(dict, [])
     habits = solara.use_memo(lambda: Habits(own_parts=dict(SITE.own_parts.get(address.model, {}))), [])
     visible = solara.use_memo(Event, [])
     pinned, pin = solara.use_state(None)

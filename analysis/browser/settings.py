@@ -22,9 +22,8 @@ class Habits:
     speed: int | None = None
     is_open: bool | None = None
     is_described: bool | None = None
-    own_parts: dict[str, str] = field(
-        default_factory=dict
-    )  # the user's latest class in each field, with its parameters
+    # the user's latest class in each field, with its parameters
+    own_parts: dict[str, str] = field(default_factory=dict)
 
 
 @solara.component

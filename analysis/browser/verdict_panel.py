@@ -36,7 +36,7 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         if is_violated or not (known.vacuous and verdict.deal_counts):
             tiles.append(Judged(judged, known, text, to).key(judged.name))
     if tiles:
-        summary = f"Verdict: {', '.join(violated)} violated" if violated else "Verdict"
+        summary = f"Verdict: {' and '.join(violated)} violated" if violated else "Verdict"
         title = rv.Html(tag="summary", class_="violated" if violated else "", children=[summary])
         grid = solara.Div(classes=["accord-verdict"], children=tiles)
         rv.Html(tag="details", class_="accord-properties", children=[title, grid])

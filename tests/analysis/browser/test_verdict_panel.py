@@ -57,7 +57,9 @@ def test_all_tiles_are_folded_below_the_names_of_the_violations(rendered: Callab
     (folded,) = (names(widget) for widget in every if getattr(widget, "tag", "") == "details")
     assert sorted(folded) == ["agreement", "balance", "conservation", "soundness", "termination", "validity"]
     assert names(every[0]) == folded
-    assert ["Verdict: validity, balance violated"] in [getattr(widget, "children", None) for widget in every]
+    assert ["Verdict: validity and balance violated"] in [
+        getattr(widget, "children", None) for widget in every
+    ]
 
 
 def test_the_verdict_names_the_server_that_has_kept_its_disk() -> None:
