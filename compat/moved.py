@@ -182,6 +182,7 @@ MOVED = {
     "models.networks.design": "models.networks.optimal_weights",
     "models.networks.formats.beginnings": "models.networks.formats.recognition",
     "models.networks.matrix_files": "models.networks.formats.matrix",
+    "models.price_ledger.own_servers": "compat.wrappers.price_ledger",
     "models.schedule": "models.messages.trace",
     "models.schedules": "models.market.supply_demand",
     "models.side_by_side": "models.messages.batch",

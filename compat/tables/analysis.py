@@ -156,4 +156,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "html": Alias("analysis.notebook:html"),
         "plot": Alias("analysis.plotting:plot"),
     },
+    "analysis.sweep_plots.estimates": {
+        "Estimates": Arguments(
+            "bounds", "estimates:create_estimates", "Estimates with clipped intervals in numbers"
+        )
+    },
 }

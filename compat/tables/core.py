@@ -21,6 +21,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         )
         for name in _SEARCHES
     },
+    "core.named_objects": {
+        "is_library": Wrapper("libraries:is_library", "the negation of accord.core.code_owners.is_user_code")
+    },
     "core.parameters": {
         "changed": Alias("list_changed_parameters"),
         "name_of": Alias("get_public_name"),

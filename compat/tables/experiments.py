@@ -71,6 +71,10 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Precision.remarks": Alias("describe_uncertain_outcomes"),
         "estimates": Alias("experiments.frames.estimates:estimates"),
     },
+    "experiments.designs.run_warnings": {
+        name: Wrapper(f"seeds:{name}", f"accord.experiments.designs.shared_seeds.{name}")
+        for name in ("describe_shared_seeds", "warn_of_shared_seeds")
+    },
     "experiments.designs.sampling": {"sampled": Alias("draw_sample")},
     "experiments.designs.tables": {"tabulated": Alias("read_table_points")},
     "experiments.executors.block": {"grouped": Alias("join_blocks")},
@@ -196,5 +200,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "StoredFiles.located": Alias("replace_changed_files_by_copies"),
         "StoredFiles.original": Alias("restore_original_paths"),
         "checksums": Alias("collect_file_checksums"),
+    },
+    "experiments.user_code.user_modules": {
+        "is_users": Alias("core.code_owners:is_local_module"),
+        "is_users_file": Alias("core.code_owners:is_local_file"),
     },
 }

@@ -305,6 +305,15 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "models.parties.scenario": {"PartyScenario.called_hooks": Alias("list_called_hooks")},
     "models.parties.tables": {"parties_field": Alias("declare_parties_field")},
+    "models.price_ledger.scenario": {
+        "PriceLedgerScenario.list_topics": Wrapper(
+            "price_ledger:list_topics",
+            "accord.models.dissemination.own_servers.interface.list_server_topics(scenario.mechanism)",
+        )
+    },
+    "models.price_ledger.stage": {
+        "LedgerStage.ask_traitor": Wrapper("price_ledger:ask_traitor", "LedgerStage.ask_traitors")
+    },
     "models.records": {"names_of": Alias("format_party_names")},
     "models.scenario": {
         "Scenario.planned_steps": Alias("count_planned_steps"),
