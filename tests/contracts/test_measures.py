@@ -302,6 +302,7 @@ _OTHER_OF: dict[str, dict[str, Any]] = {
         "conduct": "silent",
         "head_start": False,
         "tactic": "time-dependent(beta=2)",
+        "lies_use_channel": True,
         "resends": 1,
         "patience": 5,
         "pairs": 2,
