@@ -6,6 +6,7 @@ from typing import Any, TypedDict
 import pandas as pd
 
 from ..core.errors import InputError, UnknownNameError
+from ..experiments.folders.file_names import FRAMES
 from ..experiments.result import Result
 from ..models.records import choose_unused_column_names
 from .runs.headlines import headlines
@@ -33,14 +34,48 @@ class PlainFactor(TypedDict):
 
 
 def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
-    """Return a table of a sweep with its factors, in plain types."""
+    """Return a table of a sweep with its factors, in plain types. A selection has the columns of its sweep."""
+    whole = result
+    while whole._whole is not None:
+        whole = whole._whole
+
+    frame = _join_factors(result, whole, table, carry=carry)
+    result._report_failures_once()
+    if whole is result:
+        return _drop_empty_columns(frame)
+    if table == "runs":
+        all_runs = _join_factors(whole, whole, table, carry=carry)
+        return frame.reindex(columns=_drop_empty_columns(all_runs).columns)
+    return frame.drop(columns=_find_columns_empty_in_sweep(whole, table, frame))
+
+
+def _drop_empty_columns(frame: pd.DataFrame) -> pd.DataFrame:
+    return frame.dropna(axis=1, how="all") if len(frame) else frame
+
+
+def _find_columns_empty_in_sweep(whole: Result, table: str, selected: pd.DataFrame) -> list[str]:
+    """Return the columns of a selection's table that have no values in the other runs either."""
+    stored = "parties" if table == "agents" else table
+    empty = [name for name in selected.columns if selected[name].isna().all()]
+    if not empty or stored not in FRAMES:
+        return []
+
+    # the table with all its columns may not fit in memory
+    rows = whole._read_frame(stored, columns={"run", "step", *empty})
+    if rows.empty:
+        return []
+    return [name for name in empty if name in rows and rows[name].isna().all()]
+
+
+def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> pd.DataFrame:
+    """Return a table with its factors and all its columns. The headline results of the `whole` sweep come first."""
     runs = result.runs
     factors = pd.DataFrame(
         {name: _label_factor(result, name, runs[name]) for name in result.factors}, index=runs.index
     )
     renamed = _RENAMED.get(result.model, {})
     factors = factors.rename(columns=renamed)
-    first = [f"{name}_held" if f"{name}_held" in runs else name for name in headlines(result).names]
+    first = [f"{name}_held" if f"{name}_held" in runs else name for name in headlines(whole).names]
 
     if table == "runs":
         copies = ["witnesses"] if result._has_witnesses_alias else []
@@ -57,10 +92,7 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
     if table == "deals" and "outcome" in rows and not pd.api.types.is_numeric_dtype(rows["outcome"]):
         rows = rows.rename(columns={"outcome": "outcome_text"})  # in markets, the outcome is a price
     rows = rows.rename(columns=choose_unused_column_names([*rows.columns], [*factors.columns], "_recorded"))
-    frame = pd.concat([factors, rows], axis=1)
-
-    result._report_failures_once()
-    return frame.dropna(axis=1, how="all") if len(frame) else frame
+    return pd.concat([factors, rows], axis=1)
 
 
 def describe_plain_factor(result: Result, factor: str, column: str) -> PlainFactor:

@@ -20,6 +20,8 @@ __all__ = ["show_report", "show_result", "show_summary", "study_of", "write_repo
 
 _WIDTH = 110  # characters in a line of an answer
 
+_TABLE_SUFFIXES = (".csv", ".tsv", ".txt", ".xls", ".xlsx", ".parquet", ".json")
+
 
 def study_of(result: "Result") -> "Study | None":
     """Return the study that the manifest of a folder describes; None if the sweep belongs to no study."""
@@ -128,10 +130,19 @@ def _show_failures(result: "Result") -> None:
         typer.echo(f"accord: {line}", err=True)
 
 
+def _show_how_to_write_csv(folder: Path) -> None:
+    """Tell a user who has named a results folder like a file how to get a table."""
+    table = folder.with_name(f"{folder.stem}-table.csv")
+    call = f"accord.Result.open({str(folder)!r}).to_pandas().to_csv({str(table)!r}, index=False)"
+    typer.echo(f"note     {folder} is a folder; for a CSV file, run this in Python: {call}")
+
+
 def show_result(result: "Result") -> None:
     """Show the folder and the number of runs. The exit code is 1 if some runs were not successful."""
     typer.echo(f"results  {result.folder}")
     typer.echo("runs     " + ", ".join(f"{number} {status}" for status, number in result.counts.items()))
+    if result.folder.suffix.lower() in _TABLE_SUFFIXES:
+        _show_how_to_write_csv(result.folder)
     if "until" in result.manifest:
         from accord.analysis.reports.tables import write_csv
         from accord.experiments import estimates

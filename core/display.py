@@ -76,6 +76,11 @@ class Summarised(Displayed):
                 raise AttributeError(
                     f"a result has no attribute {name!r}; sweep with record=('parties',), and use result.parties"
                 )
+            if name == "save":
+                raise AttributeError(
+                    "a result has no attribute 'save'; sweep with out='results/first' to keep its folder, "
+                    "or write a table with result.to_pandas().to_csv('runs.csv')"
+                )
             if not name.startswith("_") and not hasattr(type(self), name):
                 from pandas import DataFrame
 
@@ -84,6 +89,13 @@ class Summarised(Displayed):
                         f"a result is not a DataFrame, but it has one; use result.runs.{name}"
                     )
             return object.__getattribute__(self, name)
+
+        def __getitem__(self, key: Any) -> Any:
+            """Name the frame that has the columns."""
+            shown = repr(key) if isinstance(key, str | list) else "'COLUMN'"
+            raise TypeError(f"a result is not a DataFrame, but it has one; use result.to_pandas()[{shown}]")
+
+        __iter__ = None  # otherwise, Python would iterate with `__getitem__`
 
     def plot(
         self,
@@ -202,6 +214,7 @@ class Summarised(Displayed):
 
         The factors come first, then the headline results, then the other columns that have values. Levels that are
         texts or have names are categories, in your words and your order. Results that are true or false are 1 or 0.
+        After `select` or `only`, the table keeps the columns of the whole sweep.
 
         Failed runs have no results, so pandas leaves them out of its means. The logger "accord" reports such runs
         once, unless the sweep that returned this result has done so.
@@ -235,9 +248,28 @@ class Summarised(Displayed):
         *columns: str | Sequence[str],
         against: Mapping[str, Any] | None = None,
         versus: Mapping[str, Any] | None = None,
+        caption: str | None = None,
+        label: str | None = None,
     ) -> str:
-        """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs."""
-        text: str = _analysis("reports.short_summary").latex_of(self, columns, against, versus)
+        """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs.
+
+        Parameters
+        ----------
+        *columns, against, versus
+            See `summary`.
+        caption
+            The start of the caption, as plain text. The sentences that explain the numbers follow it.
+        label
+            The whole label, such as "tab:prices". The default is "tab:means" or "tab:differences".
+
+        Raises
+        ------
+        InputError
+            For the same reasons as `summary`, or if LaTeX cannot read the label.
+        """
+        text: str = _analysis("reports.short_summary").latex_of(
+            self, columns, against, versus, caption=caption, label=label
+        )
         return text
 
     def report(

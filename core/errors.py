@@ -18,6 +18,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from .fields import BOUNDS
+from .notebook_errors import format_refusal
 from .shell import format_shell_command
 
 __all__ = [
@@ -89,6 +90,8 @@ def escape_control_characters(message: str) -> str:
 class InputError(ValueError):
     r"""An error in the user's input, with a one-line message that suggests a fix.
 
+    A notebook shows only the message and your own lines. ``traceback.print_last()`` then prints all frames.
+
     Because a message can quote the input, line breaks and other terminal control characters in it are made harmless.
 
     >>> print(InputError("no party \x1b[1mAnn\nand Bob"))
@@ -97,6 +100,10 @@ class InputError(ValueError):
 
     def __init__(self, message: str = "") -> None:
         super().__init__(escape_control_characters(message))
+
+    def _render_traceback_(self) -> list[str]:
+        """Return the lines that IPython and Jupyter show in place of the traceback."""
+        return ["\n".join(format_refusal(self))]  # some modes of IPython put no line break between entries
 
     @classmethod
     def from_validation(cls, error: ValidationError, owner: str, known: Iterable[str] = ()) -> "InputError":

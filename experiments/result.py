@@ -140,7 +140,8 @@ class Result(StoredFrames, Summarised):
         ----------
         levels
             For each factor, one or several levels, by name or in any form that the parameter accepts. Factors with a
-            dot need the form ``select(**{"network.n": 7})``.
+            dot need the form ``select(**{"network.n": 7})``. Rounding errors do not count, so 0.3 finds the level
+            0.30000000000000004 of `np.linspace`.
 
         Raises
         ------

@@ -28,7 +28,15 @@ from ..core.parameters import get_public_name, has_own_code, is_of_accord
 from .declarations import Feature, Theory, add_parameters_to_signature_and_docstring, parse_enum_members
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
-from .records import Column, Detail, Record, RunColumns, choose_unused_column_names, format_party_names
+from .records import (
+    Column,
+    Detail,
+    Record,
+    RunColumns,
+    choose_unused_column_names,
+    format_party_names,
+    parse_details,
+)
 from .scenario import Scenario
 from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed
 from .verdict import DealCounts, Property, Verdict, judgements_to_columns
@@ -198,7 +206,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
 
         super().__init__()
         self.clock = 0
-        self.record = frozenset(map(Detail, record))
+        self.record = parse_details(record)
         self._verdict: Verdict | None = None
 
         if has_code:

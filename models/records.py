@@ -10,6 +10,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ..core.errors import InputError, UnknownNameError, quote_value
+
 __all__ = [
     "TRAITOR_NODES",
     "Column",
@@ -20,6 +22,7 @@ __all__ = [
     "choose_unused_column_names",
     "find_price_column",
     "format_party_names",
+    "parse_details",
     "rows_to_step_columns",
 ]
 
@@ -39,6 +42,25 @@ class Detail(StrEnum):
     OFFERS = "offers"  # one row for each offer and answer; only negotiations and markets
     ACCUSATIONS = "accusations"  # one row for each accusation and listener; only markets
     TABLES = "tables"  # the tables of the DataCollector; only Mesa models
+
+
+def parse_details(record: Iterable[str]) -> frozenset[Detail]:
+    """Return the details that `record` names: one name or several. Raise InputError if a name is unknown."""
+    if not isinstance(record, Iterable):
+        raise InputError(
+            f"record={quote_value(record)} must be a list of names from {', '.join(Detail)}, such as record=('steps',)"
+        )
+    names = [record] if isinstance(record, str) and record else record
+    return frozenset(map(_parse_detail, names))
+
+
+def _parse_detail(name: str) -> Detail:
+    if name == "agents":
+        raise InputError("record='agents': the table of agents is called parties; use record=('parties',)")
+    try:
+        return Detail(name)
+    except ValueError:
+        raise UnknownNameError("detail to record", name, map(str, Detail)) from None
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ from typing import Any
 
 import pandas as pd
 
-from ...core.errors import InputError
+from ...core.errors import InputError, quote_value
 from ...core.printing import escape_unprintable_text
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
@@ -125,15 +125,28 @@ def latex_of(
     columns: Sequence[str | Sequence[str]],
     against: Mapping[str, Any] | None,
     versus: Mapping[str, Any] | None = None,
+    *,
+    caption: str | None = None,
+    label: str | None = None,
 ) -> str:
     """Return the table that `Result.latex` documents."""
+    if not isinstance(caption, str | None):
+        raise InputError(f"caption={quote_value(caption)} must be a text, such as caption='Prices'")
+    if not isinstance(label, str | None) or set(label or "") & set("\\{}%#~\n"):
+        raise InputError(
+            f"label={quote_value(label)} must be a text without markup, such as label='tab:prices'"
+        )
+
     columns = [find_meant_column(result, name) for name in column_names(columns)]
     result, names = result.without_absolute_paths(), column_names(columns)
-    return latex_table(result, summary_of(result, names, against, versus), names or headlines(result).names)
+    table = summary_of(result, names, against, versus)
+    return latex_table(result, table, names or headlines(result).names, title=caption or "", label=label)
 
 
-def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
-    """Return a summary of these results as LaTeX."""
+def latex_table(
+    result: Result, table: pd.DataFrame, names: Sequence[str], *, title: str = "", label: str | None = None
+) -> str:
+    """Return a summary of these results as LaTeX. The caption begins with `title`."""
     levels = ", ".join(
         f"`{factor}` = {number(level)}" for factor, level in table.attrs.get("against", {}).items()
     )
@@ -151,7 +164,12 @@ def latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> st
         )
     violations = (describe_violation_steps(result.runs, name) for name in names)
     caption = " ".join([caption, *filter(None, violations), *circumstances(result)])
-    return latex(for_readers(result, table, names), caption, "differences" if levels else "means", equal=True)
+    if title := title.strip():
+        stop = "" if title.endswith((".", "?", "!", ":")) else "."
+        caption = f"{title}{stop} {caption}"
+
+    name = "differences" if levels else "means"
+    return latex(for_readers(result, table, names), caption, name, equal=True, label=label)
 
 
 def name_factors(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:

@@ -102,10 +102,12 @@ def markdown_row(cells: Iterable[str]) -> str:
     return f"| {' | '.join(texts)} |"
 
 
-def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) -> str:
+def latex(
+    table: pd.DataFrame, caption: str, name: str, *, equal: bool = False, label: str | None = None
+) -> str:
     r"""Return the `excerpt` of a table in LaTeX, with its caption. The document needs the package booktabs.
 
-    With `equal`, all numbers of a result have equally many decimals.
+    With `equal`, all numbers of a result have equally many decimals. The default `label` is "tab:" and the name.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> print(latex(table, "Share of runs that agreed.", "agreement"))
@@ -127,6 +129,7 @@ def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) 
     if any(f"{each}_low" in table.columns for each in columns):
         caption += " Brackets contain 95 % confidence intervals."
     caption = f"{caption} {left_out(table)}".rstrip()
+    label = label or f"tab:{name}"
     kinds, body = "", []
     for each, texts in columns.items():
         if _is_numeric(table[each]):
@@ -140,7 +143,7 @@ def latex(table: pd.DataFrame, caption: str, name: str, *, equal: bool = False) 
             r"\begin{table}",
             r"\centering",
             rf"\caption{{{tex(caption)}}}",
-            rf"\label{{tab:{name}}}",
+            rf"\label{{{label}}}",
             rf"\begin{{tabular}}{{{kinds}}}",
             r"\toprule",
             rf"{' & '.join(map(tex, headings(columns)))} \\",

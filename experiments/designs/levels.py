@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from decimal import Context, Decimal, localcontext
 from itertools import chain, islice
-from math import isfinite
+from math import isnan
 from types import FunctionType
 from typing import Any
 
@@ -224,7 +224,7 @@ def list_possible_levels_of_cell(cell: Any) -> list[Any]:
     [None]
     """
     cell = cell.item() if isinstance(cell, np.generic) else cell
-    if isinstance(cell, float) and not isfinite(cell):  # pandas writes a missing number as NaN
+    if isinstance(cell, float) and isnan(cell):  # pandas writes a missing number as NaN
         return [None]
 
     value = cell

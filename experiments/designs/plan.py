@@ -9,12 +9,12 @@ from typing import Any, Self
 import numpy as np
 from pydantic.json_schema import GenerateJsonSchema
 
-from ...core.errors import InputError, UnknownNameError, quote_value, shorten_text
+from ...core.errors import InputError, quote_value, shorten_text
 from ...core.parameters import get_public_name, has_own_code
 from ...core.side_effects import guard_repeat
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
-from ...models.records import Column, Detail
+from ...models.records import Column, Detail, parse_details
 from ...models.scenario import Scenario
 from ...models.seeds import ListedSeed, Seed, defer_restoring_generators
 from ..executors.block import Job
@@ -346,22 +346,11 @@ def check_seed(seed: Any) -> None:
 
 
 def _parse_details_to_record(model: type[AgreementModel], record: Iterable[str]) -> tuple[str, ...]:
-    if not isinstance(record, Iterable):
-        raise InputError(
-            f"record={quote_value(record)} must be a list of names from {', '.join(Detail)}, such as record=('steps',)"
-        )
-
-    asked = [record] if isinstance(record, str) else list(record)
-    for detail in asked:
-        if detail == "agents":
-            raise InputError(
-                "record='agents': the table of agents is called parties; use record=('parties',)"
-            )
-        if detail not in list(Detail):
-            raise UnknownNameError("detail to record", detail, [str(known) for known in Detail])
+    asked = parse_details(record)
+    for detail in sorted(asked):
         if detail in _MODELS_WITH_DETAIL and detail not in model.frame_outcomes:
             raise InputError(
-                f"record={quote_value(detail)}: {get_public_name(model)} has no {detail}; "
+                f"record={quote_value(str(detail))}: {get_public_name(model)} has no {detail}; "
                 f"use {_MODELS_WITH_DETAIL[detail]}"
             )
     return tuple(str(detail) for detail in Detail if detail in asked)

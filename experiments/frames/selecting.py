@@ -1,6 +1,7 @@
 """Selecting runs by the levels of their factors, in any form that the parameter accepts."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from math import isclose, isfinite
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -22,6 +23,8 @@ if TYPE_CHECKING:
     from ..result import Result
 
 __all__ = ["mark_points_with_levels", "select_run_numbers"]
+
+_ROUNDING = 1e-13  # relative size of the rounding errors of levels, as in those of `np.linspace`
 
 
 def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np.int64]:
@@ -107,6 +110,7 @@ def mark_points_with_levels(
             if isinstance(each, type):  # the manifest has only the label of a class
                 exact = texts.get(level_to_label(each if field is None else build_part(field, each)))
             same = exact or [place for place, level in enumerate(known) if level == meaning(each)]
+            same = same or _find_rounded_level(design.levels[factor], _read(each))
             if not same:
                 raise InputError(
                     f"{factor}={level_to_label(each)!r:.80} is not a level of this sweep; the levels are "
@@ -115,6 +119,30 @@ def mark_points_with_levels(
             found += same
         chosen &= np.isin(places[factor], found)
     return chosen
+
+
+def _find_rounded_level(levels: Sequence[Any], wanted: Any) -> list[int]:
+    """Return the places of the level that differs from a number only by rounding; none if several levels do."""
+    if not _is_finite_number(wanted):
+        return []
+
+    numbers = {place: level for place, level in enumerate(levels) if _is_finite_number(level)}
+    # in a range that crosses zero, the errors near zero are as large as those at the ends
+    lowest = min(numbers.values(), default=0)
+    highest = max(numbers.values(), default=0)
+    margin = _ROUNDING * (highest - lowest) if lowest < 0 < highest else 0.0
+
+    close = {
+        place: level
+        for place, level in numbers.items()
+        if isinstance(level - wanted, float)  # two integers have no rounding error
+        and isclose(level, wanted, rel_tol=_ROUNDING, abs_tol=margin)
+    }
+    return [*close] if len(set(close.values())) == 1 else []
+
+
+def _is_finite_number(level: Any) -> bool:
+    return type(level) is int or (isinstance(level, float) and isfinite(level))
 
 
 def _read(level: Any) -> Any:

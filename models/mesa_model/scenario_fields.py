@@ -4,6 +4,8 @@ import inspect
 import re
 from collections.abc import Callable, Hashable, Mapping
 from contextlib import suppress
+from math import inf
+from numbers import Real
 from typing import Annotated, Any, get_args, get_origin
 
 import mesa
@@ -35,7 +37,24 @@ def scenario_field(kind: type[mesa.Model], parameter: inspect.Parameter) -> tupl
     forms = {get_origin(form) or form for form in (taken, *get_args(taken)) if isinstance(form, Hashable)}
     if forms & {Any, type}:
         taken = Annotated[taken, WrapValidator(_from_file)]
+    elif not _has_annotation(parameter):
+        # a wider type would change the schema that results folders record
+        taken = Annotated[taken, WrapValidator(_accept_none_and_infinity)]
     return taken, make_field_with_default(default, description=meaning, validate_default=False)
+
+
+def _has_annotation(parameter: inspect.Parameter) -> bool:
+    """Return whether a parameter has an annotation that could be resolved."""
+    return parameter.annotation is not parameter.empty and not isinstance(parameter.annotation, str)
+
+
+def _accept_none_and_infinity(level: Any, check: Callable[[Any], Any]) -> Any:
+    """Return None and infinity, which often mean "no limit". Check other levels against the type of the default."""
+    if level is None:
+        return None
+    if isinstance(level, Real | str) and level in (inf, -inf, "inf", "-inf"):
+        return float(level)
+    return check(level)
 
 
 def _from_file(level: Any, check: Callable[[Any], Any]) -> Any:
@@ -72,7 +91,7 @@ _TextOrObject = Annotated[Any, AfterValidator(_as_text)]
 def _type(parameter: inspect.Parameter) -> Any:
     """Return the type of a parameter: its annotation, or else the type of its default."""
     default = parameter.default
-    if parameter.annotation is parameter.empty or isinstance(parameter.annotation, str):
+    if not _has_annotation(parameter):
         number = int | float  # 1 can also stand for 1.0
         plain = {bool: bool, int: number, float: number, str: _TextOrObject}
         return plain.get(type(default), Any)

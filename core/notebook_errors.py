@@ -1,0 +1,42 @@
+"""Refusals in notebooks: the user's lines and the message, without the frames of accord and other libraries."""
+
+import linecache
+import sys
+from traceback import walk_tb
+
+from .code_owners import is_user_code
+
+__all__ = ["format_refusal"]
+
+
+def format_refusal(error: BaseException) -> list[str]:
+    """Return the lines that IPython shows for an error. An error of the user's code that caused it comes first."""
+    lines = []
+    cause = error.__cause__
+    if cause is not None and (places := _format_user_frames(cause)):
+        lines = [*places, f"{type(cause).__name__}: {cause}", ""]
+
+    notes = getattr(error, "__notes__", ())
+    return [*lines, *_format_user_frames(error), f"{type(error).__name__}: {error}", *notes]
+
+
+def _format_user_frames(error: BaseException) -> list[str]:
+    """Return the place and the source line of each call in the user's code."""
+    lines = []
+    for frame, number in walk_tb(error.__traceback__):
+        if not is_user_code(frame.f_globals.get("__name__", "")):
+            continue
+        file = frame.f_code.co_filename
+        lines.append(f"{_name_source(file)}, line {number}")
+        if source := linecache.getline(file, number).strip():
+            lines.append(f"    {source}")
+    return lines
+
+
+def _name_source(file: str) -> str:
+    """Return a name such as "Cell In[3]" for the temporary file of a cell, and otherwise the path."""
+    try:
+        name = sys.modules["IPython"].get_ipython().compile.format_code_name(file)
+    except (KeyError, AttributeError):  # no shell runs, or it is too old to name its cells
+        name = None
+    return " ".join(name or ("File", file))
