@@ -199,6 +199,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.mesa_model.model": {
         "MesaModel.scenario_fields": Alias("build_scenario_fields"),
         "accepting": Alias("add_open_parameters"),
+        "deals": Alias("models.mesa_model.deal_records:deals"),
     },
     "models.mesa_model.society_scenario": {
         "creating": Alias("models.mesa_model.society_constructor:bind_next_society_to_run"),
