@@ -24,6 +24,7 @@ __all__ = [
     "LegislatorModel",
     "NetworkModel",
     "PartyModel",
+    "ProtocolModel",
     "ServerModel",
     "StageModel",
     "StoreClientModel",
@@ -107,7 +108,7 @@ class StageModel(NetworkModel, Protocol):
 
 
 class PartyModel(NetworkModel, Protocol):
-    """The model of a `Party`. Only models with messages have `audience`, and only `generals` has `build_messages`."""
+    """The model of a `Party`. Only models with messages have `audience`."""
 
     @property
     def opinions(self) -> NDArray[np.float64]:
@@ -130,6 +131,10 @@ class PartyModel(NetworkModel, Protocol):
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a party can send, including its own."""
+
+
+class ProtocolModel(PartyModel, Protocol):
+    """A model whose agents send the messages of a protocol, such as `generals`."""
 
     def build_messages(self, node: int, value: Value, topic: str, data: object) -> Sequence[Message]:
         """Return the messages for what an acting agent says."""

@@ -10,7 +10,7 @@ from copy import deepcopy
 from functools import lru_cache
 from math import nan
 from numbers import Number, Real
-from typing import Any, Generic, NoReturn
+from typing import Any, Generic, NoReturn, cast
 
 import mesa
 import numpy as np
@@ -24,7 +24,7 @@ from ..traitor import Traitor
 from .acting import Acting
 from .base import Party
 from .lies import NO_LIE, Lies
-from .model_types import ConductScenario, NetworkModel, StageModel
+from .model_types import ConductScenario, NetworkModel, ProtocolModel, StageModel
 from .parts import Agents
 from .reserved_names import ReservedNames
 
@@ -181,7 +181,8 @@ class Stage(Generic[Model_co]):
     def send_message(self, sender: Acting, nodes: Sequence[int], value: Value, topic: str, data: Any) -> None:
         """Accept a message from the agent whose turn it is. The agent has checked all but the topic."""
         assert self.effects is not None
-        for message in sender.model.build_messages(sender.node, value, topic, data):
+        model = cast("ProtocolModel", sender.model)
+        for message in model.build_messages(sender.node, value, topic, data):
             self.effects.append(Send(tuple(nodes), message))
 
     def check_names(self) -> None:

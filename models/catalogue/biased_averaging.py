@@ -230,7 +230,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         self.laplacian: csr_array = laplacian(self.network)
         self.controller = scenario.tuned(self.network)
         self._nodes = choose_traitor_nodes(
-            self, scenario.placement, scenario.biased, BiasedAveraging._measure_harm
+            self, self.network, scenario.placement, scenario.biased, BiasedAveraging._measure_harm
         )
         sizes = np.zeros(self.network.n)
         sizes[self._nodes] = scenario.bias

@@ -307,7 +307,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         self.losses: PrivateLosses = scenario.private_losses(self.network, self.seed.stream(Purpose.DATA))
         self.step_size = scenario.step_size(self.matrix, self.losses)
         self.traitors = choose_traitor_nodes(
-            self, scenario.placement, scenario.traitors, Optimisation._measure_harm
+            self, self.network, scenario.placement, scenario.traitors, Optimisation._measure_harm
         )
         self._is_honest = ~np.isin(np.arange(self.network.n), self.traitors)
         self._honest_losses = self.losses.of(self._is_honest)

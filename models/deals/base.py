@@ -268,7 +268,9 @@ class DealingModel(AgreementModel[_Scenario_co]):
         placement = self.scenario.seats()["placement"]
         if isinstance(placement, NamedPlacement):
             return placement.among(self.network.node_labels, self.node_roles)[: self.scenario.traitors]
-        return choose_traitor_nodes(self, placement, self.scenario.traitors, DealingModel._measure_harm)
+        return choose_traitor_nodes(
+            self, self.network, placement, self.scenario.traitors, DealingModel._measure_harm
+        )
 
     def _measure_harm(self) -> tuple[float]:
         """Return the total gain of the honest parties, with a minus sign."""

@@ -46,7 +46,7 @@ MesaScenario: Any = getattr(_experimental("scenarios"), "Scenario", None)
 """The base class of Mesa's scenarios, or None."""
 
 
-def count_steps_begun(model: mesa.Model) -> int:
+def count_steps_begun(model: "mesa.Model | mesa._ModelOfAgent") -> int:
     """Return the number of steps that a Mesa model has begun."""
     if not MODELS_HAVE_STEPS and isinstance(model, mesa.Model):
         return int(model.time)

@@ -25,11 +25,11 @@ Harm = Callable[[_Model], tuple[float, ...]]
 
 
 def choose_traitor_nodes(
-    model: _Model, placement: Placement, count: int, measure_harm: Harm[_Model]
+    model: _Model, network: Network, placement: Placement, count: int, measure_harm: Harm[_Model]
 ) -> NDArray[np.intp]:
     """Return the nodes of `count` traitors in the network of a model, ascending."""
-    candidates = placement.candidates(model.network, count, model.seed.stream(Purpose.PLACEMENT))
-    return np.sort(candidates[find_worst_placement(model, model.network, list(candidates), measure_harm)])
+    candidates = placement.candidates(network, count, model.seed.stream(Purpose.PLACEMENT))
+    return np.sort(candidates[find_worst_placement(model, network, list(candidates), measure_harm)])
 
 
 def find_worst_placement(

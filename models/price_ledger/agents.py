@@ -37,7 +37,7 @@ class PriceNegotiator(Negotiator):
         The result of the negotiation, once it has taken place.
     """
 
-    model: "PriceLedger | NegotiationRoom"
+    model: "PriceLedger | NegotiationRoom"  # type: ignore[assignment]  # a room has only what negotiators read
 
     def __init__(
         self,

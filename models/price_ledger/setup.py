@@ -23,7 +23,7 @@ def place_traitors(model: LedgerModel) -> NDArray[np.intp]:
         return np.empty(0, dtype=np.intp)
 
     placement = scenario.placement.with_witnesses(model.witness_nodes)
-    return choose_traitor_nodes(model, placement, scenario.traitors, _measure_harm)
+    return choose_traitor_nodes(model, model.network, placement, scenario.traitors, _measure_harm)
 
 
 def _measure_harm(model: LedgerModel) -> tuple[float, float]:
