@@ -2,6 +2,7 @@
 
 Models and sweeps ask for advice only after they have refused their settings, so it never changes a run. Each mistake
 has several possible fixes. The advice names the first one that the scenario accepts together with the other settings.
+A parameter of a part, such as `value`, is advised only if it has an effect. If several parts fit, the advice lists them.
 """
 
 import json
@@ -67,11 +68,15 @@ _AFFIX = re.compile(r"\A(?:n|num|number_of|max)_(?=.)|_(?:count|share|fraction)\
 
 
 class _Fix(NamedTuple):
-    """Settings in place of a mistake. The setting `target` has the user's value; it is empty if none has."""
+    """Settings in place of a mistake. The setting `target` has the user's value; it is empty if none has.
+
+    If the mistake is the name of a part's parameter, `owner` is the field with this part, such as "domain".
+    """
 
     target: str
     settings: dict[str, Any]
     reason: str = ""
+    owner: str = ""
 
 
 def advise_on_settings(
@@ -112,7 +117,11 @@ def advise_on_settings(
             return (
                 f"{unknown}{quote_value(name)}; this model has no channel, and no setting for lost messages"
             )
-        possible = [*_fixes(kind, name, given[name], settings)]
+        possible = [
+            fix
+            for fix in _fixes(kind, name, given[name], settings)
+            if not _lacks_traitors(kind, fix, given, several) and not _is_idle(kind, fix, settings)
+        ]
         # another setting can be invalid too, and then the scenario accepts no fix together with it
         tried = (
             fix
@@ -123,6 +132,10 @@ def advise_on_settings(
         # after these fixes, the scenario itself says what is wrong with the value
         certain = (fix for fix in possible if fix.reason or fix.target in kind.__pydantic_fields__)
         if fix := next(tried, None) or next(certain, None):
+            meanings = _list_meanings(kind, fix, possible, settings, wrong)
+            if len(meanings) > 1:
+                return f"{unknown}{quote_value(name)}; {_describe_meanings(kind, meanings, settings)}"
+            fix = meanings[0]
             if refusal := _refusal(kind, fix.target, given[name], settings):
                 problem = fix.reason or f"{unknown}{quote_value(name)}"
                 elsewhere = _refer_to_other_models(kind, name, given[name])
@@ -143,6 +156,76 @@ def advise_on_settings(
     start = f"{get_name_for_errors(kind)}: " if first is None else f"{unknown}{quote_value(first)}; "
     reasons = "".join(f"{fix.reason}; " for fix in fixes.values() if fix.reason)
     return f"{start}{reasons}{_replacement(kind, given, fixes, several)}"
+
+
+def _lacks_traitors(
+    kind: type[ScenarioLike], fix: _Fix, given: Mapping[str, Any], several: Collection[str]
+) -> bool:
+    """Return whether a fix is about traitors, although there are none and the user has not chosen this part."""
+    fields = kind.__pydantic_fields__
+    if fix.owner not in ("conduct", "placement") or "traitors" not in fields:
+        return False
+    if fix.owner in given and fix.owner not in fix.settings:
+        return False
+
+    counts = {"traitors": fields["traitors"].default}
+    for name, value in given.items():
+        if name == "traitor_share" or _TRAITORS.fullmatch(_word(name)):
+            counts[name] = value
+    return all(
+        name not in several and isinstance(count, int | float) and count == 0
+        for name, count in counts.items()
+    )
+
+
+def _is_idle(kind: type[ScenarioLike], fix: _Fix, settings: Mapping[str, Any]) -> bool:
+    """Return whether the model would warn that the part which a fix changes has no effect."""
+    scenario = _try_build_scenario(kind, {**settings, **fix.settings}) if fix.owner else None
+    if scenario is None:
+        return False
+    starts = (f"{fix.owner}=", fix.target)
+    return any(sentence.startswith(starts) for sentence in scenario.idle_settings())
+
+
+def _list_meanings(
+    kind: type[ScenarioLike],
+    first: _Fix,
+    possible: Collection[_Fix],
+    settings: Mapping[str, Any],
+    mistakes: Collection[str],
+) -> list[_Fix]:
+    """Return the most likely fixes, given the first one that works. Only parameters of parts can be ambiguous."""
+    if not first.owner:
+        return [first]
+
+    def rate_fix(fix: _Fix) -> tuple[int, bool, bool]:
+        """Prefer the part that explains most mistakes, then one that is in use, then one that the user chose."""
+        part = _part(kind, fix.owner, {**settings, **fix.settings})
+        parameters = getattr(type(part), "model_fields", ())
+        explained = [name for name in mistakes if _word(name) in parameters]
+        is_in_use = fix.owner not in fix.settings
+        return len(explained), is_in_use, is_in_use and fix.owner in settings
+
+    # as in `advise_on_settings`, another setting can be invalid too
+    others = settings if _try_build_scenario(kind, {**settings, **first.settings}) else {}
+    valid = [fix for fix in possible if fix.owner and _try_build_scenario(kind, {**others, **fix.settings})]
+    best = max(map(rate_fix, valid))
+    meanings = [fix for fix in valid if rate_fix(fix) == best]
+
+    owner = meanings[0].owner
+    is_usual = meanings[0].settings.get(owner) in _USUAL
+    return meanings[:1] if is_usual and all(fix.owner == owner for fix in meanings) else meanings
+
+
+def _describe_meanings(
+    kind: type[ScenarioLike], meanings: Collection[_Fix], settings: Mapping[str, Any]
+) -> str:
+    """Return a clause that lists the settings for which an ambiguous name can stand."""
+    texts = []
+    for fix in meanings:
+        part = _part(kind, fix.owner, {**settings, **fix.settings}) or _part(kind, fix.owner, fix.settings)
+        texts.append(_setting(fix.owner, _text(part), is_varied=False))
+    return f"several settings have such a parameter, so choose among {', '.join(texts)}"
 
 
 def _suggest_usable_entries(kind: type[ScenarioLike], given: Mapping[str, Any]) -> str:
@@ -297,7 +380,7 @@ def _fixes(kind: type[ScenarioLike], name: str, value: Any, settings: Mapping[st
     elif not _as_argument(name, value, is_varied=False):
         for field in fields:
             if word in getattr(type(_part(kind, field, settings)), "model_fields", ()):
-                yield _Fix(f"{field}.{word}", {f"{field}.{word}": value})
+                yield _Fix(f"{field}.{word}", {f"{field}.{word}": value}, owner=field)
         synonyms, choosers = _synonyms(kind, name), _list_choosers(kind, value)
         similar = get_close_matches(name, fields, cutoff=0.8)
         likely = [field for field in (*synonyms, *similar) if field in choosers]
@@ -369,7 +452,7 @@ def _in_other_entries(kind: type[ScenarioLike], word: str, value: Any) -> Iterat
         if word in names and (part := _part(kind, field, {field: f"{word}({written(value)})"})):
             yield _Fix("", {field: _text(part)})
         ordered = dict.fromkeys([*(each for each in _USUAL if each in names), *names])
-        possible = (_Fix(target, {field: entry, target: value}) for entry in ordered)
+        possible = (_Fix(target, {field: entry, target: value}, owner=field) for entry in ordered)
         parts = ((fix, _part(kind, field, fix.settings)) for fix in possible)
         found.append([fix for fix, part in parts if word in getattr(type(part), "model_fields", ())])
     for fixes in sorted(found, key=len, reverse=True):

@@ -26,3 +26,6 @@ class ScenarioLike(Protocol):
 
     def count_parties(self) -> int:
         """Return the number of parties."""
+
+    def idle_settings(self) -> list[str]:
+        """Return a sentence for each setting without effect."""
