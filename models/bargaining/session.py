@@ -184,6 +184,8 @@ class Table(RecordedSession):
         if isinstance(act, Answer):
             self.given(seat, offer, act)
             return act
+        if isinstance(act, np.integer):  # procedures recognise an offer by the type int
+            act = int(act)
         if self.speaks[seat]:  # a corrected offer would contradict the party's words
             return act
         if not self.pays(seat, act, number):
