@@ -11,6 +11,7 @@ from ..experiments.result import Result
 from ..models.records import choose_unused_column_names
 from .runs.headlines import headlines
 from .runs.level_names import name_levels
+from .runs.trade_names import add_trade_names
 from .statistics.carried_steps import carry_steps
 from .sweep_plots.factor_labels import factor_labels
 
@@ -78,6 +79,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     first = [f"{name}_held" if f"{name}_held" in runs else name for name in headlines(whole).names]
 
     if table == "runs":
+        runs = add_trade_names(runs)
         copies = ["witnesses"] if result._has_witnesses_alias else []
         rows = _rename_witnesses(runs.drop(columns=[*result.factors, *copies], errors="ignore"))
         rows = rows.rename(columns=renamed)

@@ -123,6 +123,7 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.analysis.runs.outcomes import numbers, properties
     from accord.analysis.runs.quantities import quantities
     from accord.analysis.runs.reporters import reporters, with_reporter_advice
+    from accord.analysis.runs.trade_names import add_trade_names
     from accord.analysis.statistics.of_result import summary_of
     from accord.experiments.frames.outcomes import issues
 
@@ -133,7 +134,7 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
             # the earlier name of an entry that does not fit means the column, such as a market's efficiency
             (entry.cases if kind == "figure" else entry.of)(result)
     except InputError:
-        stored = {*result.runs.columns, *own}
+        stored = {*add_trade_names(result.runs).columns, *own}
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
             known = {*fitting(result)[kind], *properties(result), *numbers(result), *combined}

@@ -250,6 +250,8 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     """Return the `excerpt` of the summary as texts, and the sentences that explain them."""
     shown = headlines(result)
     names = shown.names[:_RESULTS]
+    if "realised_efficiency" in names and "total_gain" in shown.names:  # this pair counts as one result
+        names = shown.names[: _RESULTS + 1]
     table = for_readers(result, summary_of(result, names), names)
     columns = cells(table, equal=True)
     texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))

@@ -47,6 +47,7 @@ from ..labels import heading, plural
 from ..runs.frames import as_floats, require
 from ..runs.quantities import Quantity, quantities
 from ..runs.setting_columns import recorded_model
+from ..runs.trade_names import add_trade_names
 
 __all__ = [
     "CONVERGED",
@@ -145,7 +146,9 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
             return _of_quantity(runs, name, quantities[name])
         if issue := issues([*runs.columns]).get(name):
             return outcome_of(runs, issue)
-        raise UnknownNameError("result", name, _results(runs))
+        runs = add_trade_names(runs)
+        if name not in runs.columns:
+            raise UnknownNameError("result", name, _results(runs))
     column = runs[name]
     if not pd.api.types.is_numeric_dtype(column) and has_verdicts(column):
         outcome = held(runs, name)

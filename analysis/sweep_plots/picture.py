@@ -20,6 +20,7 @@ from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities
 from ..runs.reporters import reporters, with_reporter_advice, with_reporters
+from ..runs.trade_names import add_trade_names
 from ..statistics.by_factor import is_sample
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.of_result import Pairs, column_names, list_varied_factors, pairs_against
@@ -73,7 +74,7 @@ def draw(
     if more and ax is not None:
         raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
     stored = {
-        *result.runs.columns,
+        *add_trade_names(result.runs).columns,
         *_list_step_columns(result),
         *reporters(result),
         *issues([*result.runs.columns]),
@@ -240,7 +241,8 @@ def _default(result: Result, x: str) -> tuple[str, str]:
 
 def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
     """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
-    recorded, columns = _list_step_columns(result), result.runs.columns
+    recorded = _list_step_columns(result)
+    columns = add_trade_names(result.runs).columns
     is_final = y in columns or y in issues([*columns]) or (y in quantities and y not in recorded)
     if not is_final and y not in recorded:
         combined = [name for name, each in quantities.items() if each.fits_columns(set(columns))]

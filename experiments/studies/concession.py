@@ -33,9 +33,9 @@ concession = Study(
     figures=("concession",),
     answer=Answer(
         "Conceding late can pay, but risks deadlock if one makes the last offer. In 10 rounds against beta=1, the "
-        "first party gets {late:.0%} of the surplus with beta=0.05, and {steady:.0%} with beta=1. A steady first "
-        "party reaches a deal in {risky:.0%} of the runs if the last proposer concedes late, and in {safe:.0%} if it "
-        "concedes steadily.",
+        "first party gets on average {late:.0%} of a deal's surplus with beta=0.05, and {steady:.0%} with beta=1. A "
+        "steady first party reaches a deal in {risky:.0%} of the runs if the last proposer concedes late, and in "
+        "{safe:.0%} if it concedes steadily.",
         late=cell("share", tactic=_LATE, rivals=_STEADY, deadline=10),
         steady=cell("share", tactic=_STEADY, rivals=_STEADY, deadline=10),
         risky=cell("agreed", tactic=_STEADY, rivals=_LATE, deadline=10),

@@ -338,6 +338,14 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
+        """Return the headlines. The total gain follows the efficiency, whose mean ignores the size of the stakes."""
+        names = list(cls._choose_headlines(runs))
+        if "realised_efficiency" in runs.columns and "total_gain" in runs.columns:
+            names.insert(names.index("realised_efficiency") + 1, "total_gain")
+        return tuple(names)
+
+    @classmethod
+    def _choose_headlines(cls, runs: Any) -> tuple[str, ...]:
         """Return the headlines, with the price and the gain of each side. A mean over all would hide who gains."""
 
         def select_columns_with_values(*names: str) -> tuple[str, ...]:
@@ -367,7 +375,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         sides = sides or select_columns_with_values("first_party_gain", "other_parties_gain")
         gains = (*pooled, *sides) if has_traitors else (*sides, *pooled)
         first = (*advantage, usual[0], *price)
-        if len(first) == 2:  # short summaries have four results, and must not separate the first two gains
+        if len(first) == 2:  # short summaries have four of these, and must not separate the first two gains
             return (*first, *gains[:2], *usual[1:2], *gains[2:])
         return (*first, *usual[1:2], *gains)
 
