@@ -80,7 +80,8 @@ test-oldest: $(VENV)-oldest/ready
 
 test-newest: $(VENV)-newest/ready
 	$(VENV)-newest/bin/python $(PYTEST) -p no:cacheprovider $(CONTRACTS) tests/models/networks \
-		$(patsubst %,tests/agents/party/test_%.py,acting machine stage) tests/models/opinions/test_stepped.py $(ARGS)
+		$(patsubst %,tests/agents/party/test_%.py,acting machine stage) tests/models/opinions/test_stepped.py \
+		tests/docs/test_readme.py tests/docs/test_tutorial.py $(ARGS)
 
 # Install everything for CI, one part after another, because two installations of accord disturb each other.
 tools: $(VENV)/with-test-all $(VENV)-oldest/ready $(VENV)-newest/ready

@@ -1,6 +1,6 @@
 """Your own servers and societies, against the same models in plain Mesa.
 
-The cases are the README's `Sceptic`, its `Town` with the mechanism `quorum`, and a server that averages. Each ratio
+The cases are the README's `Sceptic`, a `Town` with the mechanism `quorum`, and a server that averages. Each ratio
 compares `accord.sweep(...).to_pandas()` with `mesa.batch_run`, without imports and compilation. The plain `Sceptic`
 stops after one silent round, whereas accord waits for `patience` rounds unless the class `settles`.
 """

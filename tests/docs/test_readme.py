@@ -2,4 +2,8 @@
 
 
 def test_the_readme_shows_the_outputs_of_its_examples(check_outputs):
-    check_outputs("README.md")
+    runs = check_outputs("README.md").names["runs"]
+
+    gains = runs.groupby("mechanism").honest_gain
+    assert gains.mean()["quorum"] < 0
+    assert gains.min()["merkle"] >= 0  # only false entries cause losses
