@@ -2,7 +2,7 @@
 
 Models and sweeps ask for advice only after they have refused their settings, so it never changes a run. Each mistake
 has several possible fixes. The advice names the first one that the scenario accepts together with the other settings.
-A parameter of a part, such as `value`, is advised only if it has an effect. If several parts fit, the advice lists them.
+A part's parameter, such as `value`, is advised only if it has an effect. If several parts fit, the advice lists them.
 """
 
 import json
@@ -168,14 +168,11 @@ def _lacks_traitors(
     if fix.owner in given and fix.owner not in fix.settings:
         return False
 
-    counts = {"traitors": fields["traitors"].default}
-    for name, value in given.items():
-        if name == "traitor_share" or _TRAITORS.fullmatch(_word(name)):
-            counts[name] = value
-    return all(
-        name not in several and isinstance(count, int | float) and count == 0
-        for name, count in counts.items()
-    )
+    names = [name for name in given if name == "traitor_share" or _TRAITORS.fullmatch(_word(name))]
+    if any(name in several for name in names):
+        return False
+    counts = [given[name] for name in names] or [fields["traitors"].default]
+    return all(isinstance(count, int | float) and count == 0 for count in counts)
 
 
 def _is_idle(kind: type[ScenarioLike], fix: _Fix, settings: Mapping[str, Any]) -> bool:

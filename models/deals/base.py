@@ -30,9 +30,11 @@ from ..networks.built import check_enough_honest_parties
 from ..networks.network import Network
 from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
+from ..placements._role import RolePlacement
 from ..placements._search import choose_traitor_nodes
 from ..placements.named import Named as NamedPlacement
 from ..records import TRAITOR_NODES, Column
+from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 
 if TYPE_CHECKING:
@@ -85,6 +87,9 @@ class DealingScenario(PartyScenario):
                     f"traitors={self.traitors}, but placement={self.placement} has only {named} of the parties; check "
                     "the names, or use fewer traitors"
                 )
+        if self.traitors and isinstance(self.placement, RolePlacement):
+            _, roles = self._cast()
+            self.placement.draw_nodes(roles, self.traitors, np.random.default_rng(0))
         return self
 
     def _named_placement(self) -> NamedPlacement | None:
@@ -109,7 +114,7 @@ class DealingScenario(PartyScenario):
     def check_parties_fit_network(self, network: Network) -> None:
         """Raise InputError unless the network has a node for each traitor, and the placement works on it."""
         check_enough_honest_parties(self.traitors, network.name, network.n, honest=0)
-        if self.traitors and not isinstance(self.placement, NamedPlacement):
+        if self.traitors and not isinstance(self.placement, NamedPlacement | RolePlacement):
             self.placement.check_fit(network, self.traitors)
 
     def idle_settings(self) -> list[str]:
@@ -268,6 +273,9 @@ class DealingModel(AgreementModel[_Scenario_co]):
         placement = self.scenario.seats()["placement"]
         if isinstance(placement, NamedPlacement):
             return placement.among(self.network.node_labels, self.node_roles)[: self.scenario.traitors]
+        if isinstance(placement, RolePlacement):
+            rng = self.seed.stream(Purpose.PLACEMENT)
+            return placement.draw_nodes(self.node_roles, self.scenario.traitors, rng)
         return choose_traitor_nodes(
             self, self.network, placement, self.scenario.traitors, DealingModel._measure_harm
         )

@@ -9,4 +9,6 @@ from ._base import Placement
 __all__ = ["Placement", "placements"]
 
 
-placements: Catalogue[type[Placement]] = Catalogue(__name__, "placement", unlisted=("named",))
+placements: Catalogue[type[Placement]] = Catalogue(
+    __name__, "placement", unlisted=("named", "buyer", "seller")
+)

@@ -1,0 +1,41 @@
+"""The base class of placements that choose among the parties with one role."""
+
+from collections.abc import Sequence
+from typing import ClassVar
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...core.errors import InputError
+from ..networks.network import Network
+from ._base import Placement
+
+__all__ = ["RolePlacement"]
+
+
+class RolePlacement(Placement):
+    """Random parties with one role. A further traitor does not move the others."""
+
+    role: ClassVar[str]
+
+    def draw_nodes(self, roles: Sequence[str], traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
+        """Return the traitors' nodes, ascending, given the role of each node. Raise InputError if too few have it."""
+        nodes = np.flatnonzero([role == self.role for role in roles])
+        if not len(nodes):
+            raise InputError(self._describe_missing_role())
+        if traitors > len(nodes):
+            raise InputError(
+                f"traitors={traitors}, but placement={self} has only {len(nodes)} of the parties; use "
+                f"traitors={len(nodes)}, or placement=random"
+            )
+        return np.sort(rng.permutation(nodes)[:traitors])
+
+    def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
+        """Raise InputError, because a network alone has no roles."""
+        raise InputError(self._describe_missing_role())
+
+    def _describe_missing_role(self) -> str:
+        return (
+            f"placement={self}: no party has the fixed role {self.role}; use placement=random, or a negotiation with "
+            "domain=trade, which also needs roles if it has a capacity or more than two parties"
+        )
