@@ -59,7 +59,8 @@ def _describe_shares(model: PriceLedger) -> str:
     if isnan(true):
         return ""
     when = "So far" if model.running else "In the end"
-    return f"{when}, {true:.0f} % of the entries are true, {false:.0f} % false and {missing:.0f} % missing."
+    shares = f"{true:.0f} % of the entries are true, {false:.0f} % false and {missing:.0f} % missing"
+    return f"{when}, {shares}, not counting witnesses and traitors."
 
 
 def state_rule(model: AgreementModel) -> str:

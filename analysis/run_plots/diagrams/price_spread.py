@@ -46,7 +46,7 @@ _LOOKS: dict[str, tuple[Kind, str, float]] = {  # the shapes differ too, for a p
 
 @diagram("Spreading prices", model="price-ledger", place=0, main=True)
 def price_spread(model: "PriceLedger") -> list[Plot]:
-    """Each mark shows a server's worst entry.
+    """Each mark shows a server's worst entry among all deals.
 
     In small networks, dashed arrows are the prices that arrive in the next step. Solid arrows are the votes that a
     server has counted under `quorum`, or the proof that it has accepted under `merkle`.
