@@ -127,10 +127,10 @@ def _find_rounded_level(levels: Sequence[Any], wanted: Any) -> list[int]:
         return []
 
     numbers = {place: level for place, level in enumerate(levels) if _is_finite_number(level)}
-    # in a range that crosses zero, the errors near zero are as large as those at the ends
+    # in a range that crosses zero, the error at zero is as large as those at the ends
     lowest = min(numbers.values(), default=0)
     highest = max(numbers.values(), default=0)
-    margin = _ROUNDING * (highest - lowest) if lowest < 0 < highest else 0.0
+    margin = _ROUNDING * (highest - lowest) if wanted == 0 and lowest < 0 < highest else 0.0
 
     close = {
         place: level

@@ -36,6 +36,6 @@ class RolePlacement(Placement):
 
     def _describe_missing_role(self) -> str:
         return (
-            f"placement={self}: no party has the fixed role {self.role}; use placement=random, or a negotiation with "
-            "domain=trade, which also needs roles if it has a capacity or more than two parties"
+            f"placement={self}: no node of the network has the fixed role {self.role}; use placement=random, or a "
+            "negotiation with domain=trade, which also needs roles if it has a capacity or more than two parties"
         )

@@ -138,3 +138,9 @@ def test_a_notebook_shows_only_the_line_and_the_message() -> None:
     assert place == f"File {__file__}, line {caught.tb.tb_lineno}"
     assert line.strip() == "PriceLedger(traitors=-1)"
     assert message == f"InputError: {caught.value}"
+
+
+def test_a_huge_level_does_not_make_other_levels_equal() -> None:
+    caps = accord.sweep(Savings, {"cap": [-1, 1000, 1e15], "max_steps": 1})
+    with pytest.raises(accord.InputError):
+        caps.select(cap=950.0)

@@ -53,7 +53,7 @@ def test_a_side_needs_enough_parties() -> None:
     with pytest.raises(InputError, match="use traitors=1"):
         Negotiation(**SHOP, traitors=2, placement="seller")
     for model in (Negotiation, Averaging):
-        with pytest.raises(InputError, match="no party has the fixed role buyer"):
+        with pytest.raises(InputError, match="no node of the network has the fixed role buyer"):
             model(traitors=1, placement="buyer")
 
 
