@@ -33,6 +33,7 @@ def suggested(control: Control, scenario: Scenario, *, only_names: bool = False)
     The present part keeps its parameters, and other networks get its size. With `only_names`, parts have no
     parameters, so that a second setting can vary one of them.
 
+    >>> from accord.analysis.browser.controls import controls
     >>> from accord.models import Averaging
     >>> scenario = Averaging.Scenario(network="ring(n=4)")
     >>> [suggested(each, scenario) for each in controls(scenario) if each.path in ("network.n", "traitors")]

@@ -120,7 +120,7 @@ def watched(model: Any) -> list[tuple[int, Message]]:
     simulation.machines[:] = [Watched(machine, mail) for machine in simulation.machines]
     if simulation._seize is not None:
         simulation._seize = lambda *given: (
-            None if (puppet := model._seize(*given)) is None else Watched(puppet, mail)
+            None if (puppet := model._corrupt_party(*given)) is None else Watched(puppet, mail)
         )
     model.run()
     return mail
