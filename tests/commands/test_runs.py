@@ -405,6 +405,8 @@ def test_a_society_from_an_imported_file_is_replayed_as_the_message_says(
     del sys.modules["firms_of_a_script"]
     monkeypatch.setattr(sys, "path", [each for each in sys.path if each])
     for folder in ("", "firms/files/"):  # the file itself, and then its copy
+        # a reader who has never run this code must name it
+        monkeypatch.setenv("XDG_CONFIG_HOME", str(Path("reader", folder).resolve()))
         capsys.readouterr()
         assert called("replay", "firms", "0") == 2
         named = capsys.readouterr().err.split()[-1]

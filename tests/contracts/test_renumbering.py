@@ -79,6 +79,9 @@ EXCEPTIONS = {
     ("scheduler", "blind"): "By default, party 0 is the only victim",
     ("scheduler", "earliest"): "Parties start in the order of their ids",
     ("scheduler", "rushing"): "parties with lower ids are heard first",
+    # two recipes of the manual, which tests/recipes adds to the catalogue
+    ("protocol", "echo"): "The sender (party 0)",
+    ("protocol", "sequencer"): "Server 0 is the sequencer",
 }
 
 
