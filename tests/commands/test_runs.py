@@ -409,10 +409,15 @@ def test_a_society_from_an_imported_file_is_replayed_as_the_message_says(
         monkeypatch.setenv("XDG_CONFIG_HOME", str(Path("reader", folder).resolve()))
         capsys.readouterr()
         assert called("replay", "firms", "0") == 2
-        named = capsys.readouterr().err.split()[-1]
+        option, named = capsys.readouterr().err.split()[-2:]
+        assert option == "--code"
         assert named.startswith(folder)
-        assert named.endswith("firms_of_a_script.py:Firms")
-        assert called("replay", "firms", "0", "--model", named) == 0
-        assert re.search(r"honest_gain +1.5\n", capsys.readouterr().out)
+        assert named.endswith("firms_of_a_script.py")
+        for naming in (("--code", named), ("--model", f"{named}:Firms")):
+            assert called("replay", "firms", "0", *naming) == 0
+            assert re.search(r"honest_gain +1.5\n", capsys.readouterr().out)
+
+        sys.modules.pop("firms_of_a_script", None)
+        monkeypatch.setattr("accord.experiments.user_code.class_loading._named_files", {})
         Path("firms_of_a_script.py").unlink(missing_ok=True)
         monkeypatch.setattr("accord.experiments.user_code.loading._named_models", {})
