@@ -34,7 +34,16 @@ from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_trait
 if TYPE_CHECKING:
     from .networks.network import Network
 
-__all__ = ["Grain", "Scenario", "Traitors", "log_note_once"]
+__all__ = ["TRAITOR_COUNTS", "Grain", "Scenario", "Traitors", "log_note_once"]
+
+TRAITOR_COUNTS = {
+    "conduct": "traitors",
+    "placement": "traitors",
+    "client_conduct": "liars",
+    "server_conduct": "faulty_servers",
+    "server_placement": "faulty_servers",
+}
+"""The parameters of traitors, each with the parameter that counts these traitors."""
 
 
 class Grain(NamedTuple):
@@ -107,6 +116,8 @@ class Scenario(Parameters):
     """Whether the arcs of a directed network are one-way links. With None, the note on the network does not say."""
     has_witnesses: ClassVar[bool] = False
     """Whether the model accepts ``placement="witnesses"``."""
+    has_buyers_and_sellers: ClassVar[bool] = False
+    """Whether the model offers the placements `buyer` and `seller`."""
     of_traitors: ClassVar[tuple[str, ...]] = (
         *("traitors", "conduct", "placement", "parties"),
         *("liars", "client_conduct"),
@@ -333,10 +344,27 @@ class Scenario(Parameters):
 
     def setting_warnings(self) -> list[SettingWarning]:
         """Return the warnings for a single run: those of `idle_settings` and those of `cautions`."""
-        idle = [*self.idle_settings()]
+        idle = [*self.idle_settings(), *self._describe_forgotten_traitors()]
         if has_traitor_share(type(self)) and self.__dict__[SHARE] and not self.__dict__["traitors"]:
             idle.append(f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share")
         return [*map(NoEffectWarning, idle), *map(SettingWarning, self.cautions())]
+
+    def _describe_forgotten_traitors(self) -> list[str]:
+        """Return a sentence for each conduct or placement that was chosen without a number of traitors.
+
+        An explicit 0 needs no warning, because it is the baseline in a loop over the number of traitors.
+        """
+        given = {name for name in self.model_fields_set if self.__dict__.get(name) is not None}
+        if SHARE in given:
+            given.add("traitors")
+
+        numbers = self.count_traitors_by_parameter()
+        sentences = []
+        for name, count in TRAITOR_COUNTS.items():
+            is_forgotten = numbers.get(count) == 0 and count not in given
+            if is_forgotten and name in given and str(self.__dict__[name]) != "honest":
+                sentences.append(f"{name} has no effect, because the run has {count}=0; add {count}=1")
+        return sentences
 
     def count_traitors_by_parameter(self) -> dict[str, int]:
         """Return the number of each kind of traitors, by the parameter that sets it; empty for a model without any."""
@@ -407,6 +435,8 @@ class Scenario(Parameters):
             unusable |= _DYNAMIC_NETWORKS
         if parameter.endswith("placement") and not cls.has_witnesses:
             unusable |= {"witnesses", "spare-witnesses"}
+        if parameter.endswith("placement") and not (parameter == "placement" and cls.has_buyers_and_sellers):
+            unusable |= {"buyer", "seller"}
 
         usable = [name for name in list_entry_names(cls.model_fields[parameter]) if name not in unusable]
         return tuple(name for name in usable if cls.accepts(parameter, name))

@@ -9,7 +9,7 @@ from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.hooks import ignored_hooks
 from ...models.parties.scenario import PartyScenario
 from ...models.placements.attribute import Attribute
-from ...models.scenario import Scenario
+from ...models.scenario import TRAITOR_COUNTS, Scenario
 from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
@@ -18,14 +18,6 @@ __all__ = ["SettingWarnings", "describe_unmatched_texts"]
 
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
 _TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
-_COUNTS = {
-    "conduct": "traitors",
-    "placement": "traitors",
-    "client_conduct": "liars",
-    "server_conduct": "faulty_servers",
-    "server_placement": "faulty_servers",
-}
-"""The parameters of traitors, each with the parameter that counts these traitors."""
 
 
 class SettingWarnings:
@@ -119,7 +111,7 @@ class SettingWarnings:
         """
         named = {factor.partition(".")[0] for factor in levels}
         varied = {factor.partition(".")[0] for factor, each in levels.items() if len(each) > 1}
-        fixes = {count: f"add {count}=1" for count in _COUNTS.values()}
+        fixes = {count: f"add {count}=1" for count in TRAITOR_COUNTS.values()}
         if SHARE in named:
             fixes["traitors"] = f"use a larger {SHARE}"
         if self._unmarked_column:
@@ -133,7 +125,7 @@ class SettingWarnings:
             *(each for each in self._sentences.values() if _subject(each) not in silent),
             *(
                 f"{name} has no effect, because all runs have {count}=0; {fixes[count]}"
-                for name, count in _COUNTS.items()
+                for name, count in TRAITOR_COUNTS.items()
                 if name in named and self._most.get(count) == 0
             ),
         ]

@@ -113,6 +113,7 @@ class NegotiationScenario(DealingScenario):
     keeps_directions: ClassVar[bool | None] = False
     sometimes_idle: ClassVar[tuple[str, ...]] = DeferredAcceptance.unused
     sorts_nodes: ClassVar[bool] = True
+    has_buyers_and_sellers: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")
     acting: ClassVar[tuple[str, ...]] = ("tactic", "rivals", "tactics", "conduct")
 

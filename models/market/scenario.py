@@ -142,6 +142,7 @@ class MarketScenario(DealingScenario, FittedScenario):
     keeps_directions: ClassVar[bool | None] = False
     fitted: ClassVar[str] = "valuation"
     sorts_nodes: ClassVar[bool] = True
+    has_buyers_and_sellers: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "trader")
     acting: ClassVar[tuple[str, ...]] = ("trader", "sellers", "traders", "mix", "conduct")
     sometimes_idle: ClassVar[tuple[str, ...]] = ("shouts", "tolerance", "trader", "sellers", "mix_side")

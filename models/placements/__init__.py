@@ -9,6 +9,4 @@ from ._base import Placement
 __all__ = ["Placement", "placements"]
 
 
-placements: Catalogue[type[Placement]] = Catalogue(
-    __name__, "placement", unlisted=("named", "buyer", "seller")
-)
+placements: Catalogue[type[Placement]] = Catalogue(__name__, "placement", unlisted=("named",))

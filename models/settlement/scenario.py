@@ -109,6 +109,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
     keeps_directions: ClassVar[bool | None] = False
     fitted: ClassVar[str] = "valuation"
     sorts_nodes: ClassVar[bool] = True
+    has_buyers_and_sellers: ClassVar[bool] = True
     of_traitors: ClassVar[tuple[str, ...]] = (
         *DealingScenario.of_traitors,
         *("faulty_servers", "server_conduct", "servers", "valuation"),

@@ -4,6 +4,7 @@ import warnings
 from pathlib import Path
 from typing import Any
 
+import accord
 import networkx as nx
 import pytest
 from accord.agents import NoEffectWarning
@@ -72,6 +73,29 @@ def test_conducts_need_traitors(model: str, factors: dict[str, Any], sentences: 
     said = warned(model, {**factors, "max_steps": 2})
     assert len(said) == len(sentences)
     assert all(map(str.startswith, said, sentences))
+
+
+@pytest.mark.parametrize(
+    ("model", "name", "level", "count"),
+    [
+        ("Negotiation", "conduct", "bluff", "traitors"),
+        ("Averaging", "placement", "first", "traitors"),
+        ("PriceLedger", "conduct", "crash", "traitors"),
+        ("Registers", "client_conduct", "forging", "liars"),
+        ("Settlement", "server_conduct", "silent", "faulty_servers"),
+    ],
+)
+def test_a_single_model_warns_if_the_number_of_traitors_is_missing(model, name, level, count):
+    model_class = getattr(accord.models, model)
+    with pytest.warns(NoEffectWarning, match=f"^{name} has no effect.* add {count}=1"):
+        model_class(**{name: level})
+    for number in (0, 1):
+        assert not model_class.Scenario(**{name: level, count: number}).setting_warnings()
+
+
+def test_a_baseline_without_traitors_gets_no_warning():
+    for settings in ({}, {"conduct": "honest"}, {"conduct": "extreme", "traitor_share": 0}):
+        assert not accord.models.Averaging.Scenario(**settings).setting_warnings()
 
 
 def test_a_condition_that_misses_a_level_by_its_form() -> None:

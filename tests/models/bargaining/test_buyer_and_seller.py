@@ -7,7 +7,7 @@ import pytest
 from accord import InputError, Result, sweep
 from accord.agents.bargaining.tactics import Tactic
 from accord.analysis.reports.short_summary import short_summary
-from accord.models import Averaging, Market, Negotiation
+from accord.models import Averaging, Market, Negotiation, Settlement
 
 TRADE = "trade(value=80, cost=30)"
 SHOP: dict[str, Any] = {"domain": TRADE, "network": "star(n=4)", "roles": "{0: seller, '*': buyer}"}
@@ -47,6 +47,15 @@ def test_traitors_are_drawn_from_one_side() -> None:
 
     market = Market(traitors=3, placement="seller", rng=1)
     assert [market.node_roles[node] for node in market.traitors] == ["seller"] * 3
+
+
+def test_the_sides_are_offered_where_they_exist() -> None:
+    for model in (Negotiation, Market, Settlement):
+        assert {"buyer", "seller"} <= set(model.Scenario.choices("placement"))
+    assert "buyer" not in Averaging.Scenario.choices("placement")
+    assert "buyer" not in Settlement.Scenario.choices("server_placement")
+    with pytest.raises(InputError, match="did you mean 'buyer'"):
+        Negotiation(domain=TRADE, traitors=1, placement="buyers")
 
 
 def test_a_side_needs_enough_parties() -> None:
