@@ -3,45 +3,15 @@
 Each row links to the page that shows the run step by step, if the run can be opened.
 """
 
-import json
-import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from html import escape
-from typing import Any
 
 import pandas as pd
 
 from ...core.errors import InputError
-from ...core.parameters import Parameters, is_of_accord
-from ...core.shell import format_shell_command
-from ...core.side_effects import guard_repeat
-from ...experiments.designs.factors import build_part
-from ...experiments.designs.levels import restore_level
-from ...experiments.folders.identities import common, difference
-from ...experiments.folders.manifest import get_original_defaults, get_stored_files
 from ...experiments.result import Result
-from ...experiments.user_code.class_loading import ClassLoader
-from ...experiments.user_code.given_classes import (
-    read_given_classes,
-    rename_content,
-    rename_label,
-    select_classes,
-)
-from ...experiments.user_code.loading import get_model_address as named
-from ...experiments.user_code.origins import (
-    LOADED,
-    VALUE,
-    describe_differing_versions,
-    list_changed_names,
-    list_edited_user_code_names,
-)
-from ...experiments.user_code.own_parts import import_trusted_parts, select_named_parts
-from ...experiments.user_code.provenance import fingerprint_accord_code, read_package_versions
-from ...experiments.user_code.read_values import ReadValues
-from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
-from ...models.scenario import Scenario
 from ..labels import heading, number
 from ..runs.headlines import headlines
 from ..runs.level_names import name_levels
@@ -49,9 +19,9 @@ from ..runs.outcomes import properties
 from ..statistics.endings import title_of
 from .address import Address
 from .cell_texts import run_texts
-from .game import has_person, recorded_moves
+from .reopening import reopened
 
-__all__ = ["MOST", "Listed", "changed_since", "kind_of", "listed", "reopened", "table"]
+__all__ = ["MOST", "Listed", "listed", "table"]
 
 MOST = 20
 """Largest number of runs on one page of the list."""
@@ -120,152 +90,6 @@ def table(rows: Sequence[Listed]) -> str:
             if note
         ]
     return f'<table class="accord-table"><thead><tr>{head}</tr></thead><tbody>{"".join(body)}</tbody></table>'
-
-
-def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]]) -> Address:
-    """Return the address that repeats a run of a sweep exactly.
-
-    If a file that the run read has changed, the address names its copy in the results folder. Raises InputError if the
-    model of the run is not among `models`, if an address cannot express the scenario, or if a new run would differ from
-    the recorded run.
-    """
-    name = kind_of(result, models)
-    kind = models[name]
-    point, replicate = divmod(int(run), result.replicates)
-    files = get_stored_files(result.folder, result.manifest)
-    try:
-        labels, contents = _read_point(result, point)
-        settings = files.replace_changed_files_by_copies(labels)
-        for part in {factor.partition(".")[0] for factor in settings if "." in factor} & settings.keys():
-            field = kind.Scenario.model_fields.get(part)
-            if field is not None:  # a factor such as `protocol.k` cannot change a text with joined parts
-                settings[part] = build_part(field, settings[part])
-        scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
-        changed = _difference(result, contents, kind, scenario, files)
-        seed = int(result._layout.design.derive_point_seeds(point, result._layout.seed))
-        if listed_seeds := result.manifest["plan"].get("listed_seeds"):
-            seed = listed_seeds[replicate]
-            replicate = 0
-            scenario = scenario.but(model_seed=seed)
-        address = Address.of(name, scenario, seed, replicate)
-        if not changed and str(Address.read(str(address)).scenario(kind)) != str(scenario):
-            changed = "an address cannot express all of its settings"
-        if not changed and has_person(scenario):
-            repeat, _ = result._prepare_repetition(run, kind)
-            with guard_repeat(kind, scenario):
-                address = replace(address, moves=recorded_moves(repeat))
-    except InputError as error:
-        raise InputError(f"run {run} cannot be opened from its results folder: {error}") from None
-    if changed:
-        raise InputError(f"run {run} cannot be opened, because it would differ from the sweep: {changed}")
-    return address
-
-
-def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return the labels and the recorded contents of a point's levels, with names such as "mine.py:Cautious".
-
-    This imports the classes that the point needs, if the user has named their files or has run them before.
-    """
-    design = result._layout.design
-    contents = dict(result.recorded_levels(point))
-    import_trusted_parts(select_named_parts(result.manifest.get("parts", {}), contents), result.folder)
-    loader = ClassLoader(result.manifest, result.folder)
-
-    labels = {}
-    for factor, (place,) in design.find_level_indices([point]).items():
-        label = design.levels[factor][place]
-        for given in select_classes(loader.classes, factor, place):
-            name = loader.import_by_address(given)
-            label = rename_label(label, contents[factor], given, name)
-            contents[factor] = rename_content(contents[factor], {given.label: name})
-        labels[factor] = restore_level(label, contents[factor])
-    return labels, contents
-
-
-def _may_hide_own_class(manifest: Mapping[str, Any], contents: Mapping[str, Any]) -> bool:
-    """Return whether a built-in name can stand for a user's class, in a folder that does not list its classes."""
-    code = manifest["identity"]["code"]
-    if "classes" in manifest or not code["model"]:
-        return False
-    own = {key.removeprefix(LOADED).rpartition(".")[2] for key in code if key.startswith(LOADED)}
-    if not own:  # the earliest versions recorded no names
-        return "parts" not in manifest
-    own -= {name.rpartition(":")[2] for name in manifest.get("parts", {})}
-    used = re.findall(r'"name": "(\w+)"', json.dumps(contents).replace("-", ""))
-    return any(name.lower() in used for name in own if name[0].isupper())
-
-
-def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
-    """Return the name of a result's model in `models`.
-
-    The function never imports code that is named in the results folder. It raises InputError if the model is not in
-    `models`.
-    """
-    model = str(result.manifest["plan"]["model"])
-    if ":" not in model and model in models:
-        return model
-    if ":" in model:
-        for name in models:
-            if named(models[name]) == model:
-                return name
-        # the sweep got the class itself, whose file the user has now named; `reopened` compares the code
-        for name, kind in models.items():
-            is_namesake = kind.__qualname__ == model.rpartition(":")[2] and not is_of_accord(kind)
-            if is_namesake and ".py:" not in model:
-                return name
-    for given in read_given_classes(result.manifest, result.folder):
-        if given.form == "model":
-            model = f"FILE.py:{given.name}" if given.obstacle else given.address
-    raise InputError(
-        f"the runs are of the model {model}, which this site does not have"
-        + (
-            "; if you trust its code, restart the server with: "
-            + format_shell_command("accord", "watch", model, "--results", result.folder)
-            if ":" in model
-            else ""
-        )
-    )
-
-
-def changed_since(result: Result) -> str:
-    """Return a text with the versions that computed the runs and the versions in use now; empty if they are equal."""
-    here = {"versions": read_package_versions(), "code": {"accord": fingerprint_accord_code()}}
-    *recorded, now = describe_differing_versions([*result.sessions, here])
-    others = dict.fromkeys(each for each in recorded if each != now)
-    return f"{'; '.join(others)}, but this page uses {now}" if others else ""
-
-
-def _difference(
-    result: Result,
-    contents: Mapping[str, Any],
-    kind: type[AgreementModel],
-    scenario: Scenario,
-    files: StoredFiles,
-) -> str:
-    """Return a text with the first difference between a recorded run and a new run of its scenario.
-
-    The text is empty if there is no difference. This function does not compare versions of accord; `changed_since`
-    does.
-    """
-    identity = result.manifest["identity"]
-    if is_of_accord(kind) and _may_hide_own_class(result.manifest, contents):
-        return "its scenario may contain an object of your own class; run your script again to add its code"
-    parts = [getattr(scenario, factor.partition(".")[0], None) for factor in contents]
-    origins = [identity, {"code": ReadValues(kind, parts).code}]
-    if edited := list_edited_user_code_names(origins):
-        return f"the code of the model has changed ({edited[0]})"
-    if values := list_changed_names(origins, VALUE):
-        return f"{values[0]} had another value, and your code reads it"
-    for factor, level in contents.items():
-        part = getattr(scenario, factor, None)
-        # a factor such as `network.n` changes the network, which then differs from the recorded level
-        refined = any(each.startswith(f"{factor}.") for each in result.factors)
-        if isinstance(part, Parameters) and isinstance(level, Mapping) and not refined:
-            now = files.restore_original_paths(json.loads(json.dumps(part.canonical())))
-            changed = difference(common(level, now), common(now, level), factor)
-            if changed:
-                return changed
-    return ""
 
 
 def _texts(result: Result, runs: pd.DataFrame, name: str) -> list[str]:

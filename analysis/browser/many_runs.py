@@ -18,9 +18,9 @@ from .error_messages import message_of
 from .inputs import use_input
 from .playback import Playback
 from .small_sweep import SmallSweep, results_of
-from .suggested_levels import suggested
+from .suggested_levels import suggest_levels
 
-__all__ = ["ManyRuns", "suggested"]
+__all__ = ["ManyRuns"]
 
 _PAUSE = 0.3  # seconds between two pictures of the map
 _NONE = "nothing"
@@ -51,7 +51,7 @@ def ManyRuns(
     def text_of(path: str) -> str:
         only_names = any(setting.startswith(f"{path}.") for setting in (columns, rows))
         if (path, only_names) not in proposed:
-            proposed[path, only_names] = suggested(every[path], playback.scenario, only_names=only_names)
+            proposed[path, only_names] = suggest_levels(every[path], playback.scenario, only_names=only_names)
         return str(levels.get(path, proposed[path, only_names]))
 
     def typed(path: str, text: str) -> None:
@@ -124,7 +124,7 @@ def _first(every: Mapping[str, Control], scenario: Scenario) -> str:
     """Return the setting of the columns at the start: the traitors, or else the first number with several levels."""
     ordered = sorted(every.values(), key=lambda each: (each.path != "traitors", bool(each.choices)))
     return next(
-        (each.path for each in ordered if suggested(each, scenario) != each.value), next(iter(every), "")
+        (each.path for each in ordered if suggest_levels(each, scenario) != each.value), next(iter(every), "")
     )
 
 

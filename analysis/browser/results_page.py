@@ -13,11 +13,12 @@ from ...experiments.result import Result
 from ..figures import figures
 from ..labels import heading, plural
 from ..runs.headlines import headlines
-from .cell_runs import MOST, changed_since, listed, table
+from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
 from .drawing import Drawing
 from .picture import offered, picture
+from .reopening import changed_since
 from .selection import Selection, level_texts, mixed, outcomes, worst
 from .site import SITE
 

@@ -33,19 +33,16 @@ from ..questions.tally import has_gaps, marks_of, tally_of
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.summary import summarise
-from ..styles.style import BLUE
 from .address import Address
 from .allowance import without_answers
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, run_texts
-from .curves import named_axis
-from .curves import span as axis_around
 from .own_runs import reserve_generators
 from .playback import Playback
-from .scale import gradient
+from .site import SITE
+from .sweep_charts import draw_curve, draw_heat_map
 
 __all__ = ["SmallSweep", "Watched", "results_of"]
 
-_LEGIBLE = {"color": "#222", "textBorderColor": "#fff", "textBorderWidth": 3}  # on every colour of the map
 _NUMBERS = {"bool": "boolean", "int64": "float64", "float64": "float64"}  # types that allow missing values
 _NO_RESULTS = ("steps", "max_steps")
 _MOST = 2_000  # largest number of runs in a page
@@ -71,20 +68,28 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     properties = [each.name for each in kind.properties]
     numbers = [name for name, column in kind.outcomes.items() if column.dtype in _NUMBERS]
     if issubclass(kind, MesaModel):
-        reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
-        reporters = [name for name in reported if name not in (*numbers, *_NO_RESULTS)]
-        gains = [name for name in numbers if name in ("honest_gain", "traitor_gain")]  # those of a society
-        others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
-        has_gains = runs.filter(gains).fillna(0).to_numpy().any()
-        leading = [*gains, *reporters] if has_gains else [*reporters, *gains]
-        numbers = [*leading, *others, "steps"]
-    columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_")}
-    first = [
-        name
-        for name in (*(kind.headlines_of(runs) if len(runs) else ()), *kind.headlines)
-        if name in columns or (name in quantities and columns.issuperset(quantities[name].needs))
-    ]
+        numbers = _order_mesa_results(numbers, runs)
+
+    columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_").columns}
+    headlines = [*kind.headlines_of(runs), *kind.headlines] if len(runs) else [*kind.headlines]
+    first = [name for name in headlines if _can_compute(name, columns)]
     return list(dict.fromkeys([*(first or numbers), *properties]))
+
+
+def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
+    """Return the declared `numbers` of a Mesa model with its reporters. Gains come first unless they are all 0."""
+    reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
+    reporters = [name for name in reported if name not in (*numbers, *_NO_RESULTS)]
+    gains = [name for name in numbers if name in ("honest_gain", "traitor_gain")]  # those of a society
+    others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
+
+    has_gains = runs.filter(gains).fillna(0).to_numpy().any()
+    leading = [*gains, *reporters] if has_gains else [*reporters, *gains]
+    return [*leading, *others, "steps"]
+
+
+def _can_compute(result: str, columns: set[str]) -> bool:
+    return result in columns or (result in quantities and columns.issuperset(quantities[result].needs))
 
 
 class SmallSweep:
@@ -109,10 +114,14 @@ class SmallSweep:
     def __init__(self, playback: Playback, varied: Mapping[str, str], replicates: int) -> None:
         if playback.is_outdated:
             raise InputError("your code has changed since this run started; press Reset to load it")
-        self.is_watched = playback.is_watched
-        self.code_version = playback.code_version
 
         address = playback.canonical
+        # a level can name a watched class that the present run does not use
+        self.is_watched = playback.is_watched or SITE.code.is_used_by(Address(address.model, varied))
+        if self.is_watched:
+            SITE.load_edits()
+        self.code_version = SITE.code.version
+
         held = _held(playback, varied)
         levels = {name: list(read_levels(text, name)) for name, text in varied.items()}
         runs = int(np.prod([len(each) for each in levels.values()])) * replicates
@@ -156,9 +165,15 @@ class SmallSweep:
             settings[name] = pd.Series(
                 {row: levels[cell[axis]] for cell, rows in places.items() for row in rows}
             )
-        return results_of(
-            self._plan.model, runs.assign(**{k: v for k, v in settings.items() if k not in runs})
-        )
+        runs = runs.assign(**{name: values for name, values in settings.items() if name not in runs})
+
+        results = results_of(self._plan.model, runs)
+        if not issubclass(self._plan.model, MesaModel):
+            return results
+        # the first run of each cell decides the order, so that a later run does not replace the chart
+        first_results = results_of(self._plan.model, runs.head(len(self._plan.design)))
+        leading = [name for name in first_results if name in results and name != "steps"]
+        return [*dict.fromkeys([*leading, *results])]
 
     @property
     def warnings(self) -> list[str]:
@@ -170,7 +185,10 @@ class SmallSweep:
 
         found = [*self._plan_warnings, *list_run_cautions(cautions, plan.design, plan.replicates)]
         if shared_seeds:
-            found.append(f"{shared_seeds}; remove the fixed seed from your code")
+            fix = "remove the fixed seed from your code"
+            if "model_seed" in plan.design.levels:
+                fix = "set model_seed to None"
+            found.append(f"{shared_seeds}; {fix}")
         return [*dict.fromkeys(map(str, found))]
 
     def compute(self) -> Iterator[int]:
@@ -238,72 +256,15 @@ class SmallSweep:
 
         The chart is a curve with confidence intervals if one setting varies, and a heat map if two do.
         """
-        if len(self.levels) == 1:
-            return self._curve(judged)
-        columns, rows = self.levels
         runs, _ = self._frame()
-        data = self._items(judged) if len(runs) else []
-        values = [each["value"][2] for each in data if "visualMap" not in each]
-        least, most = min(values, default=0.0), max(values, default=0.0)
-        scale = gradient(least, most, dimension=2, ends=(number(least), number(most)))
-        if len(runs) and is_share(runs, judged):
-            scale = gradient(0, 1, dimension=2, ends=("0%", "100%"))
-        axis = {"type": "category", "nameLocation": "middle", "axisLabel": {"interval": 0}}
-        return {
-            "animation": False,
-            "grid": {"left": 50, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
-            "xAxis": {**axis, "data": self.levels[columns], "name": heading(columns), "nameGap": 30},
-            "yAxis": {**axis, "data": self.levels[rows], "name": heading(rows), "nameLocation": "end"},
-            "tooltip": {"confine": True},
-            "visualMap": {**scale, "itemHeight": 90},
-            "series": [
-                {
-                    "type": "heatmap",
-                    "label": {"show": True, "lineHeight": 14, **_LEGIBLE},
-                    "data": data,
-                }
-            ],
-        }
+        items = self._items(judged) if len(runs) else []
+        are_shares = bool(len(runs)) and is_share(runs, judged)
+        if len(self.levels) > 1:
+            return draw_heat_map(self.levels, items, are_shares=are_shares)
 
-    def _curve(self, shown: str) -> dict[str, Any]:
-        """Return a result against the only varied setting. Levels that are not numbers get points without a line."""
         ((factor, levels),) = self.levels.items()
-        numbers = pd.to_numeric(pd.Series(levels), errors="coerce").astype(float)
-        is_numeric = bool(np.isfinite(numbers).all())
-        across = numbers.tolist() if is_numeric else [*range(len(levels))]
-        runs, _ = self._frame()
-        are_shares = bool(len(runs)) and is_share(runs, shown)
-        items, intervals = (self._items(shown), self._intervals(shown)) if len(runs) else ([], {})
-        points, bars = [], []
-        for item in sorted(items, key=lambda item: across[item["go"][0]]):
-            level, _, mean = item["value"]
-            point = {key: item[key] for key in ("name", "go", "label", "tooltip")}
-            if level in intervals:
-                bars.append({"coords": [[across[level], end] for end in intervals[level]]})
-                words = f"95 % interval {' to '.join(map(share if are_shares else number, intervals[level]))}"
-                point["name"] += f" ({words})"
-                point["tooltip"] = {"formatter": f"{item['tooltip']['formatter']}<br>{words}"}
-            points.append({**point, "value": [across[level], None if "visualMap" in item else mean]})
-        heights = [point["value"][1] for point in points if point["value"][1] is not None]
-        heights += [end for ends in intervals.values() for end in ends]
-        horizontal: dict[str, Any] = {"type": "category", "data": levels, "axisLabel": {"interval": 0}}
-        if is_numeric:
-            horizontal = {"type": "value", "min": min(across), "max": max(across)}
-            horizontal["minInterval"] = int((numbers % 1 == 0).all())
-        line = {"type": "line", "symbol": "circle", "symbolSize": 9, "lineStyle": {"width": 2 * is_numeric}}
-        label = {"show": True, "position": [12, -14], "lineHeight": 14}
-        interval = {"type": "lines", "coordinateSystem": "cartesian2d", "silent": True}
-        return {
-            "animation": False,
-            "grid": {"left": 20, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
-            "xAxis": {**horizontal, **named_axis(heading(factor), 30), "axisLine": {"onZero": False}},
-            "yAxis": {**axis_around([0, 1] if are_shares else heights), "axisLine": {"show": False}},
-            "tooltip": {"confine": True},
-            "series": [
-                {**line, "color": BLUE, "label": label, "data": points},
-                {**interval, "lineStyle": {"color": BLUE, "width": 2, "opacity": 0.7}, "data": bars},
-            ],
-        }
+        intervals = self._intervals(judged) if len(runs) else {}
+        return draw_curve(factor, levels, items, intervals, are_shares=are_shares)
 
     def _intervals(self, shown: str) -> dict[int, tuple[float, float]]:
         """Return the confidence interval of a result, as in summaries, for each level that has one."""

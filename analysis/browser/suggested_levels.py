@@ -14,20 +14,13 @@ from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .controls import Control, changed
 
-__all__ = ["suggested"]
+__all__ = ["suggest_levels"]
 
-_NETWORKS = (
-    "watts-strogatz",
-    "barabasi-albert",
-    "complete",
-    "ring",
-    "wheel",
-    "star",
-    "path",
-)  # they exist in most sizes
+# these networks exist in most sizes
+_NETWORKS = ("watts-strogatz", "barabasi-albert", "complete", "ring", "wheel", "star", "path")
 
 
-def suggested(control: Control, scenario: Scenario, *, only_names: bool = False) -> str:
+def suggest_levels(control: Control, scenario: Scenario, *, only_names: bool = False) -> str:
     """Return levels that a user could want to compare, as text. Each fits the other settings of the scenario.
 
     The present part keeps its parameters, and other networks get its size. With `only_names`, parts have no
@@ -36,14 +29,15 @@ def suggested(control: Control, scenario: Scenario, *, only_names: bool = False)
     >>> from accord.analysis.browser.controls import controls
     >>> from accord.models import Averaging
     >>> scenario = Averaging.Scenario(network="ring(n=4)")
-    >>> [suggested(each, scenario) for each in controls(scenario) if each.path in ("network.n", "traitors")]
+    >>> by_path = {control.path: control for control in controls(scenario)}
+    >>> [suggest_levels(by_path[path], scenario) for path in ("network.n", "traitors")]
     ['3,4,5,6', '0,1,2']
     """
     has_parameters = control.kind == "part" and not control.owner and not only_names
-    levels = _propose_parts(control, scenario) if has_parameters else _nearby(control)
+    levels = _propose_parts(control, scenario) if has_parameters else _list_nearby_levels(control)
     valid = (level for level in levels if _fits(scenario, control.path, level))
     if control.kind == "choice":  # without quotes, a sweep reads the word as None
-        valid = (repr(each) if each == "none" else each for each in valid)
+        valid = (repr(level) if level == "none" else level for level in valid)
     return ",".join(islice(valid, 3 if control.choices else None)) or control.value
 
 
@@ -52,7 +46,7 @@ def _propose_parts(control: Control, scenario: Scenario) -> Iterator[str]:
     present = getattr(scenario, control.path)
     yield written(present)
 
-    others = _nearby(control)[1:]
+    others = _list_nearby_levels(control)[1:]
     networks = [name for name in _NETWORKS if name in others]
     if not (isinstance(present, Topology) or control.path == "network"):
         yield from others
@@ -72,10 +66,13 @@ def _count_nodes(network: Topology) -> int:
     return int(build(network, np.random.default_rng(0), changing=True).n)
 
 
-def _nearby(control: Control) -> list[str]:
+def _list_nearby_levels(control: Control) -> list[str]:
     """Return the value of a control and some other values."""
     if control.choices:
-        return [control.value, *(each for each in control.choices if each.lower() != control.value.lower())]
+        return [
+            control.value,
+            *(level for level in control.choices if level.lower() != control.value.lower()),
+        ]
     if control.kind == "switch":
         return ["true", "false"]
     if control.path == SHARE:
@@ -88,7 +85,7 @@ def _nearby(control: Control) -> list[str]:
         return [str(round(max(value, 4) * quarter / 4)) for quarter in range(5)]
     if control.kind == "whole":
         first = max(int(value) - 2, int(control.ends[0]) if control.ends else 0)
-        return [str(each) for each in range(first, first + 5)]
+        return [str(level) for level in range(first, first + 5)]
     return [f"{value * factor:g}" for factor in (0.5, 1, 2)] if value else ["0", "0.5", "1"]
 
 

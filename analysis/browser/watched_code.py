@@ -13,7 +13,7 @@ from ...core.code_owners import is_local_file
 from ...core.errors import InputError
 from ...experiments.user_code.loading import forbid_sweeps, imported, load_model, make_address_absolute
 from ...experiments.user_code.model_source import ModelSource
-from ...experiments.user_code.own_parts import import_part_again, locate_named_parts
+from ...experiments.user_code.own_parts import import_part_again, locate_named_parts, select_named_parts
 from ...models.agreement import AgreementModel
 from .address import Address
 
@@ -42,8 +42,8 @@ class WatchedCode:
 
     def is_used_by(self, run: Address) -> bool:
         """Return whether a run has a watched model or part."""
-        settings = " ".join(run.settings.values())
-        has_class = run.model in self._models or any(name in settings for name in self._parts)
+        parts = select_named_parts(self._parts, [*run.settings.values()])
+        has_class = run.model in self._models or bool(parts)
         return has_class and bool(self._loaded)
 
     @property

@@ -24,8 +24,8 @@ from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
 from ...core.errors import InputError
+from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
-from ...experiments.designs.wording import list_given_names, prepare_search
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market

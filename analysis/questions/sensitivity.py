@@ -18,12 +18,12 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, UnknownNameError, optional, quote_value
 from ...core.parameters import get_public_name
 from ...experiments.designs.design import Design
+from ...experiments.designs.given_factors import prepare_factors
 from ...experiments.designs.levels import levels_to_labels
 from ...experiments.designs.named_levels import select_factors_with_named_levels
 from ...experiments.designs.plan import MOST_RUNS, Plan
 from ...experiments.designs.planning import build_plan
 from ...experiments.designs.rounding import round_sample
-from ...experiments.designs.wording import prepare_factors
 from ...experiments.executors.running import run_plan
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import NO_OUTCOMES

@@ -16,10 +16,10 @@ import pandas as pd
 from ...core.errors import InputError, quote_value
 from ...core.parameters import get_public_name
 from ...core.side_effects import SideEffectError
+from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.plan_notes import warn_of_settings
-from ...experiments.designs.wording import list_given_names, prepare_search
 from ...experiments.executors.progress import open_progress_bar
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study

@@ -33,11 +33,26 @@ _SOURCES: dict[str, tuple[str, ...]] = {
     "rule.susceptibility": _SPECTRUM,
     "institution.price_rule": ("has_network",),
     "algorithm.step": (*_SPECTRUM, "data", "loss", "ridge"),
-    **{f"controller.{gain}": _SPECTRUM for gain in ("proportional", "integral", "double")},
-    **{f"protocol.{name}": ("f",) for name in ("trim", "adopt", "amplify", "deliver", "vouchers")},
-    **{f"protocol.{name}": ("f",) for name in ("m", "rounds", "phases")},
-    **{f"protocol.{name}": ("n", "f") for name in ("echo", "propose", "decide", "support", "keep")},
-    **{f"protocol.{name}": ("n", "f") for name in ("prepare", "commit", "change", "quorum")},
+    "controller.proportional": _SPECTRUM,
+    "controller.integral": _SPECTRUM,
+    "controller.double": _SPECTRUM,
+    "protocol.trim": ("f",),
+    "protocol.adopt": ("f",),
+    "protocol.amplify": ("f",),
+    "protocol.deliver": ("f",),
+    "protocol.vouchers": ("f",),
+    "protocol.m": ("f",),
+    "protocol.rounds": ("f",),
+    "protocol.phases": ("f",),
+    "protocol.echo": ("n", "f"),
+    "protocol.propose": ("n", "f"),
+    "protocol.decide": ("n", "f"),
+    "protocol.support": ("n", "f"),
+    "protocol.keep": ("n", "f"),
+    "protocol.prepare": ("n", "f"),
+    "protocol.commit": ("n", "f"),
+    "protocol.change": ("n", "f"),
+    "protocol.quorum": ("n", "f"),
     "protocol.read_quorum": ("n", "f", "protocol.write_quorum"),
     "protocol.write_quorum": ("n", "f", "protocol.read_quorum"),
     "protocol.phase1": ("n",),
@@ -140,11 +155,12 @@ def _find_deciding_factors(states: "pd.Series[str]", levels: pd.DataFrame) -> li
         others = [levels[other] for other in levels.columns if other != factor]
         if states.groupby(others).nunique().max() > 1:
             deciding.append(factor)
+    if deciding:
+        return deciding
+
     # the points of a sample differ in all factors, but the levels of one factor may match the states
     groups = states.factorize()[0].tolist()
-    return deciding or [
-        factor for factor in levels.columns if levels[factor].factorize()[0].tolist() == groups
-    ]
+    return [factor for factor in levels.columns if levels[factor].factorize()[0].tolist() == groups]
 
 
 def _join_names(names: list[str]) -> str:

@@ -20,6 +20,10 @@ def _prediction(name: str, successor: str) -> dict[str, Entry]:
 
 
 NAMES: dict[str, dict[str, Entry]] = {
+    "analysis.browser.cell_runs": {
+        "changed_since": Alias("analysis.browser.reopening:changed_since"),
+        "kind_of": Alias("analysis.browser.reopening:kind_of"),
+    },
     "analysis.browser.cells": {"Cell": Keywords({"telling": "valued"}), "Cell.telling": Alias("valued")},
     "analysis.browser.control_panel": {
         "ControlPanel": Arguments(
@@ -31,6 +35,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "links": Arguments("model", "browser:links", "links with model.network", old_value=(0, _has_network))
     },
     "analysis.browser.error_messages": {"told": Alias("message_of")},
+    "analysis.browser.many_runs": {"suggested": Alias("analysis.browser.suggested_levels:suggest_levels")},
     "analysis.browser.model_page": {
         "Run": Arguments("go_to open_model plays", "browser:run", "ModelPage", old_value=(1, callable)),
     },

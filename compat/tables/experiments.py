@@ -32,7 +32,11 @@ NAMES: dict[str, dict[str, Entry]] = {
     "experiments.designs.wording": {
         "collect_user_labels_of_levels": Wrapper(
             "plans:collect_user_labels_of_levels", "Plan.remarks.wording"
-        )
+        ),
+        "list_given_names": Alias("experiments.designs.given_factors:list_given_names"),
+        "prepare_factors": Alias("experiments.designs.given_factors:prepare_factors"),
+        "prepare_search": Alias("experiments.designs.given_factors:prepare_search"),
+        "resolve_control_level_names": Alias("experiments.designs.given_factors:resolve_control_level_names"),
     },
     "experiments.designs.plan": {
         "Plan.blocks": Wrapper("plans:blocks", "accord.experiments.executors.scheduling.split_into_blocks"),

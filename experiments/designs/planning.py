@@ -29,6 +29,7 @@ from ..user_code.loading import load_model
 from .design import Design, paired
 from .draws import check_random_network_can_fit
 from .factors import add_control_defaults, add_network_sizes, find_field_of_factor
+from .given_factors import label_finished_design, parse_control, prepare_factors, resolve_control_level_names
 from .labelled_levels import (
     join_levels,
     list_levels,
@@ -44,13 +45,7 @@ from .reach import SIZE, Reach
 from .rounding import round_sample
 from .sampling import METHODS, draw_sample, read_range
 from .tables import is_table, read_table_points
-from .wording import (
-    build_wording,
-    label_finished_design,
-    parse_control,
-    prepare_factors,
-    resolve_control_level_names,
-)
+from .wording import build_wording
 
 __all__ = ["DESIGNS", "build_plan"]
 

@@ -190,7 +190,8 @@ def may_catch_other_traitors(scenario: "NegotiationScenario") -> bool:
 def has_fixed_steps(scenario: "AveragingScenario") -> bool:
     """Return whether some class of the user's agents sets `fixed_steps`."""
     parts = [scenario.rule, scenario.conduct] if scenario.traitors else [scenario.rule]
-    return any(kind.fixed_steps for part in parts if isinstance(part, Agents) for kind in part.classes)
+    own_parts = [part for part in parts if isinstance(part, Agents)]
+    return any(kind.fixed_steps for part in own_parts for kind in part.classes)
 
 
 def has_another_problem(scenario: "GeneralsScenario") -> bool:
@@ -202,13 +203,15 @@ def has_another_problem(scenario: "GeneralsScenario") -> bool:
 
 def may_be_cut(scenario: "LedgersScenario") -> bool:
     """Return whether the liars may divide the nodes in a way that the ledger does not survive."""
-    is_vote = scenario.ledger in ("pbft", "hotstuff")
-    if not scenario.liars or scenario.ledger == "raft" or scenario.network.is_random:
-        return bool(scenario.liars) and scenario.ledger != "raft"
+    if not scenario.liars or scenario.ledger == "raft":
+        return False
+    if scenario.network.is_random:
+        return True
     network = build_undirected_network(scenario.network, np.random.default_rng(0))
     if not network.is_connected:  # the runs have failed
         return False
 
+    is_vote = scenario.ledger in ("pbft", "hotstuff")
     liars = scenario.liars_among(network.n)
     votes = Votes(np.empty((network.n, 0)), 0)
     if is_vote and liars > votes.f:
@@ -227,8 +230,10 @@ def may_break_ledger(scenario: "LedgersScenario") -> bool:
 def joined_components(scenario: "ChainScenario") -> bool:
     """Return whether blocks without a delay may have reached miners in another component."""
     topology = scenario.network
-    if scenario.delay or topology.is_random:
-        return not scenario.delay and getattr(topology, "connected", "") == "any"
+    if scenario.delay:
+        return False
+    if topology.is_random:
+        return getattr(topology, "connected", "") == "any"
     return not build_undirected_network(topology, np.random.default_rng(0)).is_connected
 
 

@@ -6,7 +6,8 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form
-from ..user_code.given_classes import list_unlisted_code, read_given_classes, rename_label
+from ..user_code.class_labels import rename_label
+from ..user_code.given_classes import list_unlisted_code, read_given_classes
 from ..user_code.stored_files import HERE, renamed
 
 __all__ = ["format_study"]
@@ -18,51 +19,56 @@ def format_study(manifest: Mapping[str, Any]) -> str:
     If the sweep needs the authors' code, the line with the model is a comment. accord therefore imports this code only
     if a user has chosen it.
     """
-    plan, about = manifest["plan"], manifest.get("study") or {}
-    factors, parts = plan["factors"], manifest.get("parts", {})
-    if plan["side_by_side"] or any(None in levels for levels in factors.values()):
-        return ""  # TOML has no null, and studies cannot pair levels
-    if "listed_seeds" in plan:
-        return ""  # a study has one seed
-    factors = renamed(factors, {name: each["address"] for name, each in parts.items()})
-    classes = read_given_classes(manifest)
-    model = next((given.address for given in classes if given.form == "model"), plan["model"])
-    if list_unlisted_code(manifest) or any(given.obstacle or "/" in given.key for given in classes):
-        return ""  # a study can name only files that can be imported alone
+    if not _fits_study_file(manifest):
+        return ""
     try:
-        factors = _insert_addresses(factors, manifest)
+        factors = _insert_addresses(manifest)
     except InputError:
         return ""
-    own = ":" in model or bool(parts or classes)
-    fields = {
-        "question": about.get("question", ""),
-        "model": model,
-        "replicates": plan["replicates"],
-        "seed": plan["seed"],
-        "record": plan["record"],
-        **{name: about[name] for name in ("measures", "figures") if about.get(name)},
-        "where": plan["where"] or None,
-        "answer": manifest.get("study_answer"),
-    }
-    lines = [f"{name} = {_format_toml(each)}" for name, each in fields.items() if each is not None]
-    if own:
-        lines[1] = f"# this study runs code of its authors; read it, and then remove the next #\n# {lines[1]}"
-    lines += [
-        "",
-        "[factors]",
-        *(f"{json.dumps(name)} = {_format_toml(each)}" for name, each in factors.items()),
-    ]
-    if plan.get("control"):
-        lines += [
-            "",
-            "[control]",
-            *(f"{json.dumps(name)} = {_format_toml(factors[name][-1])}" for name in plan["control"]),
-        ]
+
+    lines = [*_format_header(manifest), *_format_table("factors", factors)]
+    if controlled := manifest["plan"].get("control"):
+        lines += _format_table("control", {factor: factors[factor][-1] for factor in controlled})
     return "\n".join(lines) + "\n"
 
 
-def _insert_addresses(factors: Mapping[str, list[Any]], manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
-    """Return the levels with the addresses of the classes that the sweep got as objects."""
+def _fits_study_file(manifest: Mapping[str, Any]) -> bool:
+    plan = manifest["plan"]
+    if plan["side_by_side"] or "listed_seeds" in plan:
+        return False  # a study cannot pair levels, and has one seed
+    if any(None in levels for levels in plan["factors"].values()):
+        return False  # TOML has no null
+    if list_unlisted_code(manifest):
+        return False
+    # a study can name only files that can be imported alone
+    return not any(given.obstacle or "/" in given.key for given in read_given_classes(manifest))
+
+
+def _format_header(manifest: Mapping[str, Any]) -> list[str]:
+    """Return the lines above the table of factors."""
+    plan = manifest["plan"]
+    about = manifest.get("study") or {}
+    classes = read_given_classes(manifest)
+    model = next((given.address for given in classes if given.form == "model"), plan["model"])
+
+    lines = [f"question = {_format_toml(about.get('question', ''))}"]
+    model_line = f"model = {_format_toml(model)}"
+    if ":" in model or classes or manifest.get("parts"):
+        lines.append("# this study runs code of its authors; read it, and then remove the next #")
+        model_line = f"# {model_line}"
+    lines.append(model_line)
+
+    fields = {name: plan[name] for name in ("replicates", "seed", "record")}
+    fields |= {name: about[name] for name in ("measures", "figures") if about.get(name)}
+    fields |= {"where": plan["where"] or None, "answer": manifest.get("study_answer")}
+    return lines + _format_pairs(fields)
+
+
+def _insert_addresses(manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
+    """Return the levels of each factor, with the addresses of the user's classes in the place of their names."""
+    addresses = {name: origin["address"] for name, origin in manifest.get("parts", {}).items()}
+    factors = renamed(manifest["plan"]["factors"], addresses)
+
     levels = {factor: list(labels) for factor, labels in factors.items()}
     for given in read_given_classes(manifest):
         for factor, places in given.levels.items():
@@ -74,22 +80,37 @@ def _insert_addresses(factors: Mapping[str, list[Any]], manifest: Mapping[str, A
     return levels
 
 
+def _format_table(title: str, values: Mapping[str, Any]) -> list[str]:
+    lines = [f"{_quote_text(name)} = {_format_toml(value)}" for name, value in values.items()]
+    return ["", f"[{title}]", *lines]
+
+
+def _format_pairs(values: Mapping[str, Any]) -> list[str]:
+    """Return "key = value" for each value other than None."""
+    pairs = []
+    for name, value in values.items():
+        if value is not None:
+            key = name if name.isidentifier() and name.isascii() else _quote_text(name)
+            pairs.append(f"{key} = {_format_toml(value)}")
+    return pairs
+
+
 def _format_toml(value: Any) -> str:
     """Return a value in TOML. The paths of copies are relative to the file."""
     if isinstance(value, str) and HERE in value and "(" in value:
         name, _, named = parse_text_form(value)
         return _format_toml({"name": name, **named})
     if isinstance(value, Mapping):
-        keys = {name: name if name.isidentifier() else json.dumps(name) for name in value}
-        return (
-            "{"
-            + ", ".join(
-                f"{keys[name]} = {_format_toml(value[name])}" for name in value if value[name] is not None
-            )
-            + "}"
-        )
+        return "{" + ", ".join(_format_pairs(value)) + "}"
     if isinstance(value, list | tuple):
         return "[" + ", ".join(map(_format_toml, value)) + "]"
     if isinstance(value, float):
         return repr(value)  # TOML also has inf and nan
-    return json.dumps(value.removeprefix(HERE) if isinstance(value, str) else value)
+    if isinstance(value, str):
+        return _quote_text(value.removeprefix(HERE))
+    return json.dumps(value)
+
+
+def _quote_text(text: str) -> str:
+    """Return a string in TOML, which does not accept the surrogate pairs with which JSON escapes rare characters."""
+    return json.dumps(text, ensure_ascii=False)

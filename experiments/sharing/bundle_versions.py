@@ -19,20 +19,19 @@ def format_constraints(result: Result, packages: Iterable[str]) -> str:
     The results have the versions of the packages that can change or store their numbers. If the same versions are
     installed here, the file also has the versions of all other packages that accord and the given packages need.
     """
-    session = find_main_session(result)
-    recorded = {name: each for name, each in session["versions"].items() if name not in ("python", "accord")}
-    installed = _find_installed_versions(["accord", *packages])
-    same = all(installed.get(name) == each for name, each in recorded.items())
-    versions = (
-        installed
-        if same
-        else {**{name: installed[name] for name in packages if name in installed}, **recorded}
-    )
-    lines = [f"# accord {session['versions']['accord']} and Python {session['versions']['python']}"]
-    return (
-        "\n".join([*lines, *(f"{name}=={versions[name]}" for name in sorted(versions) if name != "accord")])
-        + "\n"
-    )
+    pinned = dict(find_main_session(result)["versions"])
+    lines = [f"# accord {pinned['accord']} and Python {pinned['python']}"]
+    del pinned["accord"], pinned["python"]
+
+    names = [*map(_normalise_name, packages)]
+    installed = _find_installed_versions(["accord", *names])
+    if pinned.items() <= installed.items():
+        pinned = installed
+    else:
+        pinned = {name: installed[name] for name in names if name in installed} | pinned
+
+    lines += [f"{name}=={pinned[name]}" for name in sorted(pinned) if name != "accord"]
+    return "\n".join(lines) + "\n"
 
 
 def list_imported_packages(code: Mapping[str, bytes]) -> list[str]:
@@ -44,19 +43,19 @@ def list_imported_packages(code: Mapping[str, bytes]) -> list[str]:
     names: set[str] = set()
     for content in code.values():
         try:
-            names |= {each.partition(".")[0] for each in imported_names(ast.parse(content), "")}
+            names |= {module.partition(".")[0] for module in imported_names(ast.parse(content), "")}
         except (SyntaxError, ValueError):  # a compiled module
             continue
     names -= {"accord", *sys.stdlib_module_names}
     known = packages_distributions() if names else {}  # it reads the list of files of each installed package
-    wanted = {each for name in names for each in known.get(name, ())}
+    wanted = {_normalise_name(package) for name in names for package in known.get(name, ())}
     return sorted(wanted - _find_installed_versions(["accord"]).keys())
 
 
 def find_main_session(result: Result) -> Mapping[str, Any]:
     """Return the session that computed most runs."""
     main: Mapping[str, Any] = max(
-        result.sessions, key=lambda each: sum(last - first + 1 for first, last in each["runs"])
+        result.sessions, key=lambda session: sum(last - first + 1 for first, last in session["runs"])
     )
     return main
 
@@ -66,7 +65,7 @@ def _find_installed_versions(names: Iterable[str]) -> dict[str, str]:
     found: dict[str, str] = {}
     waiting = list(names)
     while waiting:
-        name = re.sub(r"[-_.]+", "-", waiting.pop()).lower()
+        name = _normalise_name(waiting.pop())
         if name in found:
             continue
         try:
@@ -74,5 +73,10 @@ def _find_installed_versions(names: Iterable[str]) -> dict[str, str]:
             needed = requires(name) or []
         except PackageNotFoundError:  # needed only by other systems or versions of Python
             continue
-        waiting += [re.split(r"[^\w.-]", each, maxsplit=1)[0] for each in needed if "extra ==" not in each]
+        waiting += [re.split(r"[^\w.-]", line, maxsplit=1)[0] for line in needed if "extra ==" not in line]
     return found
+
+
+def _normalise_name(package: str) -> str:
+    """Return the form in which pip compares the names of packages, such as "pyyaml" for "PyYAML"."""
+    return re.sub(r"[-_.]+", "-", package).lower()

@@ -13,7 +13,8 @@ from ..designs.levels import level_to_label
 from ..folders.identities import common, with_former_defaults
 from ..folders.manifest import get_stored_files
 from ..result import Result
-from ..user_code.given_classes import read_given_classes, rename_content
+from ..user_code.class_labels import rename_content
+from ..user_code.given_classes import read_given_classes
 from ..user_code.loading import find_known_model
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ before. It never imports a script by itself. A module keeps its name if possible
 
 import ast
 import sys
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from importlib import import_module
 from importlib.machinery import PathFinder
@@ -23,13 +23,13 @@ from ...core.text_form import parse_text_form
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.factors import build_part
-from ..designs.levels import RECORDED_LEVEL, level_to_label
+from ..designs.levels import level_to_label
+from .class_labels import insert_classes, remove_checksum
 from .given_classes import (
     GivenClass,
     locate_import_folder,
     read_given_classes,
     read_module_source,
-    remove_checksum,
     select_classes,
 )
 from .loading import find_known_model, forbid_sweeps, from_here, load_model, load_trusted_model
@@ -102,7 +102,7 @@ class ClassLoader:
                 function=loaded[first.label], connected=content["connected"], seed=content["seed"]
             )
         if first.form == "plain":
-            return _insert_classes(label, content, loaded)
+            return insert_classes(label, content, loaded)
 
         field = model.Scenario.model_fields.get(factor)
         with resolve_labels(loaded):
@@ -235,27 +235,3 @@ def _import_file(file: Path, module: str) -> str:
     except Exception as error:  # the user's code can raise any error
         raise InputError(f"{file}: {type(error).__name__}: {error}") from error
     return name
-
-
-def _insert_classes(label: Any, content: Any, loaded: Mapping[str, Any]) -> Any:
-    """Return a level that is a class or a function, or a list or dict with some, from its label."""
-    if isinstance(label, dict):
-        return dict(_insert_classes([*label.items()], None, loaded))
-    if isinstance(label, list | tuple):
-        contents: Sequence[Any] = content or [None] * len(label)
-        return type(label)(_insert_classes(*pair, loaded) for pair in zip(label, contents, strict=True))
-    if not isinstance(label, str):
-        return label
-
-    if label in loaded:
-        # the label and the checksum depend on the module, which can now be another one
-        if content is not None:
-            setattr(loaded[label], RECORDED_LEVEL, (label, content))
-        return loaded[label]
-    if label.startswith("{"):
-        quoted = label
-        for name in loaded:
-            quoted = quoted.replace(name, repr(name))
-        with suppress(ValueError, SyntaxError):  # the comparison of the identities then refuses the level
-            return _insert_classes(ast.literal_eval(quoted), None, loaded)
-    return label

@@ -4,8 +4,6 @@ The levels of such a sweep have only labels, such as "cautious(share=0.3)". The 
 file therefore says which levels need which class, and where its code is. `class_loading.py` reads these addresses.
 """
 
-import json
-import re
 import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -33,9 +31,6 @@ __all__ = [
     "locate_import_folder",
     "read_given_classes",
     "read_module_source",
-    "remove_checksum",
-    "rename_content",
-    "rename_label",
     "select_classes",
 ]
 
@@ -153,40 +148,6 @@ def locate_import_folder(file: Path, module: str) -> Path:
     for _ in module.split("."):
         folder = folder.parent
     return folder
-
-
-def rename_label(label: Any, content: Any, given: GivenClass, address: str) -> Any:
-    """Return the label of a level with an address in the place of a class. `content` is the level in the identity."""
-    if given.form == "network":
-        return f"{address}(connected={content['connected']}, seed={content['seed']})"
-    if given.form == "plain" and label == given.label:
-        return address
-    if given.form != "part" or not isinstance(label, str):
-        raise InputError(f"a text cannot express the level with {given.name}")
-
-    # a parameter can have the name of its class as its value
-    count = json.dumps(content).count(f'"name": {json.dumps(given.label)}')
-    pattern = rf"(?<![\w.:/-]){re.escape(given.label)}(?![\w.:/=-])"
-    return re.sub(pattern, lambda _: address, remove_checksum(label), count=count)
-
-
-def remove_checksum(label: str) -> str:
-    """Return a label without the checksum that distinguishes it from that of another level."""
-    return re.sub(r" \(#[0-9a-f]{8}\)\Z", "", label)
-
-
-def rename_content(content: Any, names: Mapping[str, str]) -> Any:
-    """Return a level of an identity with other names for its classes. `names` has them by label."""
-    if isinstance(content, str):
-        return names.get(content.rpartition(" #")[0], content)
-    if isinstance(content, list):
-        return [rename_content(entry, names) for entry in content]
-    if not isinstance(content, Mapping):
-        return content
-    renamed = {key: rename_content(value, names) for key, value in content.items()}
-    if str(renamed.get("name")) in names:
-        renamed["name"] = names[renamed["name"]]
-    return renamed
 
 
 def _find_code(level: Any, *, is_parameter: bool = False) -> Iterator[tuple[Any, Form, str]]:

@@ -126,7 +126,7 @@ def _with_parts(text: str, folder: Path) -> str:
 
 def collect_part_origins(settings: Any, folder: Path) -> dict[str, Any]:
     """Return the address and the checksums of each class that settings name, for a manifest or run file in a folder."""
-    text = json.dumps(settings, default=str)
+    text = json.dumps(settings, default=str, ensure_ascii=False)
     named = {f"{file}:{name}" for file, name in _PART.findall(text)} | (_guests.keys() & _NAME.findall(text))
     addresses = {name: _address(name) for name in sorted(named & OWN.keys())}
     return {
@@ -144,7 +144,12 @@ def locate_named_parts(text: str) -> dict[str, str]:
 def select_named_parts(recorded: Mapping[str, Any], settings: Any) -> dict[str, Any]:
     """Return those of the recorded classes that the settings of a run name."""
     text = json.dumps(settings, default=str, ensure_ascii=False)
-    return {name: origin for name, origin in recorded.items() if name in text}
+    return {name: origin for name, origin in recorded.items() if _has_whole_name(text, name)}
+
+
+def _has_whole_name(text: str, name: str) -> bool:
+    """Return whether a text has a name, such as "mine.py:Rule", that is not only a part of a longer name."""
+    return re.search(rf"(?<![\w.-]){re.escape(name)}(?!\w)", text) is not None
 
 
 def store_parts(recorded: Mapping[str, Any], folder: Path) -> None:

@@ -17,9 +17,9 @@ import pytest
 from accord import Result, named, sweep
 from accord.__main__ import main
 from accord.analysis.browser.address import Address
-from accord.analysis.browser.cell_runs import reopened
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.python_line import write_python
+from accord.analysis.browser.reopening import reopened
 from accord.analysis.browser.small_sweep import SmallSweep
 from accord.core.catalogue import OWN
 from accord.core.errors import InputError

@@ -5,7 +5,7 @@ from io import StringIO
 from pathlib import Path
 
 import pytest
-from accord.analysis.browser.cell_runs import reopened
+from accord.analysis.browser.reopening import reopened
 from accord.experiments import Result
 from accord.models.catalogue import models
 

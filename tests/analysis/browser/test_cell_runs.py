@@ -10,8 +10,9 @@ from accord import sweep
 from accord.agents.opinions.rules.linear import Linear
 from accord.analysis.browser import cell_runs
 from accord.analysis.browser.address import Address
-from accord.analysis.browser.cell_runs import MOST, changed_since, kind_of, listed, reopened, table
+from accord.analysis.browser.cell_runs import MOST, listed, table
 from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.reopening import changed_since, kind_of, reopened
 from accord.core.errors import InputError
 from accord.experiments import Result
 from accord.experiments.user_code.loading import load_model

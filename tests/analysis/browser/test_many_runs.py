@@ -9,10 +9,11 @@ import pytest
 import solara
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.controls import controls
-from accord.analysis.browser.many_runs import ManyRuns, suggested
+from accord.analysis.browser.many_runs import ManyRuns
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import scenes_of
 from accord.analysis.browser.small_sweep import SmallSweep
+from accord.analysis.browser.suggested_levels import suggest_levels
 from accord.models.catalogue import models
 
 from ...waiting import wait_until
@@ -23,7 +24,7 @@ def test_suggested_levels_are_valid(name: str) -> None:
     playback = Playback(models[name], scenes_of(name)[0].side.address)
     for each in controls(playback.scenario):
         if each.kind in ("whole", "number") or each.path in ("rule", "conduct", "attack"):
-            SmallSweep(playback, {each.path: suggested(each, playback.scenario)}, 1)
+            SmallSweep(playback, {each.path: suggest_levels(each, playback.scenario)}, 1)
 
 
 def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
@@ -46,14 +47,16 @@ def test_a_click_computes_the_map(rendered: Callable[..., Any]) -> None:
 def test_the_levels_of_traitors_start_at_zero(traitors: int, levels: str) -> None:
     scenario = models["market"].Scenario(traitors=traitors, conduct="breach")
     (control,) = (control for control in controls(scenario) if control.path == "traitors")
-    assert suggested(control, scenario) == levels
+    assert suggest_levels(control, scenario) == levels
 
 
 @pytest.mark.parametrize(("network", "nodes"), [("grid(rows=5, columns=7)", 35), ("karate", 34)])
 def test_suggested_networks_have_the_present_size(network: str, nodes: int) -> None:
     scenario = models["price-ledger"].Scenario(network=network)
     (control,) = (control for control in controls(scenario) if control.path == "network")
-    assert suggested(control, scenario) == f"{network},watts-strogatz(n={nodes}),barabasi-albert(n={nodes})"
+    assert (
+        suggest_levels(control, scenario) == f"{network},watts-strogatz(n={nodes}),barabasi-albert(n={nodes})"
+    )
 
 
 def test_the_panel_stays_open_over_an_error(rendered: Callable[..., Any]) -> None:

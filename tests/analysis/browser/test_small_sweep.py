@@ -4,6 +4,7 @@ import shlex
 from pathlib import Path
 
 import accord
+import mesa
 import pandas as pd
 import pytest
 from accord.analysis.browser.address import Address
@@ -197,3 +198,28 @@ def test_the_warnings_are_those_of_the_command() -> None:
 def test_a_society_opens_on_its_gain_or_first_reporter(gain: float, first: str) -> None:
     runs = pd.DataFrame({"edges": [5], "trust": [0.2], "anger": [0.7], "honest_gain": [gain]})
     assert results_of(load_model(accord.Society), runs)[0] == first
+
+
+class Lottery(accord.Society):
+    def __init__(self, **settings):
+        super().__init__(**settings)
+        self.datacollector = mesa.DataCollector({"trust": lambda model: 0.2})
+
+    def step(self):
+        if self.random.random() < 0.3:
+            self.at[0].gain += 7
+        self.datacollector.collect(self)
+
+
+def test_a_late_gain_does_not_replace_the_chart() -> None:
+    playback = Playback(load_model(Lottery), Address("lottery", {"network": "ring(n=4)"}))
+    sweep = SmallSweep(playback, {"max_steps": "1"}, 8)
+    assert {sweep.results[0] for _ in sweep.compute()} == {"trust"}
+    assert "1.75" in sweep.texts((0,), "honest_gain")
+
+
+def test_a_warning_names_the_setting_that_fixes_the_seed() -> None:
+    playback = Playback(MesaModel.of(BoltzmannWealth), Address("wealth", {"model_seed": "7"}))
+    sweep = SmallSweep(playback, {"max_steps": "1"}, 2)
+    list(sweep.compute())
+    assert sweep.warnings[-1].endswith("set model_seed to None")

@@ -8,7 +8,10 @@ from accord.analysis.browser import Address, Playback
 from accord.analysis.browser.model_page import ModelPage
 from accord.analysis.browser.site import SITE, Site
 from accord.analysis.browser.small_sweep import SmallSweep
+from accord.analysis.browser.watched_code import WatchedCode
+from accord.core.catalogue import OWN
 from accord.core.errors import InputError
+from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 
 from ...waiting import wait_until
 
@@ -19,6 +22,12 @@ class Village(accord.Society):
     def step(self):
         for agent in self.at:
             agent.gain += pay()
+"""
+RULE = """import accord
+
+class Fixed(accord.agents.Rule):
+    def __call__(self, own, heard, weights):
+        return 0 * own + 0.3
 """
 RUN = Address("village", {"network": "ring(n=4)", "max_steps": "9"})
 
@@ -33,6 +42,19 @@ def helper(tmp_path, monkeypatch):
     monkeypatch.setattr(SITE, "models", site.models)
     monkeypatch.setattr(SITE, "code", site.code)
     return file
+
+
+@pytest.fixture
+def rule_file(tmp_path, monkeypatch):
+    """Watch the rule "fixed.py:Fixed", and return its file."""
+    file = tmp_path / "fixed.py"
+    file.write_text(RULE)
+    name = import_classes_and_rename_levels(f"{file}:Fixed")
+    monkeypatch.setattr(SITE, "models", SITE.models)
+    monkeypatch.setattr(SITE, "code", WatchedCode())
+    SITE.code.add_parts(name)
+    yield file
+    del OWN[name]
 
 
 def find_button(widgets, name):
@@ -74,3 +96,17 @@ def test_reset_shows_errors_until_the_file_is_repaired(helper, rendered):
     wait_until(lambda: read_alerts(widgets) and find_button(widgets, "Play"))
     assert "Step 1 failed: ZeroDivisionError" in read_alerts(widgets)
     assert f"{helper.name}, line 3, in pay" in read_alerts(widgets)
+
+
+def test_only_the_whole_name_of_a_class_is_watched(rule_file):
+    rules = ["fixed.py:Fixed()", "fixed.py:FixedTwice", "unfixed.py:Fixed"]
+    runs = [Address("averaging", {"rule": rule}) for rule in rules]
+    assert [*map(SITE.code.is_used_by, runs)] == [True, False, False]
+
+
+def test_a_comparison_loads_the_edit_of_a_class_that_only_a_level_names(rule_file):
+    built_in = Playback(SITE.model("averaging"), Address("averaging", {"network": "ring(n=4)"}))
+    rule_file.write_text(RULE.replace("0.3", "0.45"))
+    sweep = SmallSweep(built_in, {"rule": "fixed.py:Fixed"}, 1)
+    list(sweep.compute())
+    assert sweep.texts((0,), "value") == ["0.45"]

@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 from accord import InputError, Society, sweep
 from accord.agents import SettingWarning
-from accord.analysis.browser.cell_runs import reopened
+from accord.analysis.browser.reopening import reopened
 from accord.analysis.runs.outcomes import one_replicate
 from accord.analysis.runs.rebuilding import rebuild, rebuilt
 from accord.experiments import Result, bundle, merge, resume

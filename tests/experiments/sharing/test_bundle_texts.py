@@ -1,6 +1,7 @@
 """The texts of an archive: they name the versions of the runs, and the study repeats the sweep."""
 
 import json
+import tomllib
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
@@ -35,6 +36,12 @@ def test_the_study_repeats_the_sweep(result: Result, tmp_path: Path) -> None:
     assert compare(result, read_study(tmp_path / "study.toml").run()).empty
 
 
+def test_the_study_can_have_names_in_any_language(result: Result) -> None:
+    factors = {"prices": [{"Zürich": 3, "𠮷田": 5}]}
+    plan = {**result.manifest["plan"], "factors": factors, "control": []}
+    assert tomllib.loads(format_study({**result.manifest, "plan": plan}))["factors"] == factors
+
+
 def test_some_sweeps_are_no_study(tmp_path: Path) -> None:
     assert format_study(sweep("averaging", {"max_steps": [None, 2]}).manifest) == ""
     assert format_study(sweep("averaging", paired({"max_steps": [1, 2], "traitors": [0, 1]})).manifest) == ""
@@ -53,6 +60,7 @@ def test_the_versions_are_those_of_the_runs(result: Result) -> None:
     assert lines[0].endswith("Python 3.12.1")
     assert "numpy==2.2.0" in lines
     assert not [each for each in lines if each.startswith("pydantic-core")]  # this version may not fit
+    assert f"pygments=={version('pygments')}" in format_constraints(older, ["Pygments"]).splitlines()
     text = readme(older, older.manifest, ["hypothesis"])
     assert "- **Python**: 3.12.1\n" in text
     assert "--constraint constraints.txt . hypothesis\n" in text

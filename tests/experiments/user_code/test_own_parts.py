@@ -224,3 +224,23 @@ def test_replay_names_the_imported_file_that_has_changed(place: Path) -> None:
     (place / "steps_of_mine.py").write_text("STEP = 22\n")
     with pytest.raises(InputError, match=r"file steps_of_mine\.py has changed; .* from .*steps_of_mine\.py$"):
         Result.open("out").replay(0)
+
+
+def test_a_folder_has_the_code_of_a_file_with_an_umlaut(place: Path) -> None:
+    file = "käufer.py"
+    (place / file).write_text(RULE)
+    result = sweep("averaging", rule=f"{file}:Midrange", network="ring(n=6)", max_steps=2, out="out")
+    assert [*result.manifest["parts"]] == [f"{file}:Midrange"]
+
+    forget()
+    assert Result.open("out").replay(0).clock == 2
+
+
+def test_a_replay_needs_no_class_whose_name_is_part_of_another(place: Path) -> None:
+    (place / "also_mine.py").write_text(RULE)
+    levels = ["mine.py:Midrange", "also_mine.py:Midrange"]
+    sweep("averaging", rule=levels, network="ring(n=6)", max_steps=2, out="out")
+
+    forget()
+    (place / "mine.py").write_text(RULE.replace("1.0", "0.3"))
+    assert Result.open("out").replay(1).scenario.rule.step == 1

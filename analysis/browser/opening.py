@@ -1,0 +1,96 @@
+"""Opening: start the run that the address of a page names, and start it again after an edit of the user's files."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+import solara
+
+from ...models.agreement import AgreementModel
+from .address import Address
+from .error_messages import message_of
+from .playback import Playback
+from .puzzle import find_attempted_scene
+from .scenes import Scene, side_of
+from .settings import Habits
+from .site import SITE
+
+__all__ = ["Opening", "use_opening"]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Opening:
+    """The run of a page, or the reason why it cannot start.
+
+    `earlier` is the run before the last change, and `scene` is the scene from which the user has come. `key` changes
+    whenever a run starts. `show` goes to another run, and `load_edits` restarts this one with the user's present code.
+    """
+
+    playback: Playback | str
+    earlier: Playback | None
+    scene: Scene | None
+    key: str
+    show: Callable[[Playback], None]
+    load_edits: Callable[[], None]
+
+
+def use_opening(kind: type[AgreementModel], address: Address, habits: Habits, *, plays: bool) -> Opening:
+    """Open the run of an address in a component. `plays` says whether a run from a link starts at once."""
+    router = solara.use_router()
+    made = solara.use_ref(None)  # the run that the control panel created to check new settings
+    latest = solara.use_ref(None)
+    scene = solara.use_ref(None)
+    # the scene of each visited run, for going back
+    origins: dict[str, Scene | None] = solara.use_memo(dict, [])
+    edits, set_edits = solara.use_state(0)
+
+    def load_edits() -> None:
+        made.current = _start_playback(kind, address.at(None))
+        set_edits(edits + 1)
+
+    def show(playback: Playback) -> None:
+        made.current = playback
+        is_bare = playback.address == Address(playback.address.model)  # this address would open a scene
+        router.push(str(playback.address.at(0) if is_bare else playback.address))
+
+    def open_run() -> tuple[Playback | str, Playback | None]:
+        playback = made.current
+        made.current = None
+        is_from_link = playback is None or playback.is_outdated or playback.address != address.at(None)
+        if is_from_link:
+            try:
+                playback = _start_playback(kind, address)
+            except Exception as error:  # invalid input, or a bug in the model
+                return message_of(error), None
+            habits.plays = plays
+
+        earlier = None if latest.current and latest.current.is_secret else latest.current
+        latest.current = playback
+
+        if own_scene := _find_scene(playback):
+            scene.current = own_scene
+            if is_from_link and earlier and _find_scene(earlier) is not own_scene:
+                earlier = None  # a link to another scene is no change of the earlier run
+        elif is_from_link:
+            scene.current = origins.get(str(playback.canonical)) or find_attempted_scene(playback)
+        origins[str(playback.canonical)] = scene.current
+        return playback, earlier
+
+    key = f"{address} {edits}"
+    opened, earlier = solara.use_memo(open_run, [key])
+    return Opening(
+        playback=opened, earlier=earlier, scene=scene.current, key=key, show=show, load_edits=load_edits
+    )
+
+
+def _find_scene(playback: Playback) -> Scene | None:
+    """Return the scene that has this run as one of its two sides."""
+    told = side_of(playback.canonical)
+    return told[0] if told else None
+
+
+def _start_playback(kind: type[AgreementModel], address: Address) -> Playback:
+    """Return a run with the present code of the user's files."""
+    if SITE.code.is_used_by(address):
+        SITE.load_edits()
+        kind = SITE.model(address.model)
+    return Playback(kind, address)
