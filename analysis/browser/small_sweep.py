@@ -172,7 +172,8 @@ class SmallSweep:
             return results
         # the first run of each cell decides the order, so that a later run does not replace the chart
         first_results = results_of(self._plan.model, runs.head(len(self._plan.design)))
-        leading = [name for name in first_results if name in results and name != "steps"]
+        candidates = set(results) - {"steps"}
+        leading = [name for name in first_results if name in candidates]
         return [*dict.fromkeys([*leading, *results])]
 
     @property
