@@ -7,11 +7,11 @@ import pandas as pd
 
 from ..core.errors import InputError, UnknownNameError
 from ..experiments.folders.file_names import FRAMES
+from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
 from ..models.records import choose_unused_column_names
 from .runs.headlines import headlines
 from .runs.level_names import name_levels
-from .runs.trade_names import add_trade_names
 from .statistics.carried_steps import carry_steps
 from .sweep_plots.factor_labels import factor_labels
 
@@ -42,11 +42,14 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
 
     frame = _join_factors(result, whole, table, carry=carry)
     result._report_failures_once()
+    if table == "runs":
+        all_runs = frame if whole is result else _join_factors(whole, whole, table, carry=carry)
+        # a trade has the column `price` even if no deal was honoured
+        further = add_trade_names(whole.runs).columns.difference(whole.runs.columns)
+        kept = {*_drop_empty_columns(all_runs).columns, *further}
+        return frame.reindex(columns=[name for name in all_runs.columns if name in kept])
     if whole is result:
         return _drop_empty_columns(frame)
-    if table == "runs":
-        all_runs = _join_factors(whole, whole, table, carry=carry)
-        return frame.reindex(columns=_drop_empty_columns(all_runs).columns)
     return frame.drop(columns=_find_columns_empty_in_sweep(whole, table, frame))
 
 

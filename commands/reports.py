@@ -123,18 +123,19 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.analysis.runs.outcomes import numbers, properties
     from accord.analysis.runs.quantities import quantities
     from accord.analysis.runs.reporters import reporters, with_reporter_advice
-    from accord.analysis.runs.trade_names import add_trade_names
     from accord.analysis.statistics.of_result import summary_of
     from accord.experiments.frames.outcomes import issues
+    from accord.experiments.frames.trade_names import add_trade_names
 
-    own = {*reporters(result), *issues([*result.runs.columns])}
+    further = add_trade_names(result.runs).columns.difference(result.runs.columns)
+    own = {*reporters(result), *issues([*result.runs.columns]), *further}
     try:
         entry = catalogue(kind)[name]
         if (name in catalogue(kind).synonyms and name in result.runs.columns) or name in own:
             # the earlier name of an entry that does not fit means the column, such as a market's efficiency
             (entry.cases if kind == "figure" else entry.of)(result)
     except InputError:
-        stored = {*add_trade_names(result.runs).columns, *own}
+        stored = {*result.runs.columns, *own}
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
             known = {*fitting(result)[kind], *properties(result), *numbers(result), *combined}

@@ -8,6 +8,8 @@ from collections.abc import Mapping, Sequence
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
+from .notebook_errors import mark_as_refusal
+
 if TYPE_CHECKING:
     from pathlib import Path
 
@@ -19,6 +21,22 @@ __all__ = ["Displayed", "Summarised"]
 
 def _analysis(module: str) -> Any:
     return import_module(f"accord.analysis.{module}")
+
+
+def _describe_missing_attribute(result: object, name: str) -> str:
+    """Return the message for an attribute that a result lacks, with the right way if it is known."""
+    from pandas import DataFrame
+
+    if name in ("agents", "get_agent_vars_dataframe"):
+        return f"a result has no attribute {name!r}; sweep with record=('parties',), and use result.parties"
+    if name == "save":
+        return (
+            "a result has no attribute 'save'; sweep with out='results/first' to keep its folder, "
+            "or write a table with result.to_pandas().to_csv('runs.csv')"
+        )
+    if hasattr(DataFrame, name):
+        return f"a result is not a DataFrame, but it has one; use result.runs.{name}"
+    return f"{type(result).__name__!r} object has no attribute {name!r}"
 
 
 class Displayed:
@@ -72,28 +90,15 @@ class Summarised(Displayed):
 
         def __getattr__(self, name: str) -> Any:
             """Name the right frame if a user asks for agents, or treats the result as a data frame."""
-            if name in ("agents", "get_agent_vars_dataframe"):
-                raise AttributeError(
-                    f"a result has no attribute {name!r}; sweep with record=('parties',), and use result.parties"
-                )
-            if name == "save":
-                raise AttributeError(
-                    "a result has no attribute 'save'; sweep with out='results/first' to keep its folder, "
-                    "or write a table with result.to_pandas().to_csv('runs.csv')"
-                )
-            if not name.startswith("_") and not hasattr(type(self), name):
-                from pandas import DataFrame
-
-                if hasattr(DataFrame, name):
-                    raise AttributeError(
-                        f"a result is not a DataFrame, but it has one; use result.runs.{name}"
-                    )
-            return object.__getattribute__(self, name)
+            if name.startswith("_") or hasattr(type(self), name):
+                return object.__getattribute__(self, name)
+            raise mark_as_refusal(AttributeError(_describe_missing_attribute(self, name)))
 
         def __getitem__(self, key: Any) -> Any:
             """Name the frame that has the columns."""
             shown = repr(key) if isinstance(key, str | list) else "'COLUMN'"
-            raise TypeError(f"a result is not a DataFrame, but it has one; use result.to_pandas()[{shown}]")
+            message = f"a result is not a DataFrame, but it has one; use result.to_pandas()[{shown}]"
+            raise mark_as_refusal(TypeError(message))
 
         __iter__ = None  # otherwise, Python would iterate with `__getitem__`
 
@@ -148,8 +153,8 @@ class Summarised(Displayed):
         Raises
         ------
         InputError
-            If there is no such column, factor or figure, if no run has a value, or if `ax` is given for a picture with
-            several panels.
+            If there is no such column, factor, figure or option, if no run has a value, or if `ax` is given for a
+            picture with several panels.
         """
         columns = (y, *more) if more else (y,)
         return _analysis("plotting").plot(

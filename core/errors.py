@@ -18,7 +18,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from .fields import BOUNDS
-from .notebook_errors import format_refusal
+from .notebook_errors import render_refusal
 from .shell import format_shell_command
 
 __all__ = [
@@ -103,7 +103,7 @@ class InputError(ValueError):
 
     def _render_traceback_(self) -> list[str]:
         """Return the lines that IPython and Jupyter show in place of the traceback."""
-        return ["\n".join(format_refusal(self))]  # some modes of IPython put no line break between entries
+        return render_refusal(self)
 
     @classmethod
     def from_validation(cls, error: ValidationError, owner: str, known: Iterable[str] = ()) -> "InputError":

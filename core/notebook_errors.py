@@ -2,14 +2,26 @@
 
 import linecache
 import sys
+from functools import partial
 from traceback import walk_tb
 
 from .code_owners import is_user_code
 
-__all__ = ["format_refusal"]
+__all__ = ["mark_as_refusal", "render_refusal"]
 
 
-def format_refusal(error: BaseException) -> list[str]:
+def mark_as_refusal(error: Exception) -> Exception:
+    """Let notebooks show an error as briefly as an InputError, where Python requires a type such as AttributeError."""
+    vars(error)["_render_traceback_"] = partial(render_refusal, error)
+    return error
+
+
+def render_refusal(error: BaseException) -> list[str]:
+    """Return what IPython shows in place of a traceback. Some of its modes put no line break between entries."""
+    return ["\n".join(_format_refusal(error))]
+
+
+def _format_refusal(error: BaseException) -> list[str]:
     """Return the lines that IPython shows for an error. An error of the user's code that caused it comes first."""
     lines = []
     cause = error.__cause__

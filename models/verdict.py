@@ -17,6 +17,7 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from ..core.display import Displayed
+from ..core.notebook_errors import mark_as_refusal
 from ..core.printing import escape_unprintable_text
 from .records import format_party_names
 
@@ -210,9 +211,8 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         try:
             return self[name].status
         except KeyError:
-            raise AttributeError(
-                f"the verdict has no property {name!r}; use one of {', '.join(self)}"
-            ) from None
+            message = f"the verdict has no property {name!r}; use one of {', '.join(self)}"
+            raise mark_as_refusal(AttributeError(message)) from None
 
     @property
     def violated(self) -> tuple[str, ...]:

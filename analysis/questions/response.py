@@ -28,6 +28,7 @@ from ...experiments.frames.outcomes import (
     outcome_values,
 )
 from ...experiments.frames.padding import plan_change_padding, plan_share_padding
+from ...experiments.frames.trade_names import TRADE_NAMES, add_needed_trade_names, depends_on_domain
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
 from ...models.records import Column
@@ -58,6 +59,7 @@ __all__ = [
 _AT_STEP = re.compile(r"(.+)@(\d+)")
 # Texts in quotes are matched only to skip them. Names with a dot, a dash or a blank need backquotes.
 _IN_CONDITION = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|(\w+@[\w.-]*)""")
+_NAME = re.compile(r"""'[^']*'|"[^"]*"|`([^`]*)`|([\w@]+)""")
 _NUMBER = re.compile(r"(?<![\w.@])\d+\.?\d*(?:e[-+]?\d+)?")
 _NEVER = 1e18  # longer than any run
 _EMPTY_REPORTER = Column("float64", "1", "a reporter that has returned only None")
@@ -124,15 +126,20 @@ class Response(NamedTuple):
         if name is None:
             raise InputError(f"the response is missing; choose one of {', '.join(sorted(known))}")
         if name not in known and trial is not None:
-            known = cls._in(trial()) | known
+            known = cls._in(trial(), name) | known
         if name not in known:
             raise UnknownNameError("response", name, known)
         return known[name]
 
     @classmethod
-    def _in(cls, result: "Result") -> dict[str, Self]:
+    def _in(cls, result: "Result", wanted: str) -> dict[str, Self]:
         """Return the responses among the results of some runs. An empty column may have numbers in other runs."""
-        runs, columns, found = result.runs, result.columns["runs"], {}
+        runs = add_needed_trade_names(result.runs, [wanted])
+        columns = dict(result.columns["runs"])
+        for name in runs.columns.difference(result.runs.columns):
+            columns[name] = columns.get(TRADE_NAMES[name], _EMPTY_REPORTER)
+
+        found = {}
         names = {name: name for name in runs.loc[:, "status":].columns} | issues(runs.columns)
         for name, stored in names.items():
             values, column = runs[stored], columns.get(stored, _EMPTY_REPORTER)
@@ -263,6 +270,7 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
             raise UnknownNameError("column of the steps", at[1], known)
         values = at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
         return Outcome(values, gaps={"missing": values.isna() & is_ok(runs)})
+    runs = add_needed_trade_names(runs, [name])
     name = issues(runs.columns).get(name, name)
     outcome_values(runs, name)  # this refuses unknown names and texts
     return outcome_of(runs, name, as_stored=True)
@@ -291,6 +299,11 @@ def _at_steps(condition: str) -> list[str]:
     """
     names = (each[1] or each[2] or "" for each in _IN_CONDITION.finditer(condition))
     return list(dict.fromkeys(name for name in names if "@" in name))
+
+
+def _list_names(condition: str) -> list[str]:
+    """Return the words of a condition that can be names of columns."""
+    return [quoted or bare for quoted, bare in _NAME.findall(condition) if quoted or bare]
 
 
 def successes(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
@@ -329,6 +342,7 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     # if all runs of a Mesa model have failed, the frame lacks its reporters
     if not is_ok(runs).any() and "model_seed" in runs.columns:
         return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
+    runs = add_needed_trade_names(runs, _list_names(response))
     if _is_named(runs, response):
         return outcome_of(runs, response, as_stored=True)
     found, ok = _evaluate_condition(runs, response), is_ok(runs)
@@ -404,6 +418,7 @@ def check_response(plan: "Plan", response: str) -> None:
         check_statistic(plan.model, name)
     if not issubclass(plan.model, MesaModel):
         dtypes = {name: each.dtype for name, each in schema(plan.model, plan.design.levels)["runs"].items()}
+        named += [name for name in _list_names(response) if depends_on_domain(name, dtypes)]
         dtypes |= dict.fromkeys(named, "Float64")
         runs = pd.DataFrame({name: pd.Series(dtype=each) for name, each in dtypes.items()})
         if not _is_named(runs, response):

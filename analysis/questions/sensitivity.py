@@ -27,6 +27,7 @@ from ...experiments.designs.rounding import round_sample
 from ...experiments.executors.running import run_plan
 from ...experiments.frames.columns import schema
 from ...experiments.frames.outcomes import NO_OUTCOMES
+from ...experiments.frames.trade_names import add_needed_trade_names, depends_on_domain
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from ...experiments.user_code.loading import load_model
@@ -211,8 +212,8 @@ def _check_response(model: type[AgreementModel], design: Design, response: str) 
     declared = schema(model, design.levels)["runs"]
     properties = [each.name for each in model.properties]
     usable = [name for name, column in declared.items() if column.dtype != "str" or name in properties]
-    if response not in declared and issubclass(model, MesaModel):
-        runs = _first_run(model, design, response).runs
+    if depends_on_domain(response, declared) or (response not in declared and issubclass(model, MesaModel)):
+        runs = add_needed_trade_names(_first_run(model, design, response).runs, [response])
         usable = [name for name in runs.columns if pd.api.types.is_numeric_dtype(runs[name])]
     known = [name for name in usable if name not in {*NO_OUTCOMES, *design.levels}]
     if response not in known:
@@ -220,7 +221,7 @@ def _check_response(model: type[AgreementModel], design: Design, response: str) 
 
 
 def _first_run(model: type[AgreementModel], design: Design, response: str) -> Result:
-    """Return a single run. It shows the columns of a Mesa model, which does not declare them."""
+    """Return a single run. It shows the columns that a model does not declare, such as reporters and issues."""
     result = sweep(model, design, record=needed_record([response]), progress=False)
     if result.runs["status"][0] != "ok":
         raise InputError(

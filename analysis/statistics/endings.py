@@ -43,11 +43,11 @@ from ...experiments.frames.outcomes import (
 )
 from ...experiments.frames.padding import Padding, plan_share_padding
 from ...experiments.frames.summary_names import GAPS
+from ...experiments.frames.trade_names import add_needed_trade_names
 from ..labels import heading, plural
 from ..runs.frames import as_floats, require
 from ..runs.quantities import Quantity, quantities
 from ..runs.setting_columns import recorded_model
-from ..runs.trade_names import add_trade_names
 
 __all__ = [
     "CONVERGED",
@@ -144,9 +144,9 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
     if name not in runs.columns:
         if name in quantities:
             return _of_quantity(runs, name, quantities[name])
+        runs = add_needed_trade_names(runs, [name])
         if issue := issues([*runs.columns]).get(name):
             return outcome_of(runs, issue)
-        runs = add_trade_names(runs)
         if name not in runs.columns:
             raise UnknownNameError("result", name, _results(runs))
     column = runs[name]

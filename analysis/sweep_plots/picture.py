@@ -1,16 +1,18 @@
 """Many runs: any result of a sweep against its factors, as seaborn's FacetGrid or on the user's Axes."""
 
-from collections.abc import Mapping, Sequence
-from contextlib import nullcontext, suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, nullcontext, suppress
 from copy import copy
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+import matplotlib.pyplot as plt
 import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.outcomes import issues
+from ...experiments.frames.trade_names import add_needed_trade_names, add_trade_names
 from ...experiments.result import Result
 from ...models.records import choose_unused_column_names
 from ..figures import figures
@@ -20,7 +22,6 @@ from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties
 from ..runs.quantities import quantities
 from ..runs.reporters import reporters, with_reporter_advice, with_reporters
-from ..runs.trade_names import add_trade_names
 from ..statistics.by_factor import is_sample
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.of_result import Pairs, column_names, list_varied_factors, pairs_against
@@ -242,7 +243,7 @@ def _default(result: Result, x: str) -> tuple[str, str]:
 def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
     """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
     recorded = _list_step_columns(result)
-    columns = add_trade_names(result.runs).columns
+    columns = add_needed_trade_names(result.runs, {y} - {*recorded}).columns
     is_final = y in columns or y in issues([*columns]) or (y in quantities and y not in recorded)
     if not is_final and y not in recorded:
         combined = [name for name, each in quantities.items() if each.fits_columns(set(columns))]
@@ -309,6 +310,17 @@ def _roles(
     return _Roles(x, by, panels, combined, has_points and x != STEP, rows_first=bool(row) and not col)
 
 
+@contextmanager
+def _close_after_refusal(grid: Panels | None) -> Iterator[None]:
+    """Close the figure if this block raises InputError. A notebook would otherwise show its empty panels."""
+    try:
+        yield
+    except InputError:
+        if grid is not None:
+            plt.close(grid.figure)
+        raise
+
+
 def _draw_picture(
     result: Result,
     roles: _Roles,
@@ -357,7 +369,8 @@ def _draw_picture(
             if len(results) > 1 and not rows.any():  # the panel of another result
                 continue
             if own:
-                key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates, own)
+                with _close_after_refusal(grid):
+                    key |= seaborn_marks(panel, frame[rows], y, along, hue, shades, estimates, own)
             else:
                 key |= _by_accord(panel, estimates, rows, along, hue, shades, is_sample=roles.is_sample)
             if has_zero:

@@ -1,5 +1,6 @@
 """Marks that seaborn draws, if the picture of a sweep gets options such as ``kind="box"`` or ``marker="s"``."""
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -8,6 +9,7 @@ import pandas as pd
 import seaborn as sns
 from matplotlib.axes import Axes
 
+from ...core.errors import InputError, quote_value
 from ..runs.frames import group_numbers
 from .estimates import STEP, Estimates
 from .panels import Factor
@@ -37,6 +39,16 @@ def _find_intervals(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
     ).to_numpy()
     ends = estimates.numbers[["low", "high"]].set_axis(points[: len(estimates.levels)])
     return ends.reindex(points[len(estimates.levels) :]).set_axis(frame.index)
+
+
+def _refuse_unknown_option(error: Exception, options: Mapping[str, Any], kind: str) -> None:
+    """Raise InputError if an option caused an error. No signature lists them all, as seaborn passes them on."""
+    found = re.search(r"(?:unexpected keyword|multiple values for) argument '(\w+)'", str(error))
+    if found and found[1] in options:
+        raise InputError(
+            f"plot has no option {quote_value(found[1])}; use an option of seaborn.{kind}plot, or width for the size; "
+            "change the axes afterwards, as in result.plot(...).set(xscale='log', title='Prices')"
+        ) from None
 
 
 def seaborn_marks(
@@ -79,7 +91,11 @@ def seaborn_marks(
     is_log = "errorbar" in look and (bool(given.pop("log_scale", False)) or ax.get_yscale() == "log")
     if is_log:  # on such an axis, seaborn would take the mean of the logarithms
         ax.set_yscale("linear")
-    getattr(sns, f"{kind}plot")(frame, ax=ax, **(look | given))
+    try:
+        getattr(sns, f"{kind}plot")(frame, ax=ax, **(look | given))
+    except (AttributeError, TypeError) as error:
+        _refuse_unknown_option(error, given, kind)
+        raise
     if is_log:
         ax.set_yscale("log")
     if (legend := ax.get_legend()) is None:

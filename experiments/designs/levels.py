@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from decimal import Context, Decimal, localcontext
 from itertools import chain, islice
-from math import isnan
+from math import inf, isnan
 from types import FunctionType
 from typing import Any
 
@@ -30,6 +30,7 @@ from ..user_code.level_contents import compute_object_checksum
 from ..user_code.value_checksums import compute_value_checksum
 
 __all__ = [
+    "INFINITIES",
     "MOST_LEVELS",
     "NUMBER",
     "PLAIN",
@@ -56,6 +57,8 @@ NUMBER = r"\s*([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)\s*"
 _RANGE = re.compile(rf"{NUMBER}\.\.{NUMBER}(?:\.\.{NUMBER})?")
 WRONG_RANGE = re.compile(rf"{NUMBER}(?:[-:]|\.\.\.?){NUMBER}(?:(?::|\.\.\.?){NUMBER})?")
 """A range as other programs write it, such as "0-3", or a range in a list. Factors that take only numbers refuse it."""
+INFINITIES = {"inf": inf, "-inf": -inf}
+"""The infinite levels by their labels, which can also be words."""
 MOST_LEVELS = 1_000_000
 """The largest number of levels of a factor, and of points of all designs except a full grid."""
 PLAIN = frozenset({bool, int, float, type(None)})
@@ -230,7 +233,7 @@ def list_possible_levels_of_cell(cell: Any) -> list[Any]:
     value = cell
     if isinstance(cell, str):
         with suppress(InputError):
-            value = text_to_value(cell)
+            value = INFINITIES.get(cell) or text_to_value(cell)
     if isinstance(value, str) or value is cell:
         return [cell]
     return [value, cell] if str(value) == cell else [cell, value]

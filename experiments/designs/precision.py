@@ -31,6 +31,7 @@ from ..frames.bounds import find_bounds, find_declaration, has_declared_share
 from ..frames.derived import list_derived_quantities
 from ..frames.outcomes import gaps_of, is_cut, outcome_ends
 from ..frames.padding import plan_share_padding
+from ..frames.trade_names import depends_on_domain
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -87,10 +88,7 @@ class Precision:
         """Raise InputError if an outcome is not a column of the runs, or has no mean."""
         known = [*columns, *list_derived_quantities(columns, headlines)]
         for outcome in self.widths:
-            is_issue = (
-                outcome.startswith("issue_") and "outcome_count" in columns
-            )  # only a run shows the issues
-            if outcome not in known and not is_issue:
+            if outcome not in known and not depends_on_domain(outcome, columns):
                 raise UnknownNameError("outcome", outcome, known)
             if outcome in columns and columns[outcome].dtype == "str" and f"{outcome}_step" not in columns:
                 raise InputError(f"until: {outcome} is a string, so it has no mean; use another outcome")

@@ -9,6 +9,7 @@ from ..designs.precision import Precision
 from .bounds import find_bounds, find_declaration
 from .outcomes import gaps_of, is_cut, is_ok, outcome_ends
 from .summary_names import summary_names
+from .trade_names import add_needed_trade_names
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -48,7 +49,8 @@ def estimates(result: "Result") -> "pd.DataFrame":
     if "until" not in result.manifest:
         raise InputError(f"{result.folder} has a fixed number of replicates; repeat the sweep with until=...")
     precision = Precision(**result.manifest["until"])
-    runs, design, levels = result.runs, result.design, result.factors
+    runs = add_needed_trade_names(result.runs, precision.widths)
+    design, levels = result.design, result.factors
     points = (runs["run"] // result.replicates).to_numpy()
     names = summary_names([*levels], [*precision.widths], ("replicates", "failed"))
     columns: dict[str, Any] = {

@@ -11,10 +11,10 @@ from warnings import warn
 
 from ...core.errors import InputError, SettingWarning, UnknownNameError
 from ...core.generator_states import STATE_COLUMNS
-from ...models.records import find_price_column
 from ...models.scenario import Scenario
 from ..user_code.loading import find_known_model
 from .quantities import COMBINED, Quantity, combine_properties
+from .trade_names import add_needed_trade_names
 from .truth_values import convert_truth_values
 
 if TYPE_CHECKING:
@@ -115,8 +115,6 @@ def issues(columns: Collection[str]) -> dict[str, str]:
     if "outcome_count" not in columns:
         return {}
     found = {name.removeprefix("issue_"): name for name in columns if name.startswith("issue_")}
-    for name in find_price_column(columns):  # such as a rent
-        found["price"] = name
     return {issue: name for issue, name in found.items() if issue not in columns}
 
 
@@ -134,6 +132,7 @@ def outcome_values(runs: "pd.DataFrame", outcome: str) -> "pd.Series[Any]":
     """
     import pandas as pd
 
+    runs = add_needed_trade_names(runs, [outcome])
     if outcome not in runs:  # a Mesa model shows its outcomes only in a run
         raise UnknownNameError("outcome", outcome, [str(name) for name in runs])
     values = convert_truth_values(runs[outcome])

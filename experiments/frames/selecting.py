@@ -13,7 +13,7 @@ from ...core.text_form import parse_text_form, text_to_value
 from ...models.agreement import AgreementModel
 from ..designs.design import Design
 from ..designs.factors import build_part, find_field_of_factor
-from ..designs.levels import expand_levels, level_to_label
+from ..designs.levels import INFINITIES, expand_levels, level_to_label
 from ..folders.manifest import get_stored_files
 from ..user_code.loading import find_known_model
 from ..user_code.stored_files import NO_FILES, StoredFiles
@@ -147,8 +147,10 @@ def _is_finite_number(level: Any) -> bool:
 
 def _read(level: Any) -> Any:
     """Return the value that a level stands for if it is a text form, and otherwise the level."""
+    if not isinstance(level, str):
+        return level
     try:
-        return text_to_value(level.strip()) if isinstance(level, str) else level
+        return INFINITIES.get(level.strip()) or text_to_value(level.strip())
     except InputError:  # a free text can have any brackets
         return level
 

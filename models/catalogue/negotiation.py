@@ -353,7 +353,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
             return tuple(name for name in present if runs[name].count())
 
         usual = cls.headlines
-        price = select_columns_with_values(*find_price_column(runs.columns))
+        issues = [name for name in runs.columns if str(name).startswith("issue_")]
+        price = find_price_column(select_columns_with_values(*issues))
         has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
         has_roles = select_columns_with_values("first_role_gain") and (
             "roles" in runs.columns or "capacity" in runs.columns

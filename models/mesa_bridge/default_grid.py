@@ -3,6 +3,8 @@
 from inspect import getattr_static
 from typing import TYPE_CHECKING, Any
 
+from ...core.notebook_errors import mark_as_refusal
+
 if TYPE_CHECKING:
     from ..mesa_model.society import Society
     from .model import MesaBridge
@@ -39,7 +41,7 @@ class MissingGraph:
 
         has_network = hasattr(getattr(model, "network", None), "to_networkx")
         advice = "use model.network.to_networkx()" if has_network else "this model has no network"
-        raise AttributeError(f"{owner.__name__!r} object has no attribute 'G'; {advice}")
+        raise mark_as_refusal(AttributeError(f"{owner.__name__!r} object has no attribute 'G'; {advice}"))
 
 
 def find_own_space(model: object) -> Any:

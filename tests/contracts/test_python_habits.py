@@ -1,9 +1,11 @@
 """Calls that users know from Mesa, NumPy and pandas work, or are refused with the right way."""
 
+import pickle
 from math import inf
 from pathlib import Path
 
 import accord
+import matplotlib.pyplot as plt
 import mesa
 import numpy as np
 import pandas as pd
@@ -144,3 +146,55 @@ def test_a_huge_level_does_not_make_other_levels_equal() -> None:
     caps = accord.sweep(Savings, {"cap": [-1, 1000, 1e15], "max_steps": 1})
     with pytest.raises(accord.InputError):
         caps.select(cap=950.0)
+
+
+@pytest.mark.parametrize(
+    ("habit", "error_type"),
+    [
+        (lambda result: result["price"], TypeError),
+        (lambda result: result.save, AttributeError),
+        (lambda result: result.groupby, AttributeError),
+        (lambda result: result.unknown, AttributeError),
+        (lambda result: accord.models.Unknown, AttributeError),
+        (lambda result: PriceLedger(rng=1).G, AttributeError),
+    ],
+)
+def test_other_refusals_are_short_and_keep_their_types(result, habit, error_type) -> None:
+    with pytest.raises(error_type) as caught:
+        habit(result)
+
+    *frames, message = caught.value._render_traceback_()[0].splitlines()
+    assert all(__file__ in place for place in frames[::2])
+    assert message == f"{error_type.__name__}: {caught.value}"
+    assert type(pickle.loads(pickle.dumps(caught.value))) is error_type
+
+
+@pytest.mark.parametrize("kind", ["line", "bar"])
+def test_an_unknown_option_of_a_plot_is_named(result, kind) -> None:
+    figures = plt.get_fignums()
+    with pytest.raises(accord.InputError, match=f"no option 'logx'.*{kind}plot.*xscale='log'"):
+        result.plot("price", kind=kind, alpha=0.3, logx=True)
+    assert plt.get_fignums() == figures
+
+
+class OldAgent(mesa.Agent):
+    def __init__(self, unique_id, model):
+        super().__init__(unique_id, model)
+
+
+class OldTown(Savings):
+    def __init__(self, fault="start", rng=None):
+        super().__init__(rng=rng)
+        if fault == "start":
+            OldAgent(1, self)
+        if fault == "other":
+            mesa.Agent(self, 3)
+
+    def step(self):
+        OldAgent(1, self)
+
+
+def test_a_failed_run_names_the_constructor_of_mesa_2() -> None:
+    errors = accord.sweep(OldTown, {"fault": ["start", "step", "other"]}).runs["error"]
+    assert errors.str.startswith("TypeError").all()
+    assert errors.str.contains("OldAgent passes unique_id.*Mesa 2").tolist() == [True, True, False]

@@ -1,0 +1,75 @@
+"""Further names for results of negotiations: `price`, and in the domain `trade` `buyer_gain` and `seller_gain`."""
+
+from collections.abc import Collection, Iterable
+from typing import TYPE_CHECKING
+
+from ...core.errors import InputError
+from ...models.records import find_price_column
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["TRADE_NAMES", "add_needed_trade_names", "add_trade_names", "depends_on_domain"]
+
+TRADE_NAMES = {"price": "issue_price", "buyer_gain": "first_party_gain", "seller_gain": "other_parties_gain"}
+"""The stored column for each name, in a trade without roles."""
+
+_ROLE_GAINS = {"buyer_gain": "first_role_gain", "seller_gain": "other_roles_gain"}
+
+
+def depends_on_domain(name: str, columns: Collection[str]) -> bool:
+    """Return whether these are the columns of a negotiation, whose domain can add a result with this name."""
+    if "outcome_count" not in columns or name in columns:
+        return False
+    return name in TRADE_NAMES or name.startswith("issue_")
+
+
+def add_trade_names(runs: "pd.DataFrame") -> "pd.DataFrame":
+    """Return the runs with the further names that apply to some of them. A column of the user keeps its name.
+
+    The gains are missing in domains other than `trade`, whose first party need not be a buyer.
+    """
+    if "outcome_count" not in runs:
+        return runs
+
+    columns = {}
+    prices = _read_prices(runs)
+    if find_price_column(runs.columns) or prices.notna().any():
+        columns["price"] = prices
+
+    is_trade = runs["domain"].astype(str).str.match(r"trade(?:\(|$)") if "domain" in runs else None
+    if is_trade is not None and is_trade.any():
+        columns["price"] = prices  # also if all runs have failed, and thus recorded no issues
+        for name, by_role in _ROLE_GAINS.items():
+            by_session = TRADE_NAMES[name]
+            if by_role in runs and by_session in runs:
+                columns[name] = runs[by_role].fillna(runs[by_session]).where(is_trade)
+    return runs.assign(**{name: column for name, column in columns.items() if name not in runs})
+
+
+def add_needed_trade_names(runs: "pd.DataFrame", names: Iterable[str]) -> "pd.DataFrame":
+    """Add the further names if one of them is needed. Raise InputError if it applies to none of the negotiations."""
+    needed = [name for name in names if name in TRADE_NAMES and depends_on_domain(name, runs.columns)]
+    if not needed:
+        return runs
+
+    runs = add_trade_names(runs)
+    absent = [name for name in needed if name not in runs and f"issue_{name}" not in runs]
+    if "price" in absent:
+        issues = [str(name) for name in runs if str(name).startswith("issue_")]
+        advice = " or ".join(issues) or "another result, such as total_gain"
+        raise InputError(f"no issue of these runs is clearly the price; use {advice}")
+    if absent:
+        name = absent[0]
+        raise InputError(
+            f"only runs in the domain trade have {name}; use {TRADE_NAMES[name]}, or {_ROLE_GAINS[name]} "
+            "if the parties have roles"
+        )
+    return runs
+
+
+def _read_prices(runs: "pd.DataFrame") -> "pd.Series[float]":
+    """Return the price of each run. Its column depends on the run's domain: the price of a flat is its rent."""
+    candidates = runs[[name for name in runs.columns if find_price_column([name])]].astype("float64")
+    prices = candidates.sum(axis=1).where(candidates.count(axis=1) == 1)
+    return candidates["issue_price"].fillna(prices) if "issue_price" in candidates else prices
