@@ -15,6 +15,7 @@ class ScenarioLike(Protocol):
     model_config: ClassVar[ConfigDict]
     __pydantic_fields__: ClassVar[dict[str, FieldInfo]]
     has_dynamic_links: ClassVar[bool]
+    has_buyers_and_sellers: ClassVar[bool]
 
     @classmethod
     def choices(cls, parameter: str) -> tuple[str, ...]:

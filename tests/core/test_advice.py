@@ -95,6 +95,21 @@ def test_other_words_for_traitors_and_their_shares(model: str) -> None:
         ("market", {"accidents": "5%"}, {"accidents": "0.05"}),
         ("negotiation", {"rounds": 20}, {"deadline": "20"}),
         ("negotiation", {"parties": 3}, {"network": "complete(n=3)", "domain": "random(parties=3)"}),
+        (
+            "negotiation",
+            {"domain": "trade", "seller": "micro"},
+            {"tactic": "time-dependent", "rivals": "micro"},
+        ),
+        ("negotiation", {"buyer_tactic": "micro"}, {"tactic": "micro", "rivals": "time-dependent"}),
+        ("negotiation", {"domain": "trade", "seller": "bluff"}, {"placement": "seller", "traitors": "1"}),
+        ("negotiation", {"domain": "trade", "bluff": 0.3}, {"conduct": "bluff(share=0.3)", "traitors": "1"}),
+        ("market", {"buyers": "zip"}, {"trader": "zip", "sellers": "zero-intelligence"}),
+        ("market", {"buyer": "zip", "seller": "truthful"}, {"trader": "zip", "sellers": "truthful"}),
+        ("market", {"buyers": "bluff", "liars": 3}, {"placement": "buyer", "traitors": "3"}),
+        ("price-ledger", {"lie": "silent"}, {"conduct": "silent", "traitors": "1"}),
+        ("price-ledger", {"crash": 2, "traitors": 5}, {"conduct": "crash(at=2.0)", "traitors": "5"}),
+        ("averaging", {"lie": "silent", "traitor_share": 0}, {"conduct": "silent", "traitors": "0"}),
+        ("averaging", {"size": 7}, {"network": "ring(n=7)"}),
         ("ledgers", {"traitors": 4}, {"liars": "0.25"}),
         ("chain", {"traitors": "30%"}, {"share": "0.3", "attack": "selfish"}),
     ],
@@ -102,6 +117,20 @@ def test_other_words_for_traitors_and_their_shares(model: str) -> None:
 def test_first_attempts(model: str, given: dict[str, Any], meant: dict[str, str]) -> None:
     scenario = made(model, **given).scenario
     assert {name: str(getattr(scenario, name)) for name in meant} == meant
+
+
+@pytest.mark.parametrize(
+    ("given", "meanings"),
+    [
+        ({"size": 9}, ['mechanism="quorum(size=9)" for', 'network="torus(rows=3, columns=3)" for']),
+        ({"crash": 2}, ['conduct="crash", traitors=2 for', 'conduct="crash(at=2.0)", traitors=1 for']),
+    ],
+)
+def test_an_ambiguous_number_gets_all_its_meanings(given: dict[str, int], meanings: list[str]) -> None:
+    with pytest.raises(InputError, match="choose among") as error:
+        models["price-ledger"](**given)
+    for meaning in meanings:
+        assert meaning in str(error.value)
 
 
 def test_a_share_leads_to_its_parameter_even_if_the_model_refuses_it() -> None:

@@ -1,0 +1,329 @@
+"""Fixes: the settings that a user may have meant by an unknown name. `advice.py` chooses among them."""
+
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from difflib import get_close_matches
+from typing import Any, Literal, NamedTuple, get_args, get_origin
+
+from pydantic import BeforeValidator
+
+from .errors import InputError
+from .fields import list_entry_names
+from .message_loss import LOSS_WORDS, read_loss, state_loss
+from .parameters import Parameters, get_public_name, is_of_accord, spelled
+from .scenario_protocol import ScenarioLike
+from .text_form import written
+
+__all__ = [
+    "COUNTS",
+    "TRAITOR_WORDS",
+    "USUAL_ENTRIES",
+    "Fix",
+    "asks_for_loss",
+    "find_part",
+    "find_sweep_argument",
+    "format_part",
+    "list_choosers",
+    "list_synonyms",
+    "propose_fixes",
+    "read_share",
+    "strip_affixes",
+    "try_build_scenario",
+]
+
+COUNTS = ("voters", "robots", "nodes", "threads", "processes", "countries")
+"""The parameters with which some models count their parties."""
+
+_PARTIES = re.compile(
+    "|".join(COUNTS) + "|n|size|agents|parties|players|traders|members|servers|generals|miners|network"
+)
+TRAITOR_WORDS = re.compile("traitors|liars|faulty|faults|byzantine|adversaries|attackers|malicious|cheaters")
+_SYNONYMS = {
+    "topology graph g net": ("network",),
+    "rounds steps periods deadline iterations ticks time duration": (
+        "periods",
+        "deadline",
+        "rounds",
+        "max_steps",
+    ),
+    "strategy algorithm tactic rule protocol": (
+        "tactic",
+        "trader",
+        "rule",
+        "protocol",
+        "mechanism",
+        "procedure",
+        "institution",
+        "behaviour",
+        "conduct",
+    ),
+    "attack adversary lie behaviour behavior": ("conduct", "behaviour", "lie", "attack"),
+    "mechanism auction": ("institution", "procedure"),
+    "opinions initial_opinions initial_values opening inputs": ("initial",),
+}
+"""Words, and the parameters that they can mean, the most likely one first."""
+_SIDE = re.compile(r"(buyer|seller)s?(?:_\w+)?")
+_ARGUMENTS = {
+    "seed": "seed seeds rng random_seed random_state",
+    "replicates": "replicates replicate replications repetitions repeats reps runs trials",
+    "workers": "workers worker jobs cores",
+    "out": "out output folder",
+}
+"""The arguments of sweeps, and the words for them."""
+USUAL_ENTRIES = ("ring", "complete", "uniform", "private-values")  # the entries that most users mean
+_LISTED = 20  # a message repeats only shorter lists
+_AFFIX = re.compile(r"\A(?:n|num|number_of|max)_(?=.)|_(?:count|share|fraction)\Z")
+
+
+class Fix(NamedTuple):
+    """Settings in place of a mistake. The setting `target` has the user's value; it is empty if none has.
+
+    If the mistake is the name of a part's parameter, `owner` is the field with this part, such as "domain". If the
+    mistake can be read in several ways, `meaning` describes this reading, as in "the number of parties".
+    """
+
+    target: str
+    settings: dict[str, Any]
+    reason: str = ""
+    owner: str = ""
+    meaning: str = ""
+
+
+def propose_fixes(
+    kind: type[ScenarioLike], name: str, value: Any, settings: Mapping[str, Any]
+) -> Iterator[Fix]:
+    """Yield the possible fixes of a mistake, the most likely one first."""
+    fields, word = kind.__pydantic_fields__, strip_affixes(name)
+    if TRAITOR_WORDS.fullmatch(word) or (word == "traitor" and name not in (word, *fields)):
+        # in a chain, a share of the computing power belongs to a traitor only together with an attack
+        attack = {"attack": "selfish"} if {"share", "attack"} <= fields.keys() - settings.keys() else {}
+        yield from (
+            fix._replace(settings=fix.settings | attack)
+            for fix in _propose_traitor_counts(kind, value, settings)
+        )
+    elif name in fields and fields[name].annotation in (float, float | None):
+        yield Fix("", {name: read_share(value)}, f"{name} is a number")
+    elif asks_for_loss(kind, name):
+        yield _fix_loss(kind, value, settings)
+    elif _PARTIES.fullmatch(word) and type(value) is int:
+        if word == "size":
+            for fix in _propose_parameters_in_use(kind, word, value, settings):
+                yield fix._replace(meaning=f"the parameter of the {fix.owner}")
+        for fix in _propose_party_counts(kind, value, settings, is_one_deal=word == "parties"):
+            yield fix._replace(meaning="the number of parties")
+    elif (side := _SIDE.fullmatch(word)) and list_choosers(kind, value):
+        yield from _propose_for_side(kind, side[1], value, settings)
+    elif not find_sweep_argument(name):
+        yield from _propose_parameters_in_use(kind, word, value, settings)
+        synonyms, choosers = list_synonyms(kind, name), list_choosers(kind, value)
+        similar = get_close_matches(name, fields, cutoff=0.8)
+        likely = [field for field in (*synonyms, *similar) if field in choosers]
+        meant = likely or choosers or synonyms
+        is_conduct = word == "traitor" and "conduct" in choosers
+        if synonyms or is_conduct or not similar:  # a misspelt name has its own message
+            yield from (Fix(field, {field: value}) for field in meant if field not in settings)
+        if name in fields or not similar:
+            yield from _propose_named_entries(kind, word, value, settings)
+            yield from _propose_other_entries(kind, word, value)
+
+
+def _propose_parameters_in_use(
+    kind: type[ScenarioLike], word: str, value: Any, settings: Mapping[str, Any]
+) -> Iterator[Fix]:
+    """Yield a fix for each chosen or default part that has a parameter with this name."""
+    for field in kind.__pydantic_fields__:
+        if word in getattr(type(find_part(kind, field, settings)), "model_fields", ()):
+            yield Fix(f"{field}.{word}", {f"{field}.{word}": value}, owner=field)
+
+
+def _propose_for_side(
+    kind: type[ScenarioLike], side: str, value: Any, settings: Mapping[str, Any]
+) -> Iterator[Fix]:
+    """Yield the settings that give a strategy or a conduct only to the buyers, or only to the sellers."""
+    choosers = list_choosers(kind, value)
+    if "rivals" in choosers:
+        field = "tactic" if side == "buyer" else "rivals"
+        yield Fix(field, {field: value}, f"in the domain trade, the {side} uses {field}")
+    elif "sellers" in choosers and side == "seller":
+        yield Fix("sellers", {"sellers": value})
+    elif {"trader", "sellers"} <= {*choosers}:
+        # otherwise, the sellers would adopt the buyers' strategy
+        usual = settings.get("trader", kind.__pydantic_fields__["trader"].default)
+        sellers = {} if "sellers" in settings else {"sellers": usual}
+        yield Fix("trader", {"trader": value, **sellers})
+    elif "conduct" in choosers and "conduct" not in settings and kind.has_buyers_and_sellers:
+        yield Fix("conduct", {"conduct": value, "placement": side})
+
+
+def _propose_named_entries(
+    kind: type[ScenarioLike], word: str, value: Any, settings: Mapping[str, Any]
+) -> Iterator[Fix]:
+    """Yield the entries with this name. In ``crash=2``, the number can be a parameter or count the traitors."""
+    fields = kind.__pydantic_fields__
+    can_count = type(value) is int and "traitors" in fields and "traitors" not in settings
+    for field in fields:
+        if word not in kind.choices(field):
+            continue
+        if field == "conduct" and can_count:
+            yield Fix("traitors", {field: word, "traitors": value}, meaning="the number of such traitors")
+        if part := find_part(kind, field, {field: f"{word}({written(value)})"}):
+            yield Fix("", {field: format_part(part)}, meaning=f"the parameter of {word}")
+
+
+def _propose_traitor_counts(
+    kind: type[ScenarioLike], value: Any, settings: Mapping[str, Any]
+) -> Iterator[Fix]:
+    """Yield the number or the share of traitors, whichever the model needs."""
+    field = next(
+        (each for each in ("traitors", "liars", "share", "biased") if each in kind.__pydantic_fields__), None
+    )
+    if field is None:
+        return
+    share, wants_share = read_share(value), kind.__pydantic_fields__[field].annotation is not int
+    scenario = try_build_scenario(kind, settings) or try_build_scenario(kind, {})
+    parties = scenario.count_parties() if scenario else 0
+    if isinstance(value, list | tuple):
+        reason = (
+            f"{field} is one number; accord.sweep compares several numbers, and placement chooses the parties"
+        )
+        if "placement" in kind.__pydantic_fields__ and len(value) < _LISTED:
+            yield Fix("", {field: len(value), "placement": f"given(nodes={written(value)})"}, reason)
+    elif share is not None and field == "traitors" and "traitor_share" in kind.__pydantic_fields__:
+        target = "" if isinstance(value, str) else "traitor_share"
+        yield Fix(target, {"traitor_share": share}, "traitors is a number of parties")
+    elif share is not None and not wants_share:
+        reason = f"{field} is a number of parties, and {100 * share:g}% of {parties} is {share * parties:g}"
+        yield from [Fix("", {field: max(1, int(share * parties + 0.5))}, reason)] if parties else []
+    elif wants_share and type(value) is int and value and parties:
+        yield Fix("", {field: round(value / parties, 4)}, f"the model needs a share of its {parties} parties")
+    elif isinstance(value, str) and share is not None:
+        yield Fix("", {field: share})
+    else:
+        yield Fix(field, {field: value})
+
+
+def _propose_party_counts(
+    kind: type[ScenarioLike], number: int, settings: Mapping[str, Any], is_one_deal: bool
+) -> Iterator[Fix]:
+    """Yield the settings that give a model a number of parties. With `is_one_deal`, they rather share one domain."""
+    fields = kind.__pydantic_fields__
+    yield from (Fix(field, {field: number}) for field in COUNTS if field in fields)
+    if "valuation" in fields:
+        sides = {"valuation.buyers": number - number // 2, "valuation.sellers": number // 2}
+        yield from (Fix("", entry | sides) for entry in ({}, {"valuation": "uniform"}))
+    elif "network" in fields:
+        networks = [Fix("network.n", {"network.n": number})]
+        chosen = find_part(kind, "network", settings)
+        if sized := hasattr(chosen, "sized") and chosen.sized(number):
+            networks.append(Fix("", {"network": format_part(sized)}))
+        networks += [Fix("network.n", {"network": each, "network.n": number}) for each in USUAL_ENTRIES[:2]]
+        for fix in networks:
+            shared = Fix("", fix.settings | {"domain.parties": number})
+            yield from (shared, fix) if is_one_deal else (fix, shared)
+
+
+def _propose_other_entries(kind: type[ScenarioLike], word: str, value: Any) -> Iterator[Fix]:
+    """Yield the entries that have a parameter with this name. The catalogue with most of them comes first."""
+    found: list[list[Fix]] = []
+    for field in kind.__pydantic_fields__:
+        names, target = kind.choices(field), f"{field}.{word}"
+        ordered = dict.fromkeys([*(each for each in USUAL_ENTRIES if each in names), *names])
+        possible = (Fix(target, {field: entry, target: value}, owner=field) for entry in ordered)
+        parts = ((fix, find_part(kind, field, fix.settings)) for fix in possible)
+        found.append([fix for fix, part in parts if word in getattr(type(part), "model_fields", ())])
+    for fixes in sorted(found, key=len, reverse=True):
+        yield from fixes
+
+
+def asks_for_loss(kind: type[ScenarioLike], name: str) -> bool:
+    """Return whether an unknown name asks a built-in model or a society for lost messages."""
+    is_known_model = is_of_accord(kind) or hasattr(kind, "_society")
+    return is_known_model and name not in kind.__pydantic_fields__ and bool(LOSS_WORDS.fullmatch(name))
+
+
+def _fix_loss(kind: type[ScenarioLike], value: Any, settings: Mapping[str, Any]) -> Fix:
+    """Return the model's own setting for lost messages. If the value has no probability, it is an example."""
+    probability = read_share(value) or read_loss(value)
+    network = find_part(kind, "network", settings) if "network" in kind.__pydantic_fields__ else None
+    loss = state_loss(kind, 0.1 if probability is None else probability, {"network": network or "..."})
+    reason = "" if "channel" in loss else "this model loses messages without a channel"
+    return Fix("", loss, reason)
+
+
+def find_sweep_argument(name: str) -> str | None:
+    """Return the argument of sweeps for which a name such as "reps" stands; None for other names."""
+    for argument, words in _ARGUMENTS.items():
+        if strip_affixes(name) in words.split():
+            return argument
+    return None
+
+
+def strip_affixes(name: str) -> str:
+    """Return a name in lower case, without affixes such as "num_" and "_count"."""
+    return _AFFIX.sub("", name.lower())
+
+
+def read_share(value: Any) -> float | None:
+    """Return the share for which 0.2 or "20%" stands; None for other values."""
+    if isinstance(value, str) and (found := re.fullmatch(r"(\d{1,3}(?:\.\d+)?) ?%", value)):
+        return round(float(found[1]) / 100, 12)
+    return float(value) if isinstance(value, float) and 0 < value < 1 else None
+
+
+def list_synonyms(kind: type[ScenarioLike], name: str) -> list[str]:
+    """Return the parameters that a name can mean, the most likely one first."""
+    meant = [
+        each for words, names in _SYNONYMS.items() if strip_affixes(name) in words.split() for each in names
+    ]
+    return [
+        each for each in (strip_affixes(name), *meant) if each in kind.__pydantic_fields__ and each != name
+    ]
+
+
+def list_choosers(kind: type[ScenarioLike], value: Any) -> list[str]:
+    """Return the parameters whose choices include a value, such as "quorum" or a class of the user."""
+    choosers = []
+    for field, info in kind.__pydantic_fields__.items():
+        if get_origin(info.annotation) is Literal:
+            is_known = isinstance(value, str) and value in get_args(info.annotation)
+        else:
+            is_choice = isinstance(value, str | type | Mapping | Parameters)
+            part = find_part(kind, field, {field: value}) if is_choice else None
+            is_known = isinstance(part, Parameters) and _is_instance(part, info.annotation)
+        if is_known:
+            choosers.append(field)
+    # users seldom mean these two, which also have common names such as "random"
+    return sorted(choosers, key=lambda field: field in ("conduct", "placement"))
+
+
+def _is_instance(part: Parameters, annotation: object) -> bool:
+    """Return whether a part belongs to the class, or the union of classes, in an annotation."""
+    if isinstance(annotation, type):
+        return isinstance(part, annotation)
+    return any(_is_instance(part, member) for member in get_args(annotation))
+
+
+def try_build_scenario(kind: type[ScenarioLike], settings: Mapping[str, Any]) -> ScenarioLike | None:
+    """Return the scenario with some settings; None if they are invalid."""
+    with suppress(InputError):
+        return kind(**settings)
+    return None
+
+
+def find_part(kind: type[ScenarioLike], field: str, settings: Mapping[str, Any]) -> Any:
+    """Return the part, such as the network, that some settings or the default choose; None if there is none."""
+    info = kind.__pydantic_fields__[field]
+    own = {name: value for name, value in settings.items() if name.partition(".")[0] == field}
+    if list_entry_names(info):
+        for each in info.metadata:
+            if isinstance(each, BeforeValidator):
+                choose: Any = each.func
+                with suppress(InputError):
+                    return choose(kind.merge_dotted_parameters(own).get(field, info.default))
+    return None
+
+
+def format_part(part: Any) -> str:
+    """Return the text form of a part, with the parameters that were given even if they equal their defaults."""
+    return spelled(part, {get_public_name(type(part)): part.model_fields_set})
