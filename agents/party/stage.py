@@ -23,6 +23,7 @@ from ..messages.machine import Effect, Send, Value
 from ..traitor import Traitor
 from .acting import Acting
 from .base import Party
+from .dealing import HOOKS
 from .lies import NO_LIE, Lies
 from .model_types import ConductScenario, NetworkModel, ProtocolModel, StageModel
 from .parts import Agents
@@ -100,6 +101,11 @@ class Stage(Generic[Model_co]):
         self.names = names
         for kind in self.classes:
             names.check_class(kind, honest)
+            if issubclass(kind, Traitor) and not any(map(kind.defines, ("quote", "step", *HOOKS))):
+                names.tell(
+                    f"{kind.__name__} acts like an honest party after its __init__; give it a method "
+                    "quote(self, listener) that returns its lie, or a method step"
+                )
 
         labels = model.network.node_labels
         if isinstance(honest, Agents):

@@ -162,22 +162,49 @@ def seats_of(network: Network, roles: Sequence[int], parties: int) -> list[tuple
 
 
 def unclear_roles(network: Network, domain: Domain) -> str:
-    """Return who plays what, if only some nodes of a network without roles have the names of roles; else empty."""
+    """Return who plays what, if the nodes have no roles although their names or attributes suggest some; else empty."""
     names, labels = domain.role_names, network.node_labels
-    alike = [label for label in labels if label in names]
-    if not alike or len(names) != 2:
+    if len(names) != 2:
         return ""
-    lows, highs, _ = network.edge_list
-    links = [(labels[low], labels[high]) for low, high in zip(lows.tolist(), highs.tolist(), strict=True)]
-    # first the sessions in which a node plays the other role, and then those in which it plays its own
-    links.sort(key=lambda link: (link[0] != names[1] and link[1] != names[0], not {*link} & {*names}))
-    sessions = [f"{one} plays {names[0]} and {other} plays {names[1]}" for one, other in links[:3]]
 
-    own = written(alike[0])
-    others = written(names[1 - names.index(alike[0])])
+    suggested = [_match_role(label, names) for label in labels]
+    alike = [label for label, role in zip(labels, suggested, strict=True) if role in names]
+    if alike and suggested != [*names]:
+        own = _match_role(alike[0], names)
+        others = names[1 - names.index(own)]
+        roles = f"{{{written(alike[0])}: {written(own)}, '*': {written(others)}}}"
+        reason = f"only some of them ({listed(alike)}) are roles of the domain"
+        if len(alike) == len(labels):
+            reason = f"the domain spells its roles {' and '.join(names)}"
+        return (
+            f"the names of the nodes have no effect on their roles, because {reason}; "
+            f"{_describe_sessions(network, names, suggested)}; use "
+            f'roles="{roles}", or roles=attribute(name=COLUMN)'
+        )
+
+    for column, cells in (network.attributes or {}).items():
+        suggested = [_match_role(str(cell), names) for cell in cells]
+        if {*suggested} == {*names} and suggested != [*names]:
+            return (
+                f"the column {quote_value(column)} has no effect on the roles; "
+                f"{_describe_sessions(network, names, suggested)}; use roles=attribute(name={written(column)})"
+            )
+    return ""
+
+
+def _describe_sessions(network: Network, names: Sequence[str], suggested: Sequence[str]) -> str:
+    """Return who plays which of two roles in a few sessions, beginning with those that defy the suggested roles."""
+
+    def rank_link(link: tuple[int, int]) -> tuple[bool, bool]:
+        first, second = suggested[link[0]], suggested[link[1]]
+        is_swapped = first == names[1] or second == names[0]
+        return not is_swapped, not {first, second} & {*names}
+
+    lows, highs, _ = network.edge_list
+    links = sorted(zip(lows.tolist(), highs.tolist(), strict=True), key=rank_link)
+    labels = network.node_labels
+    sessions = [
+        f"{labels[low]} plays {names[0]} and {labels[high]} plays {names[1]}" for low, high in links[:3]
+    ]
     more = "; ..." if len(links) > 3 else ""
-    return (
-        f"the names of the nodes have no effect on their roles, because only some of them ({listed(alike)}) are roles "
-        f"of the domain; by the order of the nodes, {'; '.join(sessions)}{more}; use "
-        f"roles=\"{{{own}: {own}, '*': {others}}}\", or roles=attribute(name=COLUMN)"
-    )
+    return f"by the order of the nodes, {'; '.join(sessions)}{more}"

@@ -169,3 +169,17 @@ def test_an_agent_can_declare_and_filter_what_it_receives(declared):
         ("generals", {"protocol": protocol, "conduct": "forging"}),
     ):
         assert accord.sweep(model, factors | {"traitors": 1, "max_steps": 3}).counts == {"ok": 1}
+
+
+@pytest.mark.parametrize("model", ["Averaging", "Generals"])
+def test_a_traitor_with_only_a_constructor_is_told_to_add_quote(model):
+    class Misnamed(accord.Traitor):
+        def __init__(self, model, factor=2):
+            super().__init__(model)
+            self.factor = factor
+
+        def lie(self, listener):
+            return self.factor * self.opinion
+
+    with pytest.warns(accord.agents.SettingWarning, match=r"give it a method quote\(self, listener\)"):
+        getattr(accord.models, model)(conduct=Misnamed, traitors=1, max_steps=2, rng=1).run()

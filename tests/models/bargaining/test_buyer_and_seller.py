@@ -3,8 +3,10 @@
 from typing import Any
 
 import numpy as np
+import pandas as pd
 import pytest
 from accord import InputError, Result, sweep
+from accord.agents import NoEffectWarning
 from accord.agents.bargaining.tactics import Tactic
 from accord.analysis.reports.short_summary import short_summary
 from accord.models import Averaging, Market, Negotiation, Settlement
@@ -22,7 +24,7 @@ NAMES = ["price", "buyer_gain", "seller_gain"]
         ({"discount": 0.9, "cost": 40}, 'write domain="trade(cost=40.0, discount=0.9)" in'),
         ({"value": 100}, 'write domain="trade(value=100.0)" in'),
         ({"value": 100, "traitors": 1}, "choose among"),
-        ({"beta": 2}, 'among tactic="time-dependent(beta=2.0)", rivals="time-dependent(beta=2.0)"'),
+        ({"beta": 2}, 'among tactic="time-dependent(beta=2.0)"; rivals="time-dependent(beta=2.0)"'),
         ({"share": 0.3, "conduct": "bluff"}, 'write conduct="bluff(share=0.3)" in'),
     ],
 )
@@ -56,6 +58,30 @@ def test_the_sides_are_offered_where_they_exist() -> None:
     assert "buyer" not in Settlement.Scenario.choices("server_placement")
     with pytest.raises(InputError, match="did you mean 'buyer'"):
         Negotiation(domain=TRADE, traitors=1, placement="buyers")
+
+
+@pytest.mark.parametrize("network", [[("Seller", "Buyer")], [("SELLER", "Ann")]])
+def test_a_name_that_resembles_a_role_gets_a_warning(network) -> None:
+    seller = network[0][0]
+    with pytest.warns(NoEffectWarning, match=f"{seller} plays buyer") as caught:
+        Negotiation(domain=TRADE, network=network)
+
+    roles = str(caught[0].message).split('"')[1]
+    model = Negotiation(domain=TRADE, network=network, roles=roles, traitors=1, placement="seller")
+    assert model.label(model.traitors[0]) == seller
+
+
+def test_capitalised_roles_in_the_right_order_need_no_warning() -> None:
+    assert not Negotiation.Scenario(domain=TRADE, network=[("Buyer", "Seller")]).setting_warnings()
+
+
+def test_a_column_of_roles_that_is_not_read_gets_a_warning() -> None:
+    people = pd.DataFrame({"name": ["Ann", "Bob"], "side": ["Seller", "Buyer"]})
+    with pytest.warns(NoEffectWarning, match=r"Ann plays buyer.*roles=attribute\(name=side\)"):
+        Negotiation(domain=TRADE, parties=people)
+    assert not Negotiation.Scenario(
+        domain=TRADE, parties=people, roles="attribute(name=side)"
+    ).setting_warnings()
 
 
 def test_a_side_needs_enough_parties() -> None:
