@@ -12,9 +12,11 @@ from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
 from ...models.dissemination.cautions import can_delay_or_lose
 from ...models.messages.scenario import MessageScenario
+from ...models.networks.topologies.given import Given
 from ...models.placements.highest_degree import HighestDegree
 from ...models.price_ledger.scenario import PriceLedgerScenario
 from ...models.scenario import Scenario
+from ..labels import plural
 from ..runs.frames import group_numbers
 from ..runs.setting_columns import recorded_model, settings
 from ..runs.stored_scenarios import UNKNOWN, read_field, read_valid_scenario
@@ -25,7 +27,7 @@ __all__ = ["describe_assumptions"]
 
 _CHOICES = {
     "price-ledger": ("mechanism", "network", "witnesses", "placement", "head_start", "lies_use_channel"),
-    "negotiation": ("procedure", "tactic", "domain", "deadline", "break_off"),
+    "negotiation": ("procedure", "tactic", "domain", "deadline", "break_off", "placement"),
     "market": ("institution", "trader", "shouts", "escrow"),
     "averaging": ("rule", "network", "placement"),
     "generals": ("protocol", "network", "f", "channel"),
@@ -75,7 +77,8 @@ def _read_known_settings(
         return scenario, []
 
     fields = model.Scenario.model_fields
-    unknown = [name for name in _BEHAVIOURS if name in row and read_field(fields[name], name, row) is UNKNOWN]
+    behaviours = [name for name in _BEHAVIOURS if name in row]
+    unknown = [name for name in behaviours if read_field(fields[name], name, row) is UNKNOWN]
     known = {name: level for name, level in row.items() if name.partition(".")[0] not in unknown}
     return read_valid_scenario(model, known), unknown
 
@@ -107,6 +110,9 @@ def _describe_choice(name: str, scenario: Scenario) -> str:
     value = getattr(scenario, name)
     if name == "witnesses" and value is None:
         return "just over a third of the servers are `witnesses`"
+    if isinstance(value, Given):
+        nodes, links = plural(value.linked.n, "node"), plural(value.linked.m, "link")
+        return f"a given `{name}` with {nodes} and {links}"
     if name == "f" and value is None and isinstance(scenario, MessageScenario):
         value = scenario.tolerated(scenario.count_parties())
     if type(value) is Quorum:

@@ -3,6 +3,7 @@
 from textwrap import wrap
 
 import accord
+import networkx as nx
 import pytest
 from accord.agents.conducts.stubborn import Stubborn
 from accord.analysis.reports.circumstances import circumstances
@@ -29,6 +30,15 @@ def test_a_class_of_the_user_does_not_hide_the_assumptions():
 
     text = describe_sweep("averaging", {"rule": "w-msr", "traitors": [1, 3], "conduct": Fixed()})
     assert text.endswith("placement=random. In these runs, rule.f follows traitors.")
+
+
+def test_a_graph_from_python_is_described_by_its_size():
+    text = describe_sweep("averaging", {"network": nx.star_graph(6)})
+    assert "a given network with 7 nodes and 6 links" in text
+
+
+def test_a_negotiation_says_that_either_party_may_be_the_traitor():
+    assert "placement=random" in describe_sweep("negotiation", {"traitors": 1, "conduct": "bluff"})
 
 
 def test_only_unvaried_choices_that_matter_are_named():
