@@ -109,9 +109,9 @@ def fit(
     name = data[0].stem if len(data) == 1 else f"{data[0].stem}-and-{len(data) - 1}-more"
     found = fit_(
         model,
-        _ranges(model, settings, more),
+        _ranges(settings, more),
         data[0] if len(data) == 1 else data,
-        against=[_ranges(model, _split(each), None) for each in against or ()],
+        against=[_ranges(_split(each), None) for each in against or ()],
         runs=runs,
         error=error,
         columns=items_of(columns),
@@ -131,9 +131,8 @@ def fit(
     typer.echo(f"next     accord replay {run}")
 
 
-def _ranges(model: str, settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
-    # ranges stay texts
-    ranges: dict[str, Any] = with_own_parts(levels_of(settings, more, "sobol", model=model) or {})
+def _ranges(settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
+    ranges: dict[str, Any] = with_own_parts(levels_of(settings, more, "sobol") or {})  # ranges stay texts
     return ranges
 
 

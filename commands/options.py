@@ -39,7 +39,6 @@ __all__ = [
     "items_of",
     "levels_of",
     "nested_levels_of",
-    "read_control",
     "single_levels_of",
     "widths_of",
     "with_own_parts",
@@ -189,14 +188,13 @@ Model = Annotated[
 
 
 def levels_of(
-    settings: list[str] | None, more: list[str] | None, design: Any = None, *, model: object = None
+    settings: list[str] | None, more: list[str] | None, design: Any = None
 ) -> dict[str, Any] | None:
     """Return the levels of each factor that the user set; None if there are none.
 
-    If the design is a sample, ranges such as "0.1..0.9" stay texts. The `model` decides whether "inf" is a number.
+    If the design is a sample, ranges such as "0.1..0.9" stay texts.
     """
     from accord.commands.commas import check_commas
-    from accord.commands.infinity import convert_infinities
     from accord.experiments.designs.levels import read_levels
 
     is_range = _ranges(design)
@@ -212,21 +210,8 @@ def levels_of(
         if is_range(factor.strip(), text):
             levels[factor.strip()] = text
             continue
-        read = list(read_levels(text, factor.strip()))
-        levels[factor.strip()] = convert_infinities(model, factor.strip(), text, read)
+        levels[factor.strip()] = list(read_levels(text, factor.strip()))
         check_commas(factor.strip(), text)
-    return levels or None
-
-
-def read_control(
-    control: list[str] | None, factors: dict[str, Any] | None, model: object
-) -> dict[str, Any] | None:
-    """Return the levels of the control. If "inf" is a word among the levels of its factor, it is one here too."""
-    levels = levels_of(control, None, model=model) or {}
-    for factor, words in (levels_of(control, None) or {}).items():
-        listed = (factors or {}).get(factor)
-        if isinstance(listed, list) and words[0] in listed:
-            levels[factor] = words
     return levels or None
 
 
@@ -274,7 +259,7 @@ def _ranges(design: Any) -> Callable[[str, str], Any]:
 
 
 def nested_levels_of(
-    settings: list[str] | None, more: list[str] | None, design: Any = None, *, model: object = None
+    settings: list[str] | None, more: list[str] | None, design: Any = None
 ) -> tuple[dict[str, Any] | None, dict[str, Any] | None]:
     """Return the levels of each factor, and by condition those of factors that only some combinations have.
 
@@ -290,8 +275,8 @@ def nested_levels_of(
             plain.append(setting)
         else:
             inner.setdefault(condition, []).append(levels)
-    nested = {condition: levels_of(each, None, model=model) for condition, each in inner.items()}
-    return levels_of(plain, None, design, model=model), nested or None
+    nested = {condition: levels_of(each, None) for condition, each in inner.items()}
+    return levels_of(plain, None, design), nested or None
 
 
 def _conditional(setting: str, factors: list[str]) -> tuple[str, str | None]:
@@ -317,12 +302,10 @@ def _conditional(setting: str, factors: list[str]) -> tuple[str, str | None]:
     return setting[:place], condition
 
 
-def single_levels_of(
-    settings: list[str] | None, more: list[str] | None, *, model: object = None
-) -> dict[str, Any]:
+def single_levels_of(settings: list[str] | None, more: list[str] | None) -> dict[str, Any]:
     """Return the settings of a single run."""
     chosen = {}
-    for factor, levels in (levels_of(settings, more, model=model) or {}).items():
+    for factor, levels in (levels_of(settings, more) or {}).items():
         if len(levels) > 1:
             raise InputError(
                 f"{factor} has {len(levels)} levels, but a single run needs one; give one level, or use accord sweep"

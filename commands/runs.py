@@ -241,7 +241,7 @@ def _new_run(where: Path, settings: list[str], seed: int | None, named: str | No
         raise InputError(f"the settings of the runs in {where} are recorded; remove {' '.join(settings)}")
     if named is not None:
         raise InputError(f"--model needs a folder of results, but {where} is a model; remove --model")
-    given = single_levels_of(settings, None, model=str(where))
+    given = single_levels_of(settings, None)
     kind = add_open_parameters(load_model(str(where)), given)
     scenario = kind.Scenario(**given)
     if issubclass(kind, MessageModel):

@@ -63,7 +63,7 @@ def sensitivity(
     try:
         found = sensitivity_(
             model,
-            levels_of(settings, more, "sobol", model=model) or {},  # ranges stay texts
+            levels_of(settings, more, "sobol") or {},  # ranges stay texts
             response,
             method=method,
             samples=samples,

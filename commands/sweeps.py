@@ -36,8 +36,8 @@ from accord.commands.options import (
     completing,
     condition_of,
     items_of,
+    levels_of,
     nested_levels_of,
-    read_control,
     widths_of,
 )
 from accord.commands.outcome_lines import show_result, show_summary, study_of, write_report
@@ -116,7 +116,7 @@ def run(
             catalogue(kind)[name]  # raises an error for a misspelt name before any run starts
     if small:
         chosen = chosen.at_small_size()
-    factors, nested = nested_levels_of(settings, more, design or chosen.design, model=chosen.model)
+    factors, nested = nested_levels_of(settings, more, design or chosen.design)
     changes = {
         "design": design,
         "points": points,
@@ -126,7 +126,7 @@ def run(
         "most": most,
         "seed": seed,
         "where": condition_of(where),
-        "control": read_control(control, {**chosen.factors, **(factors or {})}, chosen.model),
+        "control": levels_of(control, None),
         "factors": factors,
     }
     chosen = chosen.but(**{name: value for name, value in changes.items() if value is not None})
@@ -202,7 +202,7 @@ def sweep(
         )
     folder = out or Path("results") / file_name(model.rpartition(":")[2].lower())
     details = [name for name in dict.fromkeys(items_of(record or ["steps"])) if name not in ("", "none")]
-    factors, nested = nested_levels_of(settings, more, design, model=model)
+    factors, nested = nested_levels_of(settings, more, design)
     with _dry_if(dry_run):
         plan = build_plan(
             model,
@@ -214,7 +214,7 @@ def sweep(
             points=points,
             nested=nested,
             where=condition_of(where),
-            control=read_control(control, factors, model),
+            control=levels_of(control, None),
             until=widths_of(until),
             most=most,
         )

@@ -5,7 +5,6 @@ from pathlib import Path
 from typing import Annotated
 
 import typer
-from accord.analysis.reports.catalogue_entries import catalogue
 from accord.commands.options import (
     MoreSettings,
     Out,
@@ -100,20 +99,16 @@ def threshold(
     from accord.analysis.questions.threshold import threshold as threshold_
     from accord.analysis.questions.threshold_report import first_screen
     from accord.analysis.reports.document import Report
-    from accord.experiments import read_study
 
     name = Path(study).stem if study.endswith(".toml") else study.rpartition(":")[2].lower()
     folder = out or Path("results") / "threshold" / file_name(name)
-    model: object = None if study in catalogue("study") else study
-    if study.endswith(".toml"):
-        model = read_study(study).model
     found = threshold_(
         study,
         factor,
         target=target,
         response=_response(response or ["agreement"]),
         by=by,
-        factors=levels_of(settings, more, model=model),
+        factors=levels_of(settings, more),
         where=condition_of(where),
         replicates=replicates,
         runs=runs,

@@ -1,7 +1,7 @@
 """Place the traitors on random buyers.
 
-**Rule.** The traitors are drawn from the buyers of a market, or of a negotiation in the domain `trade`. A further traitor
-does not move the others. There cannot be more traitors than buyers.
+**Rule.** The traitors are drawn from the buyers of a market, or of a negotiation in the domain `trade`.
+A further traitor does not move the others. There cannot be more traitors than buyers.
 **Names.** Lying buyers, demand side.
 """
 

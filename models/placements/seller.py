@@ -1,7 +1,7 @@
 """Place the traitors on random sellers.
 
-**Rule.** The traitors are drawn from the sellers of a market, or of a negotiation in the domain `trade`. A further traitor
-does not move the others. There cannot be more traitors than sellers.
+**Rule.** The traitors are drawn from the sellers of a market, or of a negotiation in the domain `trade`.
+A further traitor does not move the others. There cannot be more traitors than sellers.
 **Names.** Lying sellers, supply side.
 """
 
