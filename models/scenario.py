@@ -344,27 +344,27 @@ class Scenario(Parameters):
 
     def setting_warnings(self) -> list[SettingWarning]:
         """Return the warnings for a single run: those of `idle_settings` and those of `cautions`."""
-        idle = [*self.idle_settings(), *self._describe_forgotten_traitors()]
+        idle = [*self.idle_settings()]
         if has_traitor_share(type(self)) and self.__dict__[SHARE] and not self.__dict__["traitors"]:
             idle.append(f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share")
         return [*map(NoEffectWarning, idle), *map(SettingWarning, self.cautions())]
 
-    def _describe_forgotten_traitors(self) -> list[str]:
-        """Return a sentence for each conduct or placement that was chosen without a number of traitors.
+    def find_missing_traitor_counts(self) -> dict[str, str]:
+        """Return the parameter that counts the traitors of each conduct or placement that was given without it.
 
-        An explicit 0 needs no warning, because it is the baseline in a loop over the number of traitors.
+        An explicit 0 is not missing, because it is the baseline in a loop over the number of traitors.
         """
         given = {name for name in self.model_fields_set if self.__dict__.get(name) is not None}
         if SHARE in given:
             given.add("traitors")
 
         numbers = self.count_traitors_by_parameter()
-        sentences = []
+        missing = {}
         for name, count in TRAITOR_COUNTS.items():
-            is_forgotten = numbers.get(count) == 0 and count not in given
-            if is_forgotten and name in given and str(self.__dict__[name]) != "honest":
-                sentences.append(f"{name} has no effect, because the run has {count}=0; add {count}=1")
-        return sentences
+            is_missing = numbers.get(count) == 0 and count not in given
+            if is_missing and name in given and str(self.__dict__[name]) != "honest":
+                missing[name] = count
+        return missing
 
     def count_traitors_by_parameter(self) -> dict[str, int]:
         """Return the number of each kind of traitors, by the parameter that sets it; empty for a model without any."""

@@ -112,10 +112,8 @@ def Run(
     told = solara.use_memo(lambda: side_of(playback.canonical), [])
     can_turn = can_turn_nodes(playback)
     has_words = solara.use_memo(lambda: bool(find_language_model_parts(playback.scenario)), [])
-    # a scene has its `omitted_zeros` on purpose
-    scenario = playback.model.scenario if told else playback.scenario
     # in a game, these sentences could reveal the secret preferences
-    warned = solara.use_memo(lambda: [] if playback.is_secret else scenario.setting_warnings(), [])
+    warned = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.setting_warnings(), [])
     seen = use_views(told[0] if told else scene, playback)
     pinned = None if bench.pinned is playback or playback.is_secret else bench.pinned
     player = use_player(playback, pinned, scene, habits, bench.load_edits)

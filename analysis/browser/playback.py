@@ -22,8 +22,7 @@ from ...models.declarations import Feature, features
 from ...models.limits import DEALING_STEPS, STEPS
 from ...models.messages.base import MessageModel
 from ...models.records import Detail
-from ...models.scenario import TRAITOR_COUNTS, Scenario
-from ...models.shares import SHARE
+from ...models.scenario import Scenario
 from ..subjects.held_values import Trail
 from .address import Address
 from .game import Script, Waiting, has_person
@@ -142,19 +141,6 @@ class Playback:
             return False
         has_old_model = self.kind is not SITE.model(self.address.model)
         return has_old_model or self.code_version != SITE.code.version or SITE.code.is_edited
-
-    @property
-    def omitted_zeros(self) -> dict[str, int]:
-        """The numbers of traitors that are 0 and missing in the address, although it has their conduct or placement.
-
-        An address omits defaults. A model needs these zeros, or it would warn of forgotten traitors in a baseline.
-        """
-        given = {*self.address.settings}
-        if SHARE in given:
-            given.add("traitors")
-        numbers = self.scenario.count_traitors_by_parameter()
-        counts = [count for name, count in TRAITOR_COUNTS.items() if name in given]
-        return {count: 0 for count in counts if numbers.get(count) == 0 and count not in given}
 
     @property
     def here(self) -> Address:
@@ -282,11 +268,9 @@ class Playback:
         # no view shows the many bids and asks of a market
         offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
         more = (*offers, *self._frames)
-        zeros = self.omitted_zeros
-        scenario = self.scenario.model_copy(update=zeros) if zeros else self.scenario
         with self._generators, self._records():
             self.model: AgreementModel = self.kind(
-                scenario,
+                self.scenario,
                 rng=self.address.seed,
                 replicate=self.address.replicate,
                 record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *more),

@@ -31,7 +31,9 @@ def write_python(playback: Playback) -> str:
         return f"from accord.experiments import read_run; model = read_run({SITE.run_file!r})"
 
     arguments = [_write_argument(name, text_to_value(text)) for name, text in run.settings.items()]
-    arguments += [f"{count}=0" for count in playback.omitted_zeros]
+    # an address omits defaults, but a model would warn of a conduct without a number of traitors
+    counts = playback.scenario.find_missing_traitor_counts().values()
+    arguments += [f"{count}=0" for count in dict.fromkeys(counts) if count not in run.settings]
     arguments.append(f"rng={run.seed}")
     if run.replicate:
         arguments.append(f"replicate={run.replicate}")

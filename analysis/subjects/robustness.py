@@ -53,7 +53,7 @@ def provably_tolerated(model: "AgreementModel") -> float:
     takes more than two seconds.
 
     >>> from accord.models import Averaging
-    >>> provably_tolerated(Averaging(network="complete(n=7)", rule="w-msr", conduct="stubborn"))
+    >>> provably_tolerated(Averaging(network="complete(n=7)", rule="w-msr", traitors=0, conduct="stubborn"))
     3.0
     """
     if not has_robustness_theory(model) or not isinstance(model.scenario.rule, WMSR) or not is_covered(model):

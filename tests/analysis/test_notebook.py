@@ -41,5 +41,8 @@ def test_texts_cannot_contain_markup() -> None:
     model = Averaging(network="petersen", rng=1).run()
     verdict = model.verdict
     assert "&lt;" not in verdict._repr_html_()
-    assert "<script>" not in Averaging(network="petersen", placement="given(nodes=[0])", rng=1)._repr_html_()
+    assert (
+        "<script>"
+        not in Averaging(network="petersen", traitors=0, placement="given(nodes=[0])", rng=1)._repr_html_()
+    )
     assert repr(verdict).startswith("<Verdict: agreement held")

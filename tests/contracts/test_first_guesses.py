@@ -83,7 +83,8 @@ def test_a_part_of_another_model(model: str) -> None:
 
 def test_a_conduct_in_the_wrong_place() -> None:
     keywords = read_keywords(lambda: sweep_ledger(traitor="silent"), "write (.*) in place")
-    assert str(PriceLedger(traitors=1, **keywords).scenario.conduct) == "silent"
+    scenario = PriceLedger(**keywords).scenario
+    assert (str(scenario.conduct), scenario.traitors) == ("silent", 1)
 
     guess = "accord.Traitor(model, conduct='misreport')"
     keywords = read_keywords(lambda: evaluate_code(guess, model=mesa.Model()), "sweep: (.*)")

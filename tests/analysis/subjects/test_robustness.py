@@ -16,7 +16,9 @@ from accord.models import Averaging
     ],
 )
 def test_w_msr_on_a_complete_network(rule: str, conduct: str, most: int) -> None:
-    assert provably_tolerated(Averaging(network="complete(n=7)", rule=rule, conduct=conduct)) == most
+    assert (
+        provably_tolerated(Averaging(network="complete(n=7)", rule=rule, traitors=0, conduct=conduct)) == most
+    )
 
 
 @pytest.mark.parametrize(

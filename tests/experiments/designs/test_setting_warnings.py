@@ -90,12 +90,12 @@ def test_a_single_model_warns_if_the_number_of_traitors_is_missing(model, name, 
     with pytest.warns(NoEffectWarning, match=f"^{name} has no effect.* add {count}=1"):
         model_class(**{name: level})
     for number in (0, 1):
-        assert not model_class.Scenario(**{name: level, count: number}).setting_warnings()
+        assert not model_class(**{name: level, count: number}).scenario.find_missing_traitor_counts()
 
 
 def test_a_baseline_without_traitors_gets_no_warning():
     for settings in ({}, {"conduct": "honest"}, {"conduct": "extreme", "traitor_share": 0}):
-        assert not accord.models.Averaging.Scenario(**settings).setting_warnings()
+        assert not accord.models.Averaging(**settings).scenario.find_missing_traitor_counts()
 
 
 def test_a_condition_that_misses_a_level_by_its_form() -> None:

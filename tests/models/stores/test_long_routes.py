@@ -30,7 +30,7 @@ def test_only_the_default_limit_of_a_run_that_must_end_grows_with_the_routes(set
         "channel": "constant(delay=4000)",
         "allow_below_bound": True,
     }
-    run = Generals(**slow | settings, placement="last", rng=1).run()
+    run = Generals(**{"traitors": 0} | slow | settings, placement="last", rng=1).run()
     assert (run.clock, run.outcome()["ended"]) == (steps, "step-limit")
 
 
