@@ -78,7 +78,7 @@ def advise_on_settings(
             proposed = _supply_traitor(proposed, given)
         possible = [fix for fix in proposed if not _is_idle(kind, fix, settings)]
         if fix := _choose_fix(kind, possible, settings):
-            meanings = _list_meanings(kind, fix, possible, settings, wrong)
+            meanings = _list_meanings(kind, fix, possible, settings, wrong, several)
             if len(meanings) > 1:
                 choices = [_describe_meaning(kind, given, name, meaning, several) for meaning in meanings]
                 return f"{unknown}{quote_value(name)}; it is ambiguous, so choose among {'; '.join(choices)}"
@@ -170,6 +170,7 @@ def _list_meanings(
     possible: Collection[Fix],
     settings: Mapping[str, Any],
     mistakes: Collection[str],
+    several: Collection[str],
 ) -> list[Fix]:
     """Return the most likely fixes, given the first one that works."""
     # as in `advise_on_settings`, another setting can be invalid too
@@ -195,6 +196,9 @@ def _list_meanings(
     valid = [fix for fix in possible if fix.owner and try_build_scenario(kind, {**others, **fix.settings})]
     best = max(map(rate_fix, valid))
     meanings = [fix for fix in valid if rate_fix(fix) == best]
+    # `settings` has only the first level of a factor, but a later level may have the parameter
+    other_factors = {*several} - {fix.owner for fix in meanings}
+    meanings += [fix for fix in valid if fix.owner in other_factors]
 
     owner = meanings[0].owner
     is_usual = meanings[0].settings.get(owner) in USUAL_ENTRIES

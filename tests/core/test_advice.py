@@ -133,6 +133,11 @@ def test_an_ambiguous_number_gets_all_its_meanings(given: dict[str, int], meanin
         assert meaning in str(error.value)
 
 
+def test_a_parameter_can_belong_to_a_later_level() -> None:
+    with pytest.raises(InputError, match=r"choose among rivals=.*; tactic="):
+        sweep("negotiation", tactic=["micro", "time-dependent"], beta=2)
+
+
 def test_a_share_leads_to_its_parameter_even_if_the_model_refuses_it() -> None:
     assert made("generals", traitors=0.2).scenario.traitor_share == 0.2
     with pytest.raises(InputError, match="needs n >= 7"):
