@@ -23,7 +23,7 @@ from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import find_language_model_parts
 from ..core.copies import copy_mutable_parameters
 from ..core.display import Displayed
-from ..core.errors import InputError, NoEffectWarning, quote_value
+from ..core.errors import InputError, quote_value
 from ..core.parameters import get_public_name, has_own_code, is_of_accord
 from .declarations import Feature, Theory, add_parameters_to_signature_and_docstring, parse_enum_members
 from .mesa_bridge import MesaBridge
@@ -178,9 +178,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         if scenario is None:
             scenario = self.Scenario(**parameters)
             scenario.log_notes()
-            for name, count in scenario.find_missing_traitor_counts().items():
-                sentence = f"{name} has no effect, because the run has {count}=0; add {count}=1"
-                warn(sentence, NoEffectWarning, stacklevel=2)
+            scenario.warn_of_missing_traitors(stacklevel=3)
         elif not isinstance(scenario, self.Scenario):
             raise InputError(
                 f"scenario={quote_value(scenario)} does not fit this model; "

@@ -7,6 +7,7 @@ from logging import getLogger
 from math import ceil
 from os import PathLike
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
+from warnings import warn
 
 from pydantic import BeforeValidator, Field, model_validator
 from pydantic.fields import FieldInfo
@@ -348,6 +349,13 @@ class Scenario(Parameters):
         if has_traitor_share(type(self)) and self.__dict__[SHARE] and not self.__dict__["traitors"]:
             idle.append(f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share")
         return [*map(NoEffectWarning, idle), *map(SettingWarning, self.cautions())]
+
+    def warn_of_missing_traitors(self, stacklevel: int, defaults: Collection[str] = ()) -> None:
+        """Warn of each conduct or placement without traitors, unless it is among the `defaults` of a user's class."""
+        for name, count in self.find_missing_traitor_counts().items():
+            if name not in defaults:
+                sentence = f"{name} has no effect, because the run has {count}=0; add {count}=1"
+                warn(sentence, NoEffectWarning, stacklevel=stacklevel)
 
     def find_missing_traitor_counts(self) -> dict[str, str]:
         """Return the parameter that counts the traitors of each conduct or placement that was given without it.

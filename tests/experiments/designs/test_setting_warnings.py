@@ -93,6 +93,19 @@ def test_a_single_model_warns_if_the_number_of_traitors_is_missing(model, name, 
         assert not model_class(**{name: level, count: number}).scenario.find_missing_traitor_counts()
 
 
+def test_a_society_warns_only_of_a_conduct_that_its_caller_chose():
+    class Village(accord.Society):
+        def __init__(self, conduct="silent", **settings):
+            super().__init__(conduct=conduct, **settings)
+
+    with pytest.warns(NoEffectWarning, match="add traitors=1") as caught:
+        Village(conduct="stubborn")
+    assert [warning.filename for warning in caught] == [__file__]
+    with warnings.catch_warnings(action="error"):
+        Village()
+        Village(conduct="stubborn", traitors=0)
+
+
 def test_a_baseline_without_traitors_gets_no_warning():
     for settings in ({}, {"conduct": "honest"}, {"conduct": "extreme", "traitor_share": 0}):
         assert not accord.models.Averaging(**settings).scenario.find_missing_traitor_counts()
