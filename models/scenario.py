@@ -5,29 +5,23 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import lru_cache
 from logging import getLogger
 from math import ceil
-from os import PathLike
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
 from warnings import warn
 
-from pydantic import BeforeValidator, Field, model_validator
-from pydantic.fields import FieldInfo
+from pydantic import Field, model_validator
 
 from ..core.advice import COUNTS, advise_on_settings
 from ..core.agent_classes import add_advice_on_misplaced_class
 from ..core.by_party import PerParty, walk_named_parts
-from ..core.errors import InputError, NoEffectWarning, SettingWarning, UnknownNameError, quote_value
+from ..core.dotted_parameters import merge_dotted_parameters
+from ..core.errors import InputError, NoEffectWarning, SettingWarning
 from ..core.fields import list_entry_names
 from ..core.loop_cache import Loops
 from ..core.parameters import (
     Parameters,
-    allow_incomplete_parts,
-    get_name_for_errors,
     is_of_accord,
-    list_changed_parameters,
 )
-from ..core.permissions import is_existing_permitted_file
 from ..core.signatures import read_annotations
-from ..core.text_form import parse_text_form, text_to_value
 from .limits import Sizes
 from .seeds import seed_global_numbers
 from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_traitor_share, has_traitor_share
@@ -452,109 +446,10 @@ class Scenario(Parameters):
     @classmethod
     def merge_dotted_parameters(cls, parameters: Mapping[str, Any]) -> dict[str, Any]:
         """Return the parameters. Those with a dot in their name, such as ``network.n``, are merged into ``network``."""
-        plain = {key: value for key, value in parameters.items() if "." not in key}
-        dotted = {key: value for key, value in parameters.items() if "." in key}
-        if "network.n" in dotted and (network := _find_network_that_converts_n(cls.model_fields, parameters)):
-            plain["network"] = network
-            dotted["network.n"] = dotted.pop("network.n")  # last, because it fills the remaining dimensions
-
-        for key, value in dotted.items():
-            part, _, parameter = key.partition(".")
-            if part not in cls.model_fields:
-                raise UnknownNameError(f"{get_name_for_errors(cls)} parameter", part, cls.model_fields)
-            chosen = plain.get(part, cls.model_fields[part].default)
-            with allow_incomplete_parts():
-                chosen = _wrap_user_data_in_reader(cls.model_fields[part], chosen)
-                plain[part] = _merge_parameter_into_choice(
-                    part, chosen, parameter, value, is_given=part in parameters
-                )
-        return plain
+        return merge_dotted_parameters(cls, parameters)
 
 
 @lru_cache(maxsize=1_000)
 def log_note_once(note: str) -> None:
     """Log a note, unless this process has done so before."""
     getLogger(__name__).warning(note)
-
-
-def _find_network_that_converts_n(fields: Mapping[str, FieldInfo], parameters: Mapping[str, Any]) -> Any:
-    """Return the network if it is an object or the default, and converts `n` to other parameters; otherwise None.
-
-    The default of a model loses its dimensions, so that `network.n` can replace them.
-    """
-    if "network" not in fields or "ring" not in list_entry_names(fields["network"]):
-        return None
-
-    network = parameters.get("network", fields["network"].default)
-    is_default = "network" not in parameters
-    if is_default and isinstance(network, str):
-        network = _resolve_choice_in_catalogue(fields["network"], network)
-    if not hasattr(network, "size_parameters") or "n" in type(network).model_fields:
-        return None
-
-    dropped = network.size_parameters if is_default else ()
-    kept = {name: value for name, value in network.collect_given_parameters().items() if name not in dropped}
-    return type(network)(**kept) if dropped else network
-
-
-def _wrap_user_data_in_reader(field: FieldInfo, chosen: Any) -> Any:
-    """Return the part that reads a path or an object of the user, such as a data frame. Other choices do not change."""
-    is_path = isinstance(chosen, str) and _is_data_path(chosen)
-    is_object = not isinstance(chosen, str | Mapping | Parameters | None)
-    if is_object and not isinstance(chosen, PathLike) and {"given", "ring"} <= set(list_entry_names(field)):
-        # parameters such as network.weight say how the object becomes a network, so it is not converted yet
-        return {"name": "given", "network": chosen}
-    return _resolve_choice_in_catalogue(field, chosen) if is_path or is_object else chosen
-
-
-def _is_data_path(text: str) -> bool:
-    """Return whether a text names a file with data, and not a class or an entry such as ``loss(p=0.2)``."""
-    if ".py:" in text:
-        return False
-    has_suffix = "." in text and text.rstrip()[-1] not in ")}"
-    has_folder = "/" in text.partition("(")[0]
-    return has_suffix or has_folder or is_existing_permitted_file(text)
-
-
-def _resolve_choice_in_catalogue(field: FieldInfo, chosen: Any) -> Any:
-    """Return the entry of a field's catalogue that a choice stands for; without a catalogue, the choice itself."""
-    for constraint in field.metadata:
-        if isinstance(constraint, BeforeValidator):
-            choose: Any = constraint.func
-            return choose(chosen)
-    return chosen
-
-
-def _merge_parameter_into_choice(
-    part: str, chosen: Any, parameter: str, value: Any, *, is_given: bool
-) -> Any:
-    """Return `chosen`, the value of the field `part`, with one more parameter.
-
-    `is_given` is True if the user gave `chosen`, and False if it is the default. If the user's choice already has
-    another value for the same parameter, this is an error. An object has a value if the value differs from the default.
-    """
-    if isinstance(chosen, Parameters):
-        merged = chosen.but(**{parameter: value})
-        if (
-            is_given
-            and parameter in list_changed_parameters(chosen)
-            and getattr(merged, parameter) != getattr(chosen, parameter)
-        ):
-            raise InputError(f"{part}.{parameter} is given twice; give it once")
-        return merged
-
-    if isinstance(chosen, str) and isinstance(text_to_value(chosen), Mapping):
-        chosen = text_to_value(chosen)
-    if isinstance(chosen, str):
-        name, values, named = parse_text_form(chosen)
-        if not values:
-            chosen = {"name": name, **named}
-    if not isinstance(chosen, Mapping):
-        raise InputError(
-            f"{part}.{parameter} cannot change {part}={quote_value(chosen)}; write {part}='name({parameter}=...)'"
-        )
-
-    chosen = {str(key): setting for key, setting in chosen.items()}  # names of parties can be numbers
-    if parameter in chosen and is_given and chosen[parameter] != value:
-        raise InputError(f"{part}.{parameter} is given twice; give it once")
-    return {**chosen, parameter: value}
