@@ -1,6 +1,5 @@
 """The command that finds the level of a factor at which agreement breaks."""
 
-import warnings
 from pathlib import Path
 from typing import Annotated
 
@@ -20,6 +19,7 @@ from accord.commands.options import (
 )
 from accord.commands.outcome_lines import show_report
 from accord.core.errors import NoEffectWarning, quote_value
+from accord.core.user_line import warn_at_user_line
 from accord.models.files.safe_names import file_name
 
 __all__ = ["threshold"]
@@ -133,7 +133,7 @@ def _response(given: list[str]) -> str:
         return str(condition_of(given))
     if any(map(is_condition, given)):
         fix = "to combine them, write a property as a condition, such as \"agreement == 'held'\""
-        warnings.warn(
-            f"only the last --response counts, {quote_value(given[-1])}; {fix}", NoEffectWarning, stacklevel=1
+        warn_at_user_line(
+            f"only the last --response counts, {quote_value(given[-1])}; {fix}", NoEffectWarning
         )
     return given[-1]

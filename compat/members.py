@@ -1,10 +1,9 @@
 """Give today's classes the methods and attributes of released versions."""
 
-import sys
-import warnings
 from collections.abc import Mapping
 from typing import Any
 
+from ..core.user_line import warn_at_user_line
 from .entries import Alias, Removed, Served, Wrapper
 from .successors import warn, wrapper
 
@@ -58,7 +57,7 @@ class _Member:
     def _bound(self, instance: Any, owner: type) -> Any:
         if isinstance(self.entry, Removed):
             raise AttributeError(f"{self.path} was removed; use {self.successor} instead", name=self.name)
-        warn(self.path, self.successor, stacklevel=4)
+        warn(self.path, self.successor)
         if isinstance(self.entry, Wrapper):
             return wrapper(self.entry.code).__get__(instance, owner)
         # If a subclass overrides the old name, this override also has today's name. It calls us through `super`, so
@@ -85,24 +84,15 @@ def _watch_subclasses(owner: type, members: Mapping[str, _Member]) -> None:
                 continue  # a base class already had this override; otherwise it is new, or comes from a mixin
             target = member.entry.target if isinstance(member.entry, Alias) else ""
             if hasattr(owner, target) and target not in vars(subclass) | vars(source):
-                warn(member.path, member.successor, stacklevel=_class_statement() + 1)
+                warn(member.path, member.successor)
                 setattr(subclass, target, vars(source)[name])
             else:  # the results can differ from those that the user expects, so the warning is always shown
-                warnings.warn(
+                warn_at_user_line(
                     f"accord no longer calls {subclass.__name__}.{name}, so this override changes no result; today's "
                     f"code has {member.successor}",
                     FutureWarning,
-                    stacklevel=_class_statement(),
                 )
         inherited: Any = super(owner, subclass)
         (original.__get__(None, subclass) if original else inherited.__init_subclass__)(**options)
 
     owner.__init_subclass__ = classmethod(init_subclass)  # type: ignore[assignment, method-assign]
-
-
-def _class_statement() -> int:
-    """Return the stack level of the statement that creates a subclass. Metaclasses and other hooks are skipped."""
-    level = 2
-    while sys._getframe(level).f_code.co_name in ("__new__", "__init_subclass__", "init_subclass"):
-        level += 1
-    return level

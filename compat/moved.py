@@ -7,7 +7,6 @@ name becomes a synonym of the entry.
 """
 
 import sys
-import warnings
 from collections.abc import Sequence
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
@@ -15,6 +14,8 @@ from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
 from types import CodeType, ModuleType
 from typing import Any
+
+from ..core.user_line import warn_at_user_line
 
 __all__ = ["DIAGRAM_VIEWS", "MOVED", "current_name"]
 
@@ -239,7 +240,7 @@ class _Finder(MetaPathFinder, Loader):
     def exec_module(self, module: ModuleType) -> None:
         """Put the moved module in place of the empty module that Python created."""
         old, new = module.__name__, current_name(module.__name__)
-        warnings.warn(f"{old} is now {new}; import it from there", DeprecationWarning, stacklevel=2)
+        warn_at_user_line(f"{old} is now {new}; import it from there", DeprecationWarning)
         sys.modules[old] = import_module(new)
 
 

@@ -1,8 +1,9 @@
 """Load the code that serves an old name, and name its successor in a warning."""
 
-import warnings
 from importlib import import_module
 from typing import Any
+
+from ..core.user_line import warn_at_user_line
 
 __all__ = ["load", "warn", "wrapper"]
 
@@ -18,6 +19,6 @@ def wrapper(address: str) -> Any:
     return load(address, f"{__package__}.wrappers")
 
 
-def warn(old: str, successor: str, *, stacklevel: int = 3) -> None:
-    """Issue the warning for an old name. By default, it points at the caller of the calling function."""
-    warnings.warn(f"{old} is deprecated; use {successor}", DeprecationWarning, stacklevel=stacklevel)
+def warn(old: str, successor: str) -> None:
+    """Issue the warning for an old name."""
+    warn_at_user_line(f"{old} is deprecated; use {successor}", DeprecationWarning)

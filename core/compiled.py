@@ -15,7 +15,6 @@ uses them if the import of numba fails. This happens after an update of numpy, b
 
 import os
 import sys
-import warnings
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import cache
@@ -27,6 +26,7 @@ from typing import Any, TypeVar, cast
 import numpy as np
 
 from .loop_cache import Loops, is_cached
+from .user_line import warn_at_user_line
 
 __all__ = [
     "BROKEN",
@@ -79,11 +79,10 @@ def is_fast() -> bool:
         import_module("numba")
     except Exception as error:  # whatever a package raises that does not fit the others
         if QUIET not in os.environ:
-            warnings.warn(
+            warn_at_user_line(
                 f"{BROKEN} ({type(error).__name__}: {error}); accord uses numpy instead, which is slower; repair "
                 "numba with: pip install --upgrade numba",
                 RuntimeWarning,
-                stacklevel=2,
             )
         return False
     return True

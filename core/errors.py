@@ -26,7 +26,6 @@ __all__ = [
     "InputError",
     "MissingPackageError",
     "NoEffectWarning",
-    "Note",
     "SettingWarning",
     "UnknownNameError",
     "escape_control_characters",
@@ -117,12 +116,6 @@ class InputError(ValueError):
         places = list({tuple(map(str, each["loc"])): each for each in reports}.values())
         more = [f"and {len(places) - _REPORTED} more errors"] if len(places) > _REPORTED else []
         return cls("; ".join([_sentence(owner, fields, each) for each in places[:_REPORTED]] + more))
-
-
-class Note(str):
-    """A caution of a run that does not put its results in doubt. A sweep logs it, and issues no warning."""
-
-    __slots__ = ()
 
 
 class SettingWarning(UserWarning):

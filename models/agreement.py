@@ -13,7 +13,6 @@ from dataclasses import replace
 from functools import wraps
 from math import inf
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self
-from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
@@ -25,6 +24,7 @@ from ..core.copies import copy_mutable_parameters
 from ..core.display import Displayed
 from ..core.errors import InputError, quote_value
 from ..core.parameters import get_public_name, has_own_code, is_of_accord
+from ..core.user_line import warn_at_user_line
 from .declarations import Feature, Theory, add_parameters_to_signature_and_docstring, parse_enum_members
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
@@ -178,7 +178,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         if scenario is None:
             scenario = self.Scenario(**parameters)
             scenario.log_notes()
-            scenario.warn_of_missing_traitors(stacklevel=3)
+            scenario.warn_of_missing_traitors()
         elif not isinstance(scenario, self.Scenario):
             raise InputError(
                 f"scenario={quote_value(scenario)} does not fit this model; "
@@ -196,7 +196,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         self.issues_warnings = bool(parameters) or not isinstance(rng, Seed)
         if self.issues_warnings:
             for warning in scenario.setting_warnings():
-                warn(warning, stacklevel=2)
+                warn_at_user_line(warning)
 
         self.seed = Seed.of(rng, replicate)
         has_code = self.involves_user_code(scenario)

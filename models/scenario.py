@@ -6,13 +6,13 @@ from functools import lru_cache
 from logging import getLogger
 from math import ceil
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
-from warnings import warn
 
 from pydantic import Field, model_validator
 
 from ..core.advice import COUNTS, advise_on_settings
 from ..core.agent_classes import add_advice_on_misplaced_class
 from ..core.by_party import PerParty, walk_named_parts
+from ..core.cautions import CautionKind, issue_caution
 from ..core.dotted_parameters import merge_dotted_parameters
 from ..core.errors import InputError, NoEffectWarning, SettingWarning
 from ..core.fields import list_entry_names
@@ -344,12 +344,12 @@ class Scenario(Parameters):
             idle.append(f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share")
         return [*map(NoEffectWarning, idle), *map(SettingWarning, self.cautions())]
 
-    def warn_of_missing_traitors(self, stacklevel: int, defaults: Collection[str] = ()) -> None:
+    def warn_of_missing_traitors(self, defaults: Collection[str] = ()) -> None:
         """Warn of each conduct or placement without traitors, unless it is among the `defaults` of a user's class."""
         for name, count in self.find_missing_traitor_counts().items():
             if name not in defaults:
                 sentence = f"{name} has no effect, because the run has {count}=0; add {count}=1"
-                warn(sentence, NoEffectWarning, stacklevel=stacklevel)
+                issue_caution(sentence, CautionKind.IDLE_SETTING)
 
     def find_missing_traitor_counts(self) -> dict[str, str]:
         """Return the parameter that counts the traitors of each conduct or placement that was given without it.

@@ -2,7 +2,6 @@
 
 import os
 import random
-import warnings
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from itertools import product
@@ -12,7 +11,8 @@ import negmas
 import numpy as np
 from negmas.sao import ResponseType, SAOCallNegotiator, SAOMechanism, SAOResponse
 
-from ...core.errors import InputError, SettingWarning
+from ...core.cautions import issue_caution
+from ...core.errors import InputError
 from .outcomes import Issue, Space
 from .points import shown, value_points
 from .profile import Profile
@@ -111,7 +111,7 @@ class GuestSession:
         if texts and issubclass(kind, drawing) and not os.getenv("PYTHONHASHSEED", "").isdigit():
             cause = f"the NegMAS agent {self._name} draws from a set of strings, such as {texts[0]!r}"
             fix = "set PYTHONHASHSEED=0"
-            warnings.warn(f"{cause}, so other processes cannot repeat its runs; {fix}", SettingWarning, 1)
+            issue_caution(f"{cause}, so other processes cannot repeat its runs; {fix}")
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the guest's move. After the last step of NegMAS, the guest is not asked, and rejects the offer."""

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from warnings import warn
 
 from ...core.errors import SettingWarning
+from ...core.user_line import warn_at_user_line
 from .base import Party
 from .dealing import HOOKS, unnamed_methods
 
@@ -57,4 +57,4 @@ class ReservedNames:
         if sentence not in self.clashes:
             self.clashes.append(sentence)
             if self._warns:
-                warn(sentence, category, stacklevel=2)
+                warn_at_user_line(sentence, category)

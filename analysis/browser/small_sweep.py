@@ -16,7 +16,8 @@ from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
-from ...experiments.designs.plan_notes import list_scenario_notes, list_setting_warnings
+from ...experiments.designs.plan_cautions import list_setting_warnings
+from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_warnings import list_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares

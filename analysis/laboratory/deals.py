@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from logging import getLogger
 from typing import Any
-from warnings import warn
 
 from ...core.errors import SettingWarning, UnknownNameError
+from ...core.user_line import warn_at_user_line
 from ..questions.fitting.acceptance import Codes
 from ..questions.fitting.reader import reading
 from .markets import observed_markets
@@ -77,7 +77,7 @@ def observed_deals(
         )
     message = f"notes on {table.file.name}: {'; '.join(table.notes)}"
     if "left out" in message:
-        warn(message, SettingWarning, stacklevel=2)
+        warn_at_user_line(message, SettingWarning)
     elif table.notes:
         getLogger(__name__).warning(message)
     return frames

@@ -4,10 +4,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import product
 from pathlib import Path
-from warnings import catch_warnings, warn
+from warnings import catch_warnings
 
 from ...agents.conducts.honest import Honest
 from ...core.errors import InputError, NoEffectWarning
+from ...core.user_line import warn_at_user_line
 from ...experiments.folders.manifest import read_manifest_and_layout
 from ...models.mesa_model.acts import can_act
 from ...models.mesa_model.says import find_says_declaration
@@ -45,12 +46,12 @@ def drop_idle_conducts(stages: Stages, replicates: int, *, are_named: bool) -> S
             "no conduct of the search could act in the trial runs; unless your own code plays the traitors, choose "
             "other conducts, or check that says names the attributes that agents hear"
         )
-        warn(sentence, NoEffectWarning, stacklevel=4)
+        warn_at_user_line(sentence, NoEffectWarning)
         return space
     idle = [name for name in space.candidates if name not in able]
     if idle and are_named:
         sentence = f"conduct={', '.join(idle)} cannot act in this society, so the search leaves it out"
-        warn(sentence, NoEffectWarning, stacklevel=4)
+        warn_at_user_line(sentence, NoEffectWarning)
     return replace(space, candidates=able)
 
 

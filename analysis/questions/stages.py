@@ -3,20 +3,17 @@
 Each stage has its own random numbers, because the best strategy of a stage was often only lucky.
 """
 
-import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum
-from itertools import takewhile
 from pathlib import Path
-from traceback import walk_stack
-from warnings import warn
 
 import numpy as np
 
 from ...agents.conducts.honest import Honest
 from ...core.errors import InputError, SettingWarning, quote_value
 from ...core.parameters import get_public_name
+from ...core.user_line import warn_at_user_line
 from ...experiments.designs.design import paired
 from ...experiments.designs.plan import MOST_RUNS, check_integer, check_seed
 from ...experiments.executors.progress import open_progress_bar
@@ -135,28 +132,20 @@ def check_sizes(budget: int, replicates: int, checks: int, seed: int) -> None:
             )
 
 
-def _level() -> int:
-    """Return the level of the line that called the search, for a warning of the calling function."""
-    modules = (frame.f_globals.get("__name__", "") for frame, _ in walk_stack(sys._getframe()))
-    inside = takewhile(lambda name: name.startswith(("accord.analysis.", "accord.experiments.")), modules)
-    return len(list(inside))
-
-
 def warn_of_menu(scenarios: Sequence[Scenario]) -> None:
     """Warn of the settings that the scenarios of all strategies share, and of each conduct that cannot act."""
     found = [{str(warning): warning for warning in each.setting_warnings()} for each in scenarios]
     for text, warning in {text: own[text] for own in found for text in own}.items():
         if text.startswith("conduct=") or all(text in own for own in found):
-            warn(warning, stacklevel=_level())
+            warn_at_user_line(warning)
 
 
 def warn_of_settings(space: Strategies) -> None:
     """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
-    level = _level()
     first, *others = (space.check(strategy).setting_warnings() for strategy in space.defaults)
     for warning in first:
         if all(str(warning) in map(str, other) for other in others):
-            warn(warning, stacklevel=level)
+            warn_at_user_line(warning)
     for sentence in space.check({**space.defaults[0], "conduct": Honest()}).cautions():
         if sentence not in map(str, first):
-            warn(f"in the control runs, {sentence}", SettingWarning, stacklevel=level)
+            warn_at_user_line(f"in the control runs, {sentence}", SettingWarning)

@@ -19,7 +19,7 @@ from ...core.side_effects import SideEffectError
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
-from ...experiments.designs.plan_notes import warn_of_settings
+from ...experiments.designs.plan_cautions import warn_of_settings
 from ...experiments.executors.progress import open_progress_bar
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study

@@ -1,12 +1,11 @@
 """The frame of steps in which a run that has ended keeps its last state, as it does in plots over time."""
 
-from warnings import warn
-
 import numpy as np
 import pandas as pd
 
 from ...core.errors import SettingWarning
 from ...core.memory import LARGE_MEMORY, require_memory
+from ...core.user_line import warn_at_user_line
 from ...experiments.frames.outcomes import is_ok, is_stopped
 from ...experiments.result import Result
 from .endings import at_steps
@@ -59,4 +58,4 @@ def _check_memory(rows: int, columns: int, *, carry: bool) -> None:
     require_memory(least, subject, fix)
     if least * _COPIES > LARGE_MEMORY:
         message = f"{subject} may need about {least * _COPIES / 1e9:,.1f} GB of memory; {fix}"
-        warn(message, SettingWarning, stacklevel=2)
+        warn_at_user_line(message, SettingWarning)

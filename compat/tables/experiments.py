@@ -65,7 +65,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Plan.made": Wrapper("plans:made", "Plan.inputs.list_in_memory_networks_and_tables"),
         "Plan.notes": Wrapper("plans:notes", "accord.experiments.designs.plan_notes.list_scenario_notes"),
         "Plan.warn_of_settings": Wrapper(
-            "plans:warn_of_settings", "accord.experiments.designs.plan_notes.warn_of_settings"
+            "plans:warn_of_settings", "accord.experiments.designs.plan_cautions.warn_of_settings"
         ),
         "field_of": Alias("experiments.designs.factors:find_field_of_factor"),
         "part_of": Alias("experiments.designs.factors:build_part"),

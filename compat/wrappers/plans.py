@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...experiments.designs import plan_notes
+from ...experiments.designs import plan_cautions, plan_notes
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.wording import build_wording
 from ...experiments.executors import scheduling
@@ -60,8 +60,8 @@ def notes(plan: Plan) -> list[str]:
 
 
 def warn_of_settings(plan: Plan) -> None:
-    """Call `plan_notes.warn_of_settings`."""
-    plan_notes.warn_of_settings(plan)
+    """Call `plan_cautions.warn_of_settings`."""
+    plan_cautions.warn_of_settings(plan)
 
 
 def create_plan(today: Callable[..., None], plan: Plan, *values: Any, **named: Any) -> None:

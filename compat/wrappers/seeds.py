@@ -1,9 +1,9 @@
 """Released functions that find shared seeds in a mapping from each run to its `model_seed`."""
 
 from collections.abc import Mapping
-from warnings import warn
 
 from ...core.errors import SettingWarning
+from ...core.user_line import warn_at_user_line
 from ...experiments.designs import shared_seeds
 
 
@@ -17,9 +17,8 @@ def describe_shared_seeds(seeds: Mapping[int, int], replicates: int) -> str:
 def warn_of_shared_seeds(seeds: Mapping[int, int], replicates: int) -> None:
     """Warn once if the replicates of a setting gave Mesa the same seed."""
     if finding := describe_shared_seeds(seeds, replicates):
-        warn(
+        warn_at_user_line(
             f"{finding}; give your constructor the parameter rng=None, call super().__init__(rng=rng) and set no "
             "other seed, or vary your own seed with replicates=1",
             SettingWarning,
-            stacklevel=2,
         )

@@ -9,12 +9,13 @@ lucky draw could fit, the sweep only warns.
 
 import re
 from typing import Any
-from warnings import catch_warnings, warn
+from warnings import catch_warnings
 
 import numpy as np
 
 from ...core.errors import InputError, SettingWarning
 from ...core.parameters import get_public_name
+from ...core.user_line import warn_at_user_line
 from ...models.networks.built import count_nodes_and_edges
 from ...models.networks.topologies import Topology
 from ...models.placements.worst import Worst
@@ -72,7 +73,7 @@ def check_random_network_can_fit(plan: Plan) -> None:
             )
         if errors:
             sentence = f"all tried draws of the network fail: {plan.add_point_to_error(errors[0], point)}"
-            warn(sentence, SettingWarning, stacklevel=2)
+            warn_at_user_line(sentence, SettingWarning)
         tried.add(case)
 
 

@@ -1,8 +1,8 @@
-"""The notes and warnings that the user sees before the runs of a plan start."""
+"""The notes that the user sees before the runs of a plan start."""
 
-from warnings import warn
+from logging import INFO, getLogger
 
-from ...core.errors import NoEffectWarning, SettingWarning, shorten_text
+from ...core.errors import shorten_text
 from ...core.parameters import Parameters
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
@@ -10,11 +10,27 @@ from .checked_points import MAX_KEPT_SCENARIOS
 from .levels import PLAIN
 from .plan import Plan
 from .seats import list_seating_notes
-from .setting_warnings import describe_unmatched_texts
 
-__all__ = ["list_scenario_notes", "list_setting_warnings", "warn_of_settings"]
+__all__ = ["list_scenario_notes", "log_plan_notes"]
 
 _MAX_SCENARIOS_FOR_NOTES = 50
+_LOG = getLogger("accord.experiments.executors.running")  # searches filter the notes of their sweeps there
+
+
+def log_plan_notes(plan: Plan) -> None:
+    """Tell the user about the networks and tables of a plan, and how accord reads its settings."""
+    networks = plan.inputs.describe_networks_files_and_tables()
+    notes = (*plan.design.notes, *list_scenario_notes(plan))
+    for line in networks:
+        if not any(note.startswith(f"notes on {line}, ") for note in notes):  # such a note says more
+            _LOG.info(line)
+    for line in notes:
+        if not (_LOG.isEnabledFor(INFO) and line.removeprefix("notes on ") in networks):  # as in the shell
+            _LOG.warning(line)
+
+    note = plan.model.note_on(plan.record)
+    if note:
+        _LOG.warning(note)
 
 
 def list_scenario_notes(plan: Plan) -> list[str]:
@@ -42,21 +58,6 @@ def list_scenario_notes(plan: Plan) -> list[str]:
                 "one level; change the string"
             )
     return [*plan.remarks.reach.notes, *notes.values(), *list_seating_notes(design)]
-
-
-def warn_of_settings(plan: Plan) -> None:
-    """Issue a warning for each setting that cannot change the runs, or that decides them unnoticed."""
-    for warning in list_setting_warnings(plan):
-        warn(warning, stacklevel=2)
-
-
-def list_setting_warnings(plan: Plan) -> list[SettingWarning]:
-    """Return the warnings of `warn_of_settings`."""
-    unmatched = map(NoEffectWarning, describe_unmatched_texts(plan.model.Scenario, plan.design))
-    unreached = map(SettingWarning, plan.remarks.reach.warnings)
-    # a level that network.n has missed keeps its default size, and already has its warning
-    sizes = [] if plan.remarks.reach.warnings else plan.points.warnings.of_default_sizes()
-    return [*unreached, *sizes, *plan.points.warnings.of_sweep(plan.design.levels), *unmatched]
 
 
 def _select_scenarios(plan: Plan) -> list[Scenario]:

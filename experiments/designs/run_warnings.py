@@ -3,10 +3,11 @@
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 from logging import getLogger
-from warnings import warn
 
 from ...agents.party.lies import NO_LIE
-from ...core.errors import NoEffectWarning, Note, SettingWarning, shorten_text
+from ...core.errors import NoEffectWarning, SettingWarning, shorten_text
+from ...core.notes import Note
+from ...core.user_line import warn_at_user_line
 from .design import Design
 
 __all__ = ["issue_run_cautions", "list_run_cautions"]
@@ -18,7 +19,7 @@ def issue_run_cautions(cautions: Mapping[int, tuple[str, ...]], design: Design, 
         if isinstance(caution, str):
             getLogger(__name__).warning(caution)
         else:
-            warn(caution, stacklevel=2)
+            warn_at_user_line(caution)
 
 
 def list_run_cautions(

@@ -4,10 +4,10 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from math import isfinite
 from typing import Any
-from warnings import warn
 
 from ...core.errors import SettingWarning
 from ...core.generator_states import STATE_COLUMNS
+from ...core.user_line import warn_at_user_line
 from .design import Design
 
 __all__ = ["SEED_COLUMNS", "describe_shared_seeds", "warn_of_shared_seeds"]
@@ -28,10 +28,10 @@ def warn_of_shared_seeds(columns: _Columns, replicates: int, design: Design) -> 
         listing = (
             "to choose the seeds, list them in place of replicates, as in accord.sweep(..., seed=[3, 7])"
         )
-        warn(f"{finding}; {fix}; {listing}", SettingWarning, stacklevel=2)
+        warn_at_user_line(f"{finding}; {fix}; {listing}", SettingWarning)
     elif finding := _describe_shared_global_seed(columns, replicates):
         fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
-        warn(f"{finding}; {fix}", SettingWarning, stacklevel=2)
+        warn_at_user_line(f"{finding}; {fix}", SettingWarning)
 
 
 def describe_shared_seeds(columns: _Columns, replicates: int) -> str:

@@ -5,12 +5,12 @@ from collections.abc import Sequence
 from contextlib import suppress
 from itertools import product
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
-from warnings import warn
 
 import numpy as np
 
 from ...core.by_party import PerParty
 from ...core.errors import InputError, NoEffectWarning, quote_value
+from ...core.user_line import warn_at_user_line
 from ...models.placements.given import Given
 from ...models.seeds import Purpose, Seed
 
@@ -74,7 +74,7 @@ class Episodes(ABC, Generic[ScenarioT]):
             self._scenarios.append(scenario)
             warnings += [*scenario.setting_warnings(), *self._replaced(nodes, others, parameters)]
         for warning in {str(warning): warning for warning in warnings}.values():
-            warn(warning, stacklevel=4)
+            warn_at_user_line(warning)
         self.scenario = scenario
         self._seed: Seed | None = None  # the first `reset` draws it, so that copies play different episodes
         self._nodes = {f"party_{node}": node for node in nodes}

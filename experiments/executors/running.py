@@ -6,7 +6,7 @@ from contextlib import AbstractContextManager, closing, contextmanager, nullcont
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import chain, takewhile
-from logging import INFO, getLogger
+from logging import getLogger
 from math import ceil
 from pathlib import Path
 from shutil import rmtree
@@ -27,7 +27,8 @@ from ...models.mesa_model import MesaModel
 from ...models.networks.stored import is_network_file_intact, serialise_networks
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
-from ..designs.plan_notes import list_scenario_notes, warn_of_settings
+from ..designs.plan_cautions import warn_of_settings
+from ..designs.plan_notes import log_plan_notes
 from ..designs.run_warnings import issue_run_cautions
 from ..designs.shared_seeds import SEED_COLUMNS, warn_of_shared_seeds
 from ..folders.claiming import claim_folder
@@ -148,7 +149,8 @@ def run_plan(
         # otherwise, another computer may make the large runs or have made them, and each run checks for itself
         for scenario in plan.points.scenarios.values():
             scenario.check_memory()
-    _log_notes_and_warnings(plan)
+    log_plan_notes(plan)
+    warn_of_settings(plan)
 
     options = _Options(
         workers=workers,
@@ -171,23 +173,6 @@ def run_plan(
     if overwrite is None:
         return attempt_sweep()
     return continue_or_restart_folder(attempt_sweep, folder, overwrite, asked.inputs.hash_files)
-
-
-def _log_notes_and_warnings(plan: Plan) -> None:
-    """Tell the user about the networks and the doubtful settings of a plan."""
-    networks = plan.inputs.describe_networks_files_and_tables()
-    notes = (*plan.design.notes, *list_scenario_notes(plan))
-    for line in networks:
-        if not any(note.startswith(f"notes on {line}, ") for note in notes):  # such a note says more
-            _LOG.info(line)
-    for line in notes:
-        if not (_LOG.isEnabledFor(INFO) and line.removeprefix("notes on ") in networks):  # as in the shell
-            _LOG.warning(line)
-
-    warn_of_settings(plan)
-    note = plan.model.note_on(plan.record)
-    if note:
-        _LOG.warning(note)
 
 
 def _run_in_temporary_folder(plan: Plan, options: _Options) -> Result:

@@ -13,12 +13,12 @@ from dataclasses import dataclass, replace
 from logging import getLogger
 from pathlib import Path
 from typing import Any
-from warnings import warn
 
 import numpy as np
 
 from ...core.errors import SettingWarning, shorten_text
 from ...core.parameters import is_of_accord
+from ...core.user_line import warn_at_user_line
 from ..designs.plan import Plan
 from ..maintenance.growing import locate_points_in_larger_plan
 from ..user_code.loading import make_address_absolute
@@ -93,7 +93,7 @@ def check_user_code_unchanged(
 
     if not is_quiet:
         for doubt in _list_warnings_about_resuming(comparison):
-            warn(doubt, SettingWarning, stacklevel=2)
+            warn_at_user_line(doubt, SettingWarning)
         _log_unchecked_runs_and_values(comparison)
     return comparison.repeat
 
@@ -231,11 +231,10 @@ def warn_of_carried_state(folder: Path, plan: Plan, names: Collection[str], time
     if repeat.difference or repeat.left_out:
         changing = ", ".join(sorted(names))
         effect = ", and repeated runs give different results" if repeat.difference else ""
-        warn(
+        warn_at_user_line(
             f"the runs change {changing}{effect}; if later runs read {changing}, results depend on the number of "
             "workers; create this state in __init__, or use functools.cache for a cache",
             SettingWarning,
-            stacklevel=2,
         )
     return bool(repeat.difference)
 

@@ -14,13 +14,13 @@ from itertools import count
 from logging import getLogger
 from pathlib import Path
 from typing import Any, Self
-from warnings import warn
 
 import numpy as np
 
 from ...agents.language.records import Answer, Records, recorded_in
 from ...core.errors import InputError, SettingWarning
 from ...core.side_effects import SideEffectError
+from ...core.user_line import warn_at_user_line
 from ...models.declarations import features
 from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
@@ -114,12 +114,11 @@ class Store:
             self._manifest = claim_folder(folder, plan)
             if str(folder) not in plan.history.opened:
                 for file in sorted(self._values.edited):
-                    warn(
+                    warn_at_user_line(
                         f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs "
                         "from this file and its copy in the results; use importlib.reload on this module and then on "
                         "those that import from it, or restart Python",
                         SettingWarning,
-                        stacklevel=2,
                     )
             if (
                 str(folder) in plan.history.opened

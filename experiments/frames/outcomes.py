@@ -7,10 +7,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import reduce
 from operator import or_
 from typing import TYPE_CHECKING, Any
-from warnings import warn
 
 from ...core.errors import InputError, SettingWarning, UnknownNameError
 from ...core.generator_states import STATE_COLUMNS
+from ...core.user_line import warn_at_user_line
 from ...models.scenario import Scenario
 from ..user_code.loading import find_known_model
 from .quantities import COMBINED, Quantity, combine_properties
@@ -365,5 +365,7 @@ def fill_idle_runs(runs: Any, *, has_means: bool) -> Any:
         gaps = runs.loc[is_idle, counts[1] : "seconds"].isna()  # the means of agents follow the totals
         if not has_means and (lost := ", ".join(gaps.columns[gaps.any()])):
             fix = "repeat the sweep in another folder"
-            warn(f"{lost}: no value in {gaps.any(axis=1).sum()} runs without deals; {fix}", SettingWarning, 2)
+            warn_at_user_line(
+                f"{lost}: no value in {gaps.any(axis=1).sum()} runs without deals; {fix}", SettingWarning
+            )
     return runs

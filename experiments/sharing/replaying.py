@@ -1,11 +1,11 @@
 """Replaying: repeat a run, and compare it with its record."""
 
-import warnings
 from collections.abc import Callable, Mapping
 from logging import getLogger
 from typing import Any
 
 from ...core.generator_states import STATE_COLUMNS
+from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.values import is_same
 from ..executors.block import one_line, status_of
@@ -64,7 +64,7 @@ def replay_and_compare_run(
         if before != after:
             message = f"{name} was made with {before}, replayed with {after}; "
             message += columns if differing else "it ended as recorded"
-            warnings.warn(message, VersionWarning, stacklevel=4)
+            warn_at_user_line(message, VersionWarning)
         elif not row:
             _LOG.debug("%s is not finished in the results, so there is no record to compare", name)
         elif row.get("status") in (RunStatus.TIMEOUT, RunStatus.CRASHED):

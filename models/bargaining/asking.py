@@ -1,12 +1,12 @@
 """The tactic that asks the method ``answer_offer`` of an agent for its moves."""
 
 from collections.abc import Mapping
-from warnings import warn
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.view import Act, Answer, View
 from ...agents.party.dealing import TableTurn, call
-from ...core.errors import InputError, NoEffectWarning, quote_value
+from ...core.cautions import CautionKind, issue_caution
+from ...core.errors import InputError, quote_value
 from .liars import Lying
 from .session import Table
 
@@ -28,7 +28,9 @@ class Asking(Tactic):
         if isinstance(move, Mapping):
             if turn.gain(move) < 0:
                 fix = "check turn.gain(offer), or use turn.asking(gain)"
-                warn(f"{name} offered a loss, which became a gain of 0; {fix}", NoEffectWarning, stacklevel=2)
+                issue_caution(
+                    f"{name} offered a loss, which became a gain of 0; {fix}", CautionKind.IDLE_SETTING
+                )
             return turn.index(move)
 
         answers = ("leave",) if offer is None else ("accept", "leave")

@@ -22,7 +22,6 @@ from collections.abc import Collection, Iterable
 from itertools import chain
 from math import inf, nan
 from typing import Any, Self
-from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
@@ -33,7 +32,8 @@ from ...agents.conducts._several import map_nodes_to_conducts
 from ...agents.negotiator import Bargainer
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
-from ...core.errors import InputError, SettingWarning, quote_value
+from ...core.cautions import issue_caution
+from ...core.errors import InputError, quote_value
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, has_binding_capacity
 from ..bargaining.asking import let_agent_play_seat
@@ -149,7 +149,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
                 self.stage.check_names()
             if self.issues_warnings:
                 for sentence in list_price_war_warnings(self):
-                    warn(sentence, SettingWarning, stacklevel=2)
+                    issue_caution(sentence)
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return (*super().cautions_of_run(), *list_price_war_warnings(self))

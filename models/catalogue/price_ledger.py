@@ -21,14 +21,14 @@ from functools import cached_property, partial
 from math import isnan, nan
 from time import perf_counter
 from typing import Any, ClassVar, Self
-from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.mechanisms.averaging import Averaging
 from ...agents.party.base import Party
-from ...core.errors import InputError, SettingWarning
+from ...core.cautions import issue_caution
+from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..declarations import Feature
 from ..dissemination.arrays.choice import are_arrays_worthwhile
@@ -267,7 +267,7 @@ class PriceLedger(LedgerModel):
         is_last_round = not self.running or self.clock >= self.scenario.max_steps
         if is_last_round and self.issues_warnings:
             for sentence in self._describe_dropped_lies():
-                warn(sentence, SettingWarning, stacklevel=2)
+                issue_caution(sentence)
         if is_last_round and self.stage is not None:
             self.stage.check_names()
             if has_deadline:
@@ -283,7 +283,7 @@ class PriceLedger(LedgerModel):
         self.prices = list(task.prices)
         self.guesses = task.guesses
         if not self.prices and self.issues_warnings:
-            warn(NO_DEAL.format(self.scenario.tactic), SettingWarning, stacklevel=2)
+            issue_caution(NO_DEAL.format(self.scenario.tactic))
 
     def _give_turn(self, rounds: Rounds, node: int) -> None:
         if isinstance(rounds, ServerRounds) and node not in rounds.lies:

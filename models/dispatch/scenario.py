@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from math import isclose
 from typing import Annotated, Any, ClassVar
-from warnings import warn
 
 import numpy as np
 from pydantic import Field, model_validator
@@ -12,6 +11,7 @@ from pydantic import Field, model_validator
 from ...agents.opinions.rules import Rule, rules
 from ...core.errors import InputError
 from ...core.nodes import Node, describe_ambiguity, find_node, index_labels
+from ...core.user_line import warn_at_user_line
 from ..deals.base import DealingScenario
 from ..networks.built import build, build_undirected_network
 from ..networks.names import with_names
@@ -202,10 +202,8 @@ class DispatchScenario(DealingScenario):
         for each in course:
             if obstacle := self._obstacle(course[0].units, each, feedback):
                 since = f"from round {each.start}, " if each.start else ""
-                warn(
-                    f"dispatch cannot converge to the optimum: {since}{obstacle}",
-                    RuntimeWarning,
-                    stacklevel=1,
+                warn_at_user_line(
+                    f"dispatch cannot converge to the optimum: {since}{obstacle}", RuntimeWarning
                 )
                 return
 

@@ -7,14 +7,14 @@ from functools import cached_property, partial
 from inspect import isfunction
 from types import CodeType
 from typing import TYPE_CHECKING, Any
-from warnings import warn
 
 import mesa
 from mesa import Agent
 
 from ...agents.party.base import Party
 from ...agents.traitor import Traitor
-from ...core.errors import InputError, NoEffectWarning
+from ...core.cautions import CautionKind, issue_caution
+from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
 from ..scenario import Scenario
 from .versions import agent_records
@@ -169,4 +169,4 @@ def _is_unused(collector: Any) -> bool:
 
 
 def _tell(sentence: str) -> None:
-    warn(sentence, NoEffectWarning, stacklevel=4)
+    issue_caution(sentence, CautionKind.IDLE_SETTING)

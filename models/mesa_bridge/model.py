@@ -7,7 +7,6 @@ from functools import cached_property
 from math import floor
 from random import Random
 from typing import TYPE_CHECKING, Any, TypeGuard
-from warnings import warn
 
 import mesa
 import numpy as np
@@ -18,7 +17,8 @@ from numpy.typing import NDArray
 from ...agents.negotiator import Negotiator
 from ...agents.party.base import Party
 from ...agents.traitor import Traitor
-from ...core.errors import InputError, NoEffectWarning, quote_value
+from ...core.cautions import CautionKind, issue_caution
+from ...core.errors import InputError, quote_value
 from ...core.parameters import is_of_accord
 from ..records import Record
 from ..seeds import Purpose, Seed
@@ -363,7 +363,7 @@ class MesaBridge(HabitChecks):
             told += f". For its step, {self._advice_on(type(party), 'step')}"
         if node not in self._agent_of_node:
             raise InputError(told)
-        warn(f"{told}. The new agent only shows the state of node {node}", NoEffectWarning, stacklevel=5)
+        issue_caution(f"{told}. The new agent only shows the state of node {node}", CautionKind.IDLE_SETTING)
 
     def deregister_agent(self, agent: Agent) -> None:
         """Remove an agent. Mesa calls this method for `agent.remove()`.

@@ -5,16 +5,13 @@ no counts, so that a sweep can merge those of its runs.
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Sequence
 from math import sqrt
 from typing import Any
-from warnings import warn
 
 import numpy as np
 
-from ...core.errors import SettingWarning
+from ...core.cautions import issue_caution
 from ...core.parameters import is_of_accord
 from ..bargaining.procedures.alternating_offers import AlternatingOffers
 from ..bargaining.session import Table
@@ -22,7 +19,7 @@ from ..deals.deal import Ending
 from ..market.price_range import LEAST_SHARE
 from ..market.ticks import limits
 
-__all__ = ["Cautions", "collect_warnings", "exceeds", "get_caution_counts"]
+__all__ = ["Cautions", "exceeds", "get_caution_counts"]
 
 _ATTRIBUTE = "_cautions_of_accord"
 _NOTICEABLE = 0.05  # share of the deals from which both agents would gain
@@ -31,18 +28,6 @@ _PROBES = 10  # deals that are examined for each deadline, because a probe takes
 _ROUNDING = 1e-12  # share of an amount
 _SHIFT = 0.125  # share of the gain that must move to the other agent
 _ULTIMATUM = 0.75  # share of the gain for the author of the last offer
-
-_collected: ContextVar[list[str] | None] = ContextVar("collected", default=None)
-
-
-@contextmanager
-def collect_warnings(sentences: list[str]) -> Iterator[None]:
-    """Append the warnings to a list, instead of issuing them."""
-    token = _collected.set(sentences)
-    try:
-        yield
-    finally:
-        _collected.reset(token)
 
 
 def get_caution_counts(model: object) -> "Cautions":
@@ -66,14 +51,11 @@ class Cautions:
         self._probes: Counter[int] = Counter()  # by deadline
         self._reversals: Counter[int] = Counter()
 
-    def tell(self, kind: str, sentence: str, stacklevel: int = 4) -> None:
+    def tell(self, kind: str, sentence: str) -> None:
         """Warn, unless the model has had a warning of this kind."""
         if kind not in self._told:
             self._told.add(kind)
-            if (sentences := _collected.get()) is None:
-                warn(sentence, SettingWarning, stacklevel)
-            else:
-                sentences.append(sentence)
+            issue_caution(sentence)
 
     def passes(self, price: float | None, last_round: int, deadline: int) -> bool:
         """Count a bargain if `bargained` would not examine its offers, and return whether it was counted."""

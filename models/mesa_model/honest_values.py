@@ -15,11 +15,10 @@ from inspect import getattr_static
 from threading import Lock
 from types import NoneType
 from typing import Any
-from warnings import warn
 
 import numpy as np
 
-from ...core.errors import SettingWarning
+from ...core.cautions import issue_caution
 from ..deals.quotes import Values
 
 __all__ = ["Assignments", "HonestValues"]
@@ -149,11 +148,9 @@ class HonestValues:
     def check_step(self) -> None:
         """Warn if a value has changed without an assignment, because lies may then have used the earlier one."""
         if self._read_changes() and not self._confirm_values():
-            warn(
+            issue_caution(
                 f"{self.name} changed without an assignment, so the lies of one step may have used earlier values; "
-                f"write agent.{self.name} = ... instead of changing __dict__",
-                SettingWarning,
-                stacklevel=2,
+                f"write agent.{self.name} = ... instead of changing __dict__"
             )
 
     def _read_all(self) -> Values:

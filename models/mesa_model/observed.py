@@ -4,11 +4,11 @@ from collections.abc import Callable, Mapping
 from copy import deepcopy
 from types import MappingProxyType
 from typing import Any, ClassVar
-from warnings import warn
 
 import mesa
 
-from ...core.errors import InputError, NoEffectWarning, quote_value
+from ...core.cautions import CautionKind, issue_caution
+from ...core.errors import InputError, quote_value
 from ..agreement import AgreementModel
 
 __all__ = ["observed"]
@@ -58,11 +58,10 @@ def observed(
                 f"{role} is {quote_value(function)}; give a function of the model, such as lambda model: ..."
             )
     if reporters and issubclass(kind, AgreementModel):
-        warn(
+        issue_caution(
             f"reporters ({', '.join(map(str, reporters))}) have no effect on the results, because {kind.__name__} "
             "records only its own columns; derive a class from it, and add your columns to outcomes and outcome()",
-            NoEffectWarning,
-            stacklevel=2,
+            CautionKind.IDLE_SETTING,
         )
 
     class Observed(kind):  # type: ignore[misc]

@@ -130,7 +130,7 @@ def _play_task(society: SocietyState, task: Task) -> History:
     room = ServerRoom(society, task, seed, _MAX_ROUNDS)
     history = room.play_rounds()
     for sentence in room.list_cautions():
-        get_caution_counts(society).tell(sentence, sentence, stacklevel=5)
+        get_caution_counts(society).tell(sentence, sentence)
     return history
 
 

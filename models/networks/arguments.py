@@ -1,8 +1,8 @@
 """Networks as arguments of functions, in any form that `accord.models.networks.network` accepts."""
 
 from typing import Any
-from warnings import warn
 
+from ...core.user_line import warn_at_user_line
 from .network import Network
 from .topologies import Undirected, topologies
 
@@ -33,10 +33,9 @@ def without_directions(network: Network, rule: Undirected, purpose: str) -> Netw
     subject of this warning.
     """
     if network.directed and rule is None:
-        warn(
+        warn_at_user_line(
             f"{purpose} needs an undirected network, and {network.name} is directed, so each arc counts as an edge; "
             "use undirected='either' to accept this, or undirected='both' to keep only the edges between nodes that "
-            "hear each other",
-            stacklevel=3,
+            "hear each other"
         )
     return network.undirected(rule or "either")

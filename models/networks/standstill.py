@@ -4,15 +4,14 @@ accord sees the steps of a model only in a sweep, where `watching` finds every n
 A model that runs by itself is noticed when it reads the first links of such a network after its first step.
 """
 
-import inspect
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Literal
-from warnings import warn
 
-from ...core.errors import NoEffectWarning
+from ...core.cautions import CautionKind, issue_caution
+from ...core.user_line import walk_user_frames
 
 __all__ = ["Standing", "note_advanced", "note_built", "note_read", "sentence", "watching"]
 
@@ -54,13 +53,12 @@ def note_advanced(name: str) -> None:
 
 def note_read(name: str) -> None:
     """Note that the first links of a network are read. Warn if the reader is a Mesa model after its first step."""
-    frame, level = inspect.currentframe(), 1
     model_class = getattr(sys.modules.get("mesa"), "Model", ())  # networks work without Mesa
-    while frame is not None and not isinstance(frame.f_locals.get("self"), model_class):
-        frame, level = frame.f_back, level + 1
-    if frame is None or getattr(frame.f_locals["self"], "steps", 0) < 2:
+    callers = (frame.f_locals.get("self") for frame in walk_user_frames())
+    model = next((caller for caller in callers if isinstance(caller, model_class)), None)
+    if getattr(model, "steps", 0) < 2:
         return
     if (standing := _watched.get()) is None:
-        warn(sentence(name), NoEffectWarning, stacklevel=level)
+        issue_caution(sentence(name), CautionKind.IDLE_SETTING)
     else:
         standing[name] = "read"

@@ -10,8 +10,8 @@ from ...agents.negotiator import Negotiator
 from ...agents.party.base import Party
 from ...agents.server import Server
 from ...agents.traitor import Traitor
+from ...core.cautions import collect_cautions
 from ..mesa_model.calls import Sale, bargain
-from ..mesa_model.cautions import collect_warnings
 from .base import LedgerModel, NegotiationRoom
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ class PriceNegotiator(Negotiator):
 
 def bargain_over_price(buyer: Party, seller: Party, value: float, cost: float) -> Sale:
     """Let two negotiators bargain over the model's price range."""
-    with collect_warnings([]):  # the warnings name settings that this model does not have
+    with collect_cautions([]):  # the warnings name settings that this model does not have
         return bargain(buyer, seller, value, cost, prices=PRICE_RANGE)
 
 

@@ -7,7 +7,7 @@ from logging import getLogger
 import numpy as np
 
 from ...core.compiled import QUIET, is_enabled
-from ...core.errors import Note
+from ...core.notes import Note
 from ..dissemination.history import History
 from ..records import Detail
 from .scenario import PriceLedgerScenario

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from functools import cached_property
 from typing import Annotated, ClassVar
-from warnings import warn
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,6 +13,7 @@ from ...agents.messages.base import Faults
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.opinions.rules import Rule, rules
 from ...core.errors import InputError
+from ...core.user_line import warn_at_user_line
 from ..deals.base import DealingScenario
 from ..deals.ranges import range_text
 from ..limits import PARTIES, PLACED, SETTLED, TRADER_PAIRS, Sizes
@@ -155,11 +155,10 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 f"one of {', '.join(self.choices('rule'))}"
             )
         if self.weights != schemes.choose("metropolis"):
-            warn(
+            warn_at_user_line(
                 f"weights={self.weights} has no effect: traders hear the prices of all others, which have the same "
                 "weight; remove this parameter",
                 FutureWarning,
-                stacklevel=1,
             )
         if self.valuation.redraws:
             raise InputError(

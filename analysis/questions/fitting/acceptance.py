@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from warnings import warn
 
 from ....core.errors import InputError, SettingWarning, quote_value, shorten_text
+from ....core.user_line import warn_at_user_line
 from ....models.spreadsheets.decimals import is_missing, number_in
 from .exports import Export
 
@@ -41,7 +41,7 @@ def read_acceptances(table: Export, column: str) -> list[bool]:
         message = (
             f"{table.file.name}: every positive number in {column} counts as yes; if this is wrong, {advice}"
         )
-        warn(message, SettingWarning, stacklevel=2)
+        warn_at_user_line(message, SettingWarning)
         return [_read_code(entry) in yes for entry in entries]
 
     for row, entry in enumerate(entries):

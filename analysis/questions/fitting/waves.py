@@ -20,7 +20,7 @@ from scipy.stats import qmc
 
 from ....core.errors import InputError
 from ....experiments.designs.plan import Plan
-from ....experiments.designs.plan_notes import warn_of_settings
+from ....experiments.designs.plan_cautions import warn_of_settings
 from ....experiments.executors.running import run_plan
 from ....experiments.folders.identities import describe_identity_difference
 from ....experiments.folders.manifest import read_manifest_and_layout

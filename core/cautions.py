@@ -1,0 +1,103 @@
+"""Cautions: the messages about something that can make a conclusion false. Each names a fix.
+
+The only other kind of message is a note, which says what accord did; see `notes.py`.
+"""
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from enum import StrEnum
+from typing import Self
+
+from .errors import NoEffectWarning, SettingWarning
+from .user_line import warn_at_user_line
+
+__all__ = ["Caution", "CautionKind", "collect_cautions", "issue_caution"]
+
+
+class CautionKind(StrEnum):
+    """What a caution is about. Results folders store these values, so they must not change."""
+
+    IDLE_SETTING = "idle-setting"  # a setting cannot change the runs
+    DECISIVE_SETTING = "decisive-setting"  # a setting decides the results, although users may not notice it
+    NO_LIES = "no-lies"  # there were liars, but no lie reached an honest party
+    RUN = "run"  # anything else that a model noticed during a run, usually in the user's code
+    FAILED_RUNS = "failed-runs"
+    CUT_RUNS = "cut-runs"  # runs hit the step or event limit
+    FEW_REPLICATES = "few-replicates"
+    SHARED_SEEDS = "shared-seeds"  # replicates are copies of each other
+    INCOMPARABLE_RUNS = "incomparable-runs"  # code, data or global values differed between the runs
+
+
+class Caution(str):
+    """A sentence about something that can make a conclusion false, followed by a fix.
+
+    A caution is a string, so it can be printed and searched. Its wording can change between versions, so programs
+    should test its attributes instead.
+
+    Attributes
+    ----------
+    kind : str
+        What the caution is about, such as "idle-setting", "no-lies" or "failed-runs".
+    subject : str
+        The parameter that causes the problem; empty if there is no single one.
+    results : tuple of str
+        The results whose means could mislead. A plot of one of them has the caution in its caption.
+
+    Examples
+    --------
+    >>> caution = Caution("shouts has no effect; leave it out", "idle-setting", subject="shouts")
+    >>> caution.kind == "idle-setting", caution.subject
+    (True, 'shouts')
+    """
+
+    kind: str
+    subject: str
+    results: tuple[str, ...]
+
+    def __new__(
+        cls, text: str, kind: str = CautionKind.RUN, *, subject: str = "", results: Iterable[str] = ()
+    ) -> Self:
+        caution = super().__new__(cls, text)
+        caution.kind = str(kind)
+        caution.subject = subject
+        caution.results = tuple(results)
+        return caution
+
+    @classmethod
+    def of(cls, sentence: str, kind: str) -> "Caution":
+        """Return a plain sentence as a caution of the given kind. A caution keeps its own kind."""
+        return sentence if isinstance(sentence, Caution) else cls(sentence, kind)
+
+    def reword(self, text: str) -> "Caution":
+        """Return a caution with the same attributes and another text."""
+        return Caution(text, self.kind, subject=self.subject, results=self.results)
+
+    def to_warning(self) -> SettingWarning:
+        """Return the caution as a Python warning, whose first argument is this caution."""
+        if self.kind in (CautionKind.IDLE_SETTING, CautionKind.NO_LIES):
+            return NoEffectWarning(self)
+        return SettingWarning(self)
+
+
+_collected: ContextVar[list[Caution] | None] = ContextVar("collected", default=None)
+
+
+def issue_caution(sentence: str, kind: str = CautionKind.RUN) -> None:
+    """Issue a caution as a Python warning at the user's line, unless `collect_cautions` is active."""
+    caution = Caution.of(sentence, kind)
+    collected = _collected.get()
+    if collected is None:
+        warn_at_user_line(caution.to_warning())
+    elif caution not in collected:
+        collected.append(caution)
+
+
+@contextmanager
+def collect_cautions(cautions: list[Caution]) -> Iterator[list[Caution]]:
+    """Append the cautions of a `with` block to a list instead of issuing them, so that a run can store them."""
+    token = _collected.set(cautions)
+    try:
+        yield cautions
+    finally:
+        _collected.reset(token)
