@@ -69,6 +69,11 @@ class Caution(str):
         """Return a plain sentence as a caution of the given kind. A caution keeps its own kind."""
         return sentence if isinstance(sentence, Caution) else cls(sentence, kind)
 
+    @classmethod
+    def idle(cls, subject: str, text: str) -> "Caution":
+        """Return a caution that says that the parameter `subject` has no effect."""
+        return cls(text, CautionKind.IDLE_SETTING, subject=subject)
+
     def reword(self, text: str) -> "Caution":
         """Return a caution with the same attributes and another text."""
         return Caution(text, self.kind, subject=self.subject, results=self.results)

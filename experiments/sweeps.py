@@ -337,7 +337,7 @@ def resume(
         raise
     # A stored level omits a typed size that equals the default. Sweeps with a wording were checked when they began.
     if "wording" in manifest:
-        plan.points.warnings.accept_default_sizes()
+        plan.points.cautions.accept_default_sizes()
 
     until = Precision(**manifest["until"]) if "until" in manifest else None
     return run_plan(

@@ -195,8 +195,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         # A `Seed` comes from a sweep, which warns once before its first run, or from a model that has warned already.
         self.issues_warnings = bool(parameters) or not isinstance(rng, Seed)
         if self.issues_warnings:
-            for warning in scenario.setting_warnings():
-                warn_at_user_line(warning)
+            for caution in scenario.list_all_cautions():
+                warn_at_user_line(caution.to_warning())
 
         self.seed = Seed.of(rng, replicate)
         has_code = self.involves_user_code(scenario)

@@ -12,9 +12,9 @@ from pydantic import Field, model_validator
 from ..core.advice import COUNTS, advise_on_settings
 from ..core.agent_classes import add_advice_on_misplaced_class
 from ..core.by_party import PerParty, walk_named_parts
-from ..core.cautions import CautionKind, issue_caution
+from ..core.cautions import Caution, CautionKind, issue_caution
 from ..core.dotted_parameters import merge_dotted_parameters
-from ..core.errors import InputError, NoEffectWarning, SettingWarning
+from ..core.errors import InputError
 from ..core.fields import list_entry_names
 from ..core.loop_cache import Loops
 from ..core.parameters import (
@@ -337,12 +337,25 @@ class Scenario(Parameters):
         """
         return {}
 
-    def setting_warnings(self) -> list[SettingWarning]:
-        """Return the warnings for a single run: those of `idle_settings` and those of `cautions`."""
-        idle = [*self.idle_settings()]
+    def list_all_cautions(self) -> list[Caution]:
+        """Return the cautions for a single run: those of `idle_settings` and those of `cautions`."""
+        idle = self._list_idle_cautions()
         if has_traitor_share(type(self)) and self.__dict__[SHARE] and not self.__dict__["traitors"]:
-            idle.append(f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share")
-        return [*map(NoEffectWarning, idle), *map(SettingWarning, self.cautions())]
+            sentence = f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share"
+            idle.append(Caution.idle(SHARE, sentence))
+        return idle + [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in self.cautions()]
+
+    def _list_idle_cautions(self) -> list[Caution]:
+        """Return `idle_settings` as cautions. A user's plain sentence begins with its subject, if it has one."""
+        subjects = (*self.sometimes_idle, *self.idle_in_baselines, *type(self).model_fields)
+        cautions = []
+        for sentence in self.idle_settings():
+            if isinstance(sentence, Caution):
+                cautions.append(sentence)
+            else:
+                named = (name for name in subjects if sentence.startswith((f"{name} ", f"{name}=")))
+                cautions.append(Caution.idle(next(named, ""), sentence))
+        return cautions
 
     def warn_of_missing_traitors(self, defaults: Collection[str] = ()) -> None:
         """Warn of each conduct or placement without traitors, unless it is among the `defaults` of a user's class."""

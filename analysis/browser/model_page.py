@@ -113,7 +113,7 @@ def Run(
     can_turn = can_turn_nodes(playback)
     has_words = solara.use_memo(lambda: bool(find_language_model_parts(playback.scenario)), [])
     # in a game, these sentences could reveal the secret preferences
-    warned = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.setting_warnings(), [])
+    warned = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.list_all_cautions(), [])
     seen = use_views(told[0] if told else scene, playback)
     pinned = None if bench.pinned is playback or playback.is_secret else bench.pinned
     player = use_player(playback, pinned, scene, habits, bench.load_edits)

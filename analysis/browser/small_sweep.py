@@ -16,7 +16,7 @@ from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
-from ...experiments.designs.plan_cautions import list_setting_warnings
+from ...experiments.designs.plan_cautions import list_plan_cautions
 from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_warnings import list_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
@@ -144,7 +144,7 @@ class SmallSweep:
         }
         with without_answers(), reserve_generators(playback.kind, playback.scenario):
             self._plan = Plan.of(playback.kind, factors, replicates, address.seed, ())
-            self._plan_warnings = [*list_setting_warnings(self._plan), *list_scenario_notes(self._plan)]
+            self._plan_warnings = [*list_plan_cautions(self._plan), *list_scenario_notes(self._plan)]
         self._cautions: dict[int, tuple[str, ...]] = {}  # of all finished runs, in the order of `_rows`
         self._name = address.model
         self._held = held

@@ -6,12 +6,14 @@ Each stage has its own random numbers, because the best strategy of a stage was 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum
+from itertools import chain
 from pathlib import Path
 
 import numpy as np
 
 from ...agents.conducts.honest import Honest
-from ...core.errors import InputError, SettingWarning, quote_value
+from ...core.cautions import Caution, CautionKind
+from ...core.errors import InputError, quote_value
 from ...core.parameters import get_public_name
 from ...core.user_line import warn_at_user_line
 from ...experiments.designs.design import paired
@@ -134,18 +136,25 @@ def check_sizes(budget: int, replicates: int, checks: int, seed: int) -> None:
 
 def warn_of_menu(scenarios: Sequence[Scenario]) -> None:
     """Warn of the settings that the scenarios of all strategies share, and of each conduct that cannot act."""
-    found = [{str(warning): warning for warning in each.setting_warnings()} for each in scenarios]
-    for text, warning in {text: own[text] for own in found for text in own}.items():
-        if text.startswith("conduct=") or all(text in own for own in found):
-            warn_at_user_line(warning)
+    found = [scenario.list_all_cautions() for scenario in scenarios]
+    for caution in dict.fromkeys(chain.from_iterable(found)):
+        parameter = caution.subject.partition("=")[0]  # a subject can name one level, as in conduct=slander
+        if parameter == "conduct" or all(caution in own for own in found):
+            warn_at_user_line(caution.to_warning())
 
 
 def warn_of_settings(space: Strategies) -> None:
-    """Warn of settings. If the search chooses among conducts, it can pass over those that cannot act."""
-    first, *others = (space.check(strategy).setting_warnings() for strategy in space.defaults)
-    for warning in first:
-        if all(str(warning) in map(str, other) for other in others):
-            warn_at_user_line(warning)
+    """Issue the cautions of a search as warnings."""
+    for caution in list_search_cautions(space):
+        warn_at_user_line(caution.to_warning())
+
+
+def list_search_cautions(space: Strategies) -> list[Caution]:
+    """Return the cautions that all conducts share, because the search can pass over those that cannot act."""
+    first, *others = (space.check(strategy).list_all_cautions() for strategy in space.defaults)
+    cautions = [caution for caution in first if all(caution in other for other in others)]
     for sentence in space.check({**space.defaults[0], "conduct": Honest()}).cautions():
-        if sentence not in map(str, first):
-            warn_at_user_line(f"in the control runs, {sentence}", SettingWarning)
+        if sentence not in first:
+            caution = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
+            cautions.append(caution.reword(f"in the control runs, {caution}"))
+    return cautions

@@ -26,7 +26,7 @@ from ..labels import heading, number, plural
 from ..measures import measures
 from ..runs.frames import finished
 from ..runs.outcomes import describe_dependence
-from ..runs.stored_scenarios import setting_warnings
+from ..runs.stored_scenarios import list_setting_cautions
 from .circumstances import circumstances
 from .document import Report, write_document
 from .first_screen import FirstScreen, caveats_of
@@ -132,7 +132,7 @@ def write_report(
         answer=own or ([] if words and not is_overview else first.answer),
         figure=figure or first.figure,
         caveats=[*caveats, *first.caveats],
-        warnings=setting_warnings(some.runs),
+        warnings=list_setting_cautions(some.runs),
         is_complete=bool(own or words) and not (columns or against or is_printed),
         own_words=words,
         circumstances=circumstances(some),

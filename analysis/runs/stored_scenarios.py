@@ -9,11 +9,12 @@ import numpy as np
 import pandas as pd
 from pydantic.fields import FieldInfo
 
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.fields import list_entry_names
 from ...core.parameters import Parameters
 from ...experiments.designs.factors import accepts_level, build_part
-from ...experiments.designs.setting_warnings import SettingWarnings
+from ...experiments.designs.setting_cautions import SettingCautions
 from ...experiments.folders.manifest import files_in
 from ...experiments.user_code.stored_files import NO_FILES, StoredFiles
 from ...models.agreement import AgreementModel
@@ -24,16 +25,16 @@ from .stored_levels import from_cells, levels_in
 __all__ = [
     "UNKNOWN",
     "find_stored_files",
+    "list_setting_cautions",
     "price_ranges",
     "read_field",
     "read_valid_scenario",
     "scenario_of",
-    "setting_warnings",
     "some_scenarios",
     "values",
 ]
 
-_MAX_SAMPLED_POINTS = 1_000  # largest number of points that are searched for warnings and for price ranges
+_MAX_SAMPLED_POINTS = 1_000  # largest number of points that are searched for cautions and for price ranges
 
 
 class _Unknown:
@@ -85,15 +86,16 @@ def some_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[S
             yield scenario
 
 
-def setting_warnings(runs: pd.DataFrame) -> list[str]:
-    """Return the sentences that warn of settings of the runs; empty if the model is unknown."""
-    kind, warnings = recorded_model(runs), SettingWarnings()
+def list_setting_cautions(runs: pd.DataFrame) -> list[Caution]:
+    """Return the cautions about the settings of the runs; empty if the model is unknown."""
+    kind = recorded_model(runs)
     if kind is None:
         return []
+    cautions = SettingCautions()
     for scenario in some_scenarios(kind, runs):
-        warnings.add(scenario)
+        cautions.add(scenario)
     levels = {factor: runs[factor].unique() for factor in settings(kind, runs.columns)}
-    return [*map(str, warnings.of_sweep(levels))]
+    return cautions.of_sweep(levels)
 
 
 def price_ranges(runs: pd.DataFrame) -> list[str]:

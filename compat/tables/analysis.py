@@ -86,7 +86,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "number_of_parties": Alias("analysis.runs.sizes:number_of_parties"),
         "price_ranges": Alias("analysis.runs.stored_scenarios:price_ranges"),
         "scenario_of": Alias("analysis.runs.stored_scenarios:scenario_of"),
-        "setting_warnings": Alias("analysis.runs.stored_scenarios:setting_warnings"),
+        "setting_warnings": Alias("analysis.runs.stored_scenarios:list_setting_cautions"),
         "some_scenarios": Alias("analysis.runs.stored_scenarios:some_scenarios"),
         "spelled_out": Alias("analysis.runs.object_texts:spelled_out"),
         "typical_runs": Alias("analysis.runs.selections:typical_runs"),
@@ -99,6 +99,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "rebuild": Wrapper("runs:rebuild", "accord.analysis.runs.rebuilding.rebuild"),
         "retold": Wrapper("runs:retold", f"{_SUBJECTS}.opinions.trajectory"),
     },
+    "analysis.runs.stored_scenarios": {"setting_warnings": Alias("list_setting_cautions")},
     "analysis.runs.verdicts": {
         "Stability": Alias("analysis.runs.delay_bounds:Stability"),
         **_prediction("proven_bound", "messages.proven_bound"),

@@ -52,7 +52,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         ),
         "Plan.checked": Wrapper("plans:checked", "Plan.points.scenarios"),
         "Plan.speaking": Wrapper("plans:speaking", "Plan.points.speakers"),
-        "Plan.warnings": Wrapper("plans:warnings", "Plan.points.warnings"),
+        "Plan.warnings": Wrapper("plans:warnings", "Plan.points.cautions"),
         "Plan.resized": Wrapper("plans:resized", "Plan.points.resized"),
         "Plan.drawn": Wrapper("plans:drawn", "Plan.points.drawn"),
         "Plan.opened": Wrapper("plans:opened", "Plan.history.opened"),

@@ -319,6 +319,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.scenario": {
         "Scenario.planned_steps": Alias("count_planned_steps"),
         "Scenario.reading_notes": Alias("list_notes_on_inputs"),
+        "Scenario.setting_warnings": Wrapper("scenarios:setting_warnings", "Scenario.list_all_cautions"),
         "Scenario.undotted": Alias("merge_dotted_parameters"),
     },
     "models.seeds": {

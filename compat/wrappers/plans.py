@@ -18,7 +18,7 @@ from ...models.networks.network import Network
 _FIELDS = {
     "checked": "points.scenarios",
     "speaking": "points.speakers",
-    "warnings": "points.warnings",
+    "warnings": "points.cautions",
     "resized": "points.resized",
     "drawn": "points.drawn",
     "opened": "history.opened",
@@ -29,7 +29,7 @@ _FIELDS = {
 
 checked = property(attrgetter("points.scenarios"))
 speaking = property(attrgetter("points.speakers"))
-warnings = property(attrgetter("points.warnings"))
+warnings = property(attrgetter("points.cautions"))
 resized = property(attrgetter("points.resized"))
 drawn = property(attrgetter("points.drawn"))
 opened = property(attrgetter("history.opened"))

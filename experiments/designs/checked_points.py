@@ -14,7 +14,7 @@ from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies import Topology
 from ...models.scenario import Scenario
-from .setting_warnings import SettingWarnings
+from .setting_cautions import SettingCautions
 
 __all__ = ["MAX_KEPT_SCENARIOS", "CheckedPoints", "check_points"]
 
@@ -33,8 +33,8 @@ class CheckedPoints:
         objects can have a state, so each block needs new ones.
     speakers : dict
         The speakers of each point that has some.
-    warnings : SettingWarnings
-        The warnings about the settings of all points.
+    cautions : SettingCautions
+        The cautions about the settings of all points.
     resized : dict
         The network of each point at which the model chose its size.
     drawn : list
@@ -43,7 +43,7 @@ class CheckedPoints:
 
     scenarios: dict[int, Scenario] = field(default_factory=dict)
     speakers: dict[int, list[Speaker]] = field(default_factory=dict)
-    warnings: SettingWarnings = field(default_factory=SettingWarnings)
+    cautions: SettingCautions = field(default_factory=SettingCautions)
     resized: dict[int, Parameters] = field(default_factory=dict)
     drawn: list[int] = field(default_factory=list)
 
@@ -63,7 +63,7 @@ def check_points(
             checked.scenarios[point] = scenario
         if found := find_language_model_parts(scenario):
             checked.speakers[point] = found
-        checked.warnings.add(scenario)
+        checked.cautions.add(scenario)
 
         network: Any = scenario.__dict__.get("network")
         if getattr(scenario, "is_resized", False):

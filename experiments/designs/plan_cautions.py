@@ -1,23 +1,26 @@
 """The cautions that are known before the runs of a plan start."""
 
-from ...core.errors import NoEffectWarning, SettingWarning
+from ...core.cautions import Caution, CautionKind
 from ...core.user_line import warn_at_user_line
 from .plan import Plan
-from .setting_warnings import describe_unmatched_texts
+from .setting_cautions import describe_unmatched_texts
 
-__all__ = ["list_setting_warnings", "warn_of_settings"]
+__all__ = ["list_plan_cautions", "warn_of_settings"]
 
 
 def warn_of_settings(plan: Plan) -> None:
     """Issue a warning for each setting that cannot change the runs, or that decides them unnoticed."""
-    for warning in list_setting_warnings(plan):
-        warn_at_user_line(warning)
+    for caution in list_plan_cautions(plan):
+        warn_at_user_line(caution.to_warning())
 
 
-def list_setting_warnings(plan: Plan) -> list[SettingWarning]:
-    """Return the warnings of `warn_of_settings`."""
-    unmatched = map(NoEffectWarning, describe_unmatched_texts(plan.model.Scenario, plan.design))
-    unreached = map(SettingWarning, plan.remarks.reach.warnings)
-    # a level that network.n has missed keeps its default size, and already has its warning
-    sizes = [] if plan.remarks.reach.warnings else plan.points.warnings.of_default_sizes()
-    return [*unreached, *sizes, *plan.points.warnings.of_sweep(plan.design.levels), *unmatched]
+def list_plan_cautions(plan: Plan) -> list[Caution]:
+    """Return the cautions that `warn_of_settings` issues."""
+    unreached = plan.remarks.reach.warnings
+    cautions = [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in unreached]
+    if not unreached:  # a level that network.n has missed keeps its default size, and already has its caution
+        cautions += plan.points.cautions.of_default_sizes()
+
+    cautions += plan.points.cautions.of_sweep(plan.design.levels)
+    unmatched = describe_unmatched_texts(plan.model.Scenario, plan.design)
+    return cautions + [Caution.idle("where", sentence) for sentence in unmatched]

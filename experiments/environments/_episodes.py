@@ -72,7 +72,8 @@ class Episodes(ABC, Generic[ScenarioT]):
                     placement=Given.at(liars, network) if is_label else Given(nodes=liars)
                 )
             self._scenarios.append(scenario)
-            warnings += [*scenario.setting_warnings(), *self._replaced(nodes, others, parameters)]
+            warnings += [caution.to_warning() for caution in scenario.list_all_cautions()]
+            warnings += self._replaced(nodes, others, parameters)
         for warning in {str(warning): warning for warning in warnings}.values():
             warn_at_user_line(warning)
         self.scenario = scenario

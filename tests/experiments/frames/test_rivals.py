@@ -2,7 +2,7 @@
 
 import pytest
 from accord import sweep
-from accord.analysis.runs.stored_scenarios import setting_warnings
+from accord.analysis.runs.stored_scenarios import list_setting_cautions
 from accord.core.errors import SettingWarning
 from accord.models import Negotiation
 
@@ -38,7 +38,7 @@ def test_selections_and_reports_follow_the_rival_that_played(rivals):
     assert result.runs.filter(like="rivals.").loc[1].isna().all()
     for factor, level in rivals.items():
         assert result.select(**{factor: level}).runs["run"].tolist() == [0]
-    assert setting_warnings(result.runs)[-1].startswith("capacity also changes the tactics")
+    assert list_setting_cautions(result.runs)[-1].startswith("capacity also changes the tactics")
 
 
 def test_a_sweep_warns_if_a_capacity_replaces_the_default_rivals():

@@ -72,7 +72,7 @@ def test_a_name_that_resembles_a_role_gets_a_warning(network) -> None:
 
 
 def test_capitalised_roles_in_the_right_order_need_no_warning() -> None:
-    assert not Negotiation.Scenario(domain=TRADE, network=[("Buyer", "Seller")]).setting_warnings()
+    assert not Negotiation.Scenario(domain=TRADE, network=[("Buyer", "Seller")]).list_all_cautions()
 
 
 def test_a_column_of_roles_that_is_not_read_gets_a_warning() -> None:
@@ -81,7 +81,7 @@ def test_a_column_of_roles_that_is_not_read_gets_a_warning() -> None:
         Negotiation(domain=TRADE, parties=people)
     assert not Negotiation.Scenario(
         domain=TRADE, parties=people, roles="attribute(name=side)"
-    ).setting_warnings()
+    ).list_all_cautions()
 
 
 def test_a_side_needs_enough_parties() -> None:

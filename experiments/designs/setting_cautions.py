@@ -1,9 +1,10 @@
-"""The warnings of a sweep about settings that cannot change the runs, or that decide them unnoticed."""
+"""The cautions of a sweep about settings that cannot change the runs, or that decide them unnoticed."""
 
 import re
 from collections.abc import Iterator, Mapping, Sized
 
-from ...core.errors import InputError, NoEffectWarning, SettingWarning, quote_value
+from ...core.cautions import Caution, CautionKind
+from ...core.errors import InputError, quote_value
 from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.hooks import ignored_hooks
@@ -14,17 +15,17 @@ from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
 
-__all__ = ["SettingWarnings", "describe_unmatched_texts"]
+__all__ = ["SettingCautions", "describe_unmatched_texts"]
 
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
 _TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
 
 
-class SettingWarnings:
-    """The warnings about settings, which are collected from the scenarios of a sweep."""
+class SettingCautions:
+    """The cautions about settings, which are collected from the scenarios of a sweep."""
 
     def __init__(self) -> None:
-        self._sentences: dict[str, str] = {}  # by their text without numbers, which a sweep can vary
+        self._sentences: dict[str, Caution] = {}  # by their text without numbers, which a sweep can vary
         self._cautions: dict[str, str] = {}  # in the same way
         self._rules: dict[str, set[bool]] = {}  # whether each of `Scenario.switched_rules` applies
         self._used: set[str] = set()  # those of `Scenario.sometimes_idle` that some point uses
@@ -44,15 +45,16 @@ class SettingWarnings:
         )
         self._calls |= dict.fromkeys(called)
         of_hooks = ignored_hooks(called)
-        sentences = [sentence for sentence in scenario.idle_settings() if sentence not in of_hooks]
+        sentences = [sentence for sentence in scenario._list_idle_cautions() if sentence not in of_hooks]
         for sentence in sentences:
             self._sentences.setdefault(_NUMBER.sub("", sentence), sentence)
         for sentence in scenario.cautions():
             self._cautions.setdefault(_NUMBER.sub("", sentence), sentence)
         for sentence, applies in scenario.switched_rules().items():
             self._rules.setdefault(sentence, set()).add(applies)
-        self._used |= set(scenario.sometimes_idle).difference(map(_subject, sentences))
-        self._needed |= set(scenario.idle_in_baselines).difference(map(_subject, sentences))
+        subjects = {caution.subject for caution in sentences}
+        self._used |= set(scenario.sometimes_idle) - subjects
+        self._needed |= set(scenario.idle_in_baselines) - subjects
         for count, number in scenario.count_traitors_by_parameter().items():
             self._most[count] = max(self._most.get(count, 0), number)
         if self._most.get("traitors") == 0 and not self._unmarked_column:
@@ -69,8 +71,8 @@ class SettingWarnings:
         """Treat the sizes of all networks so far as chosen by the user."""
         self._sizes.clear()
 
-    def of_default_sizes(self) -> list[SettingWarning]:
-        """Return a warning if a topology has its default size, and another topology has a different size."""
+    def of_default_sizes(self) -> list[Caution]:
+        """Return a caution if a topology has its default size, and another topology has a different size."""
         defaults = {*self._sizes.values()}
         others = {
             name: each
@@ -82,25 +84,30 @@ class SettingWarnings:
         if len(defaults) == 1:
             (name, nodes), (other, chosen) = next(iter(self._sizes.items())), next(iter(others.items()))
             return [
-                SettingWarning(
+                Caution(
                     f"{name} has its default of {nodes} nodes, but {other} has {min(chosen)}, so the results mix the "
-                    "effects of size and topology; state both sizes, or give them one size with network.n"
+                    "effects of size and topology; state both sizes, or give them one size with network.n",
+                    CautionKind.DECISIVE_SETTING,
+                    subject="network",
                 )
             ]
         sizes = ", ".join(f"{name} {nodes}" for name, nodes in self._sizes.items())
         return [
-            SettingWarning(
+            Caution(
                 f"the networks have different default numbers of nodes ({sizes}), so the results mix the effects of "
-                "size and topology; give them one size, such as network.n=64"
+                "size and topology; give them one size, such as network.n=64",
+                CautionKind.DECISIVE_SETTING,
+                subject="network",
             )
         ]
 
-    def of_sweep(self, levels: Mapping[str, Sized]) -> list[SettingWarning]:
-        """Return the warnings for a sweep whose factors have these levels."""
+    def of_sweep(self, levels: Mapping[str, Sized]) -> list[Caution]:
+        """Return the cautions for a sweep whose factors have these levels."""
         switched = [sentence for sentence, applies in self._rules.items() if len(applies) > 1]
+        decisive = [*self._cautions.values(), *switched]
         return [
-            *map(NoEffectWarning, self._idle(levels)),
-            *map(SettingWarning, [*self._cautions.values(), *switched]),
+            *(Caution.of(sentence, CautionKind.IDLE_SETTING) for sentence in self._idle(levels)),
+            *(Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in decisive),
         ]
 
     def _idle(self, levels: Mapping[str, Sized]) -> list[str]:
@@ -122,9 +129,9 @@ class SettingWarnings:
         silent = (self._used - varied) | self._needed
         return [
             *ignored_hooks(self._calls),
-            *(each for each in self._sentences.values() if _subject(each) not in silent),
+            *(caution for caution in self._sentences.values() if caution.subject not in silent),
             *(
-                f"{name} has no effect, because all runs have {count}=0; {fixes[count]}"
+                Caution.idle(name, f"{name} has no effect, because all runs have {count}=0; {fixes[count]}")
                 for name, count in TRAITOR_COUNTS.items()
                 if name in named and self._most.get(count) == 0
             ),
@@ -160,7 +167,3 @@ def _find_unmarked_column(scenario: Scenario) -> str:
     except InputError:  # a run without traitors may not need the column
         return ""
     return "" if marked else placement.attribute
-
-
-def _subject(sentence: str) -> str:
-    return sentence.partition(" ")[0]
