@@ -1,6 +1,6 @@
 """Play a whole task without a model, on arrays if possible."""
 
-from .arrays.choice import are_arrays_worthwhile, can_average_on_arrays, can_play_on_arrays
+from .arrays.choice import are_arrays_worthwhile, can_average_on_arrays, find_obstacle_to_loops
 from .arrays.playing import play_on_arrays
 from .arrays.rounds import ArrayRounds
 from .history import History
@@ -14,10 +14,12 @@ def simulate_dissemination(task: Task, max_rounds: int) -> History:
     """Return the history of a task at its end, or after `max_rounds`."""
     conducts = [coalition.conduct for coalition in task.coalitions]
     are_lies_fixed = task.statements is not None
-    fits = can_play_on_arrays(
+    obstacle = find_obstacle_to_loops(
         task.mechanism, conducts, task.channel, task.resends, are_lies_fixed=are_lies_fixed
     )
-    if fits and are_arrays_worthwhile(task.mechanism, task.network, len(task.witnesses), len(task.prices)):
+    if obstacle is None and are_arrays_worthwhile(
+        task.mechanism, task.network, len(task.witnesses), len(task.prices)
+    ):
         history = play_on_arrays(task, max_rounds)
         if history is not None:
             return history

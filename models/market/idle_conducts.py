@@ -27,7 +27,7 @@ from .supply_demand import Schedules, Units
 if TYPE_CHECKING:
     from .scenario import MarketScenario
 
-__all__ = ["hinders", "idle_defences", "largest_ring"]
+__all__ = ["can_deals_break", "hinders", "idle_defences", "largest_ring"]
 
 
 def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
@@ -55,14 +55,19 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
     return ""
 
 
+def can_deals_break(scenario: MarketScenario) -> bool:
+    """Return whether a trader may fail to pay or deliver, on purpose or by accident."""
+    active = scenario.conduct.singles if scenario.traitors else ()
+    return bool(scenario.accidents) or any(
+        conduct.defines("honours") or conduct.defines("keeps") or conduct.needs_briefing for conduct in active
+    )
+
+
 def idle_defences(scenario: MarketScenario) -> Iterator[str]:
     """Yield a sentence for each defence without an attack, and for each attack on a defence that is not there."""
     rule, singles = scenario.reputation, scenario.conduct.singles
     active = singles if scenario.traitors else ()
-    breaks = any(
-        conduct.defines("honours") or conduct.defines("keeps") or conduct.needs_briefing for conduct in active
-    )
-    if not (scenario.accidents or breaks):
+    if not can_deals_break(scenario):
         fix = "add traitors with conduct=breach, or accidents"
         if not scenario.escrow:
             yield f"escrow has no effect if nobody breaks a deal; {fix}"

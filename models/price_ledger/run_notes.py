@@ -28,12 +28,9 @@ def count_slow_seconds(seconds: float, scenario: PriceLedgerScenario, record: Co
     if _slow_seconds <= _MAX_SECONDS_WITHOUT_NOTE or QUIET in os.environ:
         return
 
-    if not scenario.has_fast_path or Detail.TRAJECTORIES in record:
-        advice = (
-            "they do so with step(), signed-median or your own servers, mechanisms or channels, and for votes or "
-            "proofs with changing lies, a faulty channel, resends or trajectories; try fewer servers, pairs or "
-            "replicates first"
-        )
+    cause = _describe_slow_setting(scenario, record)
+    if cause:
+        advice = f"the cause is {cause}; try fewer servers, pairs or replicates first"
     elif not is_enabled():
         advice = "with the compiled loops of the extra `fast`, these settings can run many times as fast"
     else:
@@ -42,6 +39,18 @@ def count_slow_seconds(seconds: float, scenario: PriceLedgerScenario, record: Co
     getLogger(__name__).warning(
         "speed: the servers have acted one by one for %.0f s so far; %s", _slow_seconds, advice
     )
+
+
+def _describe_slow_setting(scenario: PriceLedgerScenario, record: Collection[Detail]) -> str:
+    """Return what keeps a run from using arrays; empty if the compiled loops could play it."""
+    parameter = scenario.find_slow_parameter()
+    if parameter is not None:
+        return f"{parameter}={getattr(scenario, parameter)}"
+    if (
+        scenario.mechanism.converges
+    ):  # run() averages on arrays, even with trajectories or without compiled loops
+        return "code that uses the model's steps or agents"
+    return "the recording of trajectories" if Detail.TRAJECTORIES in record else ""
 
 
 def describe_noisy_ending(scenario: PriceLedgerScenario, history: History) -> list[Note]:

@@ -17,7 +17,7 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.loop_cache import Loops
 from ...core.memory import LARGE_MEMORY, require_memory
 from ...core.parameters import has_own_code, list_changed_parameters
-from ..dissemination.arrays.choice import can_average_on_arrays, can_play_on_arrays, estimate_saving
+from ..dissemination.arrays.choice import can_average_on_arrays, estimate_saving, find_obstacle_to_loops
 from ..dissemination.cautions import SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
 from ..dissemination.lies import USUAL_LIE, can_server_follow_conduct, list_price_changing_conducts
 from ..dissemination.task import is_perfect
@@ -207,8 +207,22 @@ class PriceLedgerScenario(PartyScenario):
     @property
     def has_fast_path(self) -> bool:
         """Whether the runs can be computed on arrays, without the servers' steps."""
-        fits = can_play_on_arrays(self.mechanism, self._traitor_conducts, self.channel, self.resends)
-        return fits and not has_own_code(self.tactic)
+        return self._find_obstacle_to_loops() is None
+
+    def _find_obstacle_to_loops(self) -> str | None:
+        obstacle = find_obstacle_to_loops(self.mechanism, self._traitor_conducts, self.channel, self.resends)
+        if obstacle is None and has_own_code(self.tactic):
+            return "tactic"
+        return obstacle
+
+    def find_slow_parameter(self) -> str | None:
+        """Return a parameter whose value makes the servers act one by one; None if arrays can act for them."""
+        parts = self.mechanism, self._traitor_conducts, self.channel
+        if can_average_on_arrays(*parts, lies_use_channel=self.lies_use_channel):
+            return None
+        if can_average_on_arrays(*parts, lies_use_channel=False):
+            return "lies_use_channel"
+        return self._find_obstacle_to_loops()
 
     @property
     def is_brief(self) -> bool:

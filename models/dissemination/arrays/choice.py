@@ -21,7 +21,7 @@ from ...networks.network import Network
 from ..lies import list_price_changing_conducts
 from ..task import is_perfect, tells_lies
 
-__all__ = ["are_arrays_worthwhile", "can_average_on_arrays", "can_play_on_arrays", "estimate_saving"]
+__all__ = ["are_arrays_worthwhile", "can_average_on_arrays", "estimate_saving", "find_obstacle_to_loops"]
 
 _MECHANISMS = (Averaging, TrimmedAveraging, Quorum, SignedQuorum, Merkle)
 _USUAL_ROUNDS_OF_AVERAGING = 100
@@ -40,18 +40,24 @@ def can_average_on_arrays(
     return not any(isinstance(single, Forging) for conduct in conducts for single in conduct.singles)
 
 
-def can_play_on_arrays(
+def find_obstacle_to_loops(
     mechanism: Mechanism,
     conducts: Iterable[Conduct],
     channel: Channel,
     resends: int,
     *,
     are_lies_fixed: bool = False,
-) -> bool:
-    """Return whether the compiled loops can play a task with these parts."""
-    has_usual_post = is_perfect(channel) and not resends
-    are_constant = all(_is_constant(conduct, are_lies_fixed) for conduct in conducts)
-    return type(mechanism) in _MECHANISMS and has_usual_post and are_constant
+) -> str | None:
+    """Return the first parameter that keeps the compiled loops from playing a task; None if they can play it."""
+    if type(mechanism) not in _MECHANISMS:
+        return "mechanism"
+    if not is_perfect(channel):
+        return "channel"
+    if resends:
+        return "resends"
+    if not all(_is_constant(conduct, are_lies_fixed) for conduct in conducts):
+        return "conduct"
+    return None
 
 
 def _is_constant(conduct: Conduct, are_lies_fixed: bool) -> bool:
