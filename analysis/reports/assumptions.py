@@ -1,6 +1,6 @@
 """Assumptions: the choices that a sweep did not vary, although they can decide its results."""
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
@@ -10,11 +10,10 @@ from ...agents.mechanisms.signed_median import SignedMedian
 from ...core.parameters import get_public_name
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
-from ...models.dissemination.cautions import can_delay_or_lose
+from ...models.messages.guarantees import may_lie
 from ...models.messages.scenario import MessageScenario
 from ...models.networks.topologies.given import Given
 from ...models.placements.highest_degree import HighestDegree
-from ...models.price_ledger.scenario import PriceLedgerScenario
 from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.frames import group_numbers
@@ -22,27 +21,28 @@ from ..runs.setting_columns import recorded_model, settings
 from ..runs.stored_scenarios import UNKNOWN, read_field, read_valid_scenario
 from .dependent_defaults import describe_dependent_defaults
 from .plain_text import code
+from .relevant_choices import can_affect_runs
 
 __all__ = ["describe_assumptions"]
 
 _CHOICES = {
     "price-ledger": ("mechanism", "network", "witnesses", "placement", "head_start", "lies_use_channel"),
-    "negotiation": ("procedure", "tactic", "domain", "deadline", "break_off", "placement"),
-    "market": ("institution", "trader", "shouts", "escrow"),
-    "averaging": ("rule", "network", "placement"),
-    "generals": ("protocol", "network", "f", "channel"),
+    "negotiation": ("procedure", "tactic", "domain", "deadline", "break_off"),
+    "market": ("institution", "trader", "periods", "shouts", "escrow"),
+    "averaging": ("rule", "network"),
+    "generals": ("protocol", "network", "initial", "f", "channel"),
     "servers": ("protocol", "network", "channel", "warmup", "service"),
 }
 """For each core model, the parameters that move its headline results most if they are switched one at a time."""
 
-_ONLY_WITH_TRAITORS = ("placement", "head_start", "lies_use_channel", "escrow")
+_CHOICES_OF_ALL_MODELS = ("placement", "server_placement", "relay")
 _BEHAVIOURS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
 _MAX_POINTS = 1_000
 _MAX_VALUE_LENGTH = 50
 
 
 def describe_assumptions(runs: pd.DataFrame) -> list[str]:
-    """Return a sentence on the unvaried choices of a core model, and one on the parameters that follow a factor."""
+    """Return a sentence on the main unvaried choices, and one on the parameters that follow a factor."""
     model = recorded_model(runs)
     if model is None or runs.empty:
         return []
@@ -62,8 +62,9 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
 
     left_out = {factor.partition(".")[0] for factor in levels.columns}
     left_out.update(*unknown.values())
-    unvaried = [name for name in _CHOICES.get(get_public_name(model), ()) if name not in left_out]
-    choices = ", ".join(_describe_choices(unvaried, [*scenarios.values()]))
+    names = dict.fromkeys([*_CHOICES.get(get_public_name(model), ()), *_CHOICES_OF_ALL_MODELS])
+    unvaried = [name for name in names if name not in left_out]
+    choices = ", ".join(_describe_choices(unvaried, scenarios, unknown))
     sentences = [f"Assumptions: {choices}."] if choices else []
     return [*sentences, *describe_dependent_defaults(scenarios, levels, unknown)]
 
@@ -83,26 +84,27 @@ def _read_known_settings(
     return read_valid_scenario(model, known), unknown
 
 
-def _describe_choices(names: Sequence[str], scenarios: Sequence[Scenario]) -> Iterator[str]:
-    """Yield each parameter that has the same value in all scenarios, and that matters in some of them."""
+def _describe_choices(
+    names: Sequence[str], scenarios: Mapping[Hashable, Scenario], unknown: Mapping[Hashable, list[str]]
+) -> Iterator[str]:
+    """Yield each parameter that matters in some scenarios, and has the same value in all of these."""
     for name in names:
-        if any(_can_affect_runs(name, scenario) for scenario in scenarios):
-            texts = {_describe_choice(name, scenario) for scenario in scenarios}
-            if len(texts) == 1:
-                yield texts.pop()
+        affected = [
+            scenario
+            for point, scenario in scenarios.items()
+            if can_affect_runs(name, scenario, unknown[point])
+        ]
+        texts = {_describe_choice(name, scenario) for scenario in affected}
+        if len(texts) == 1:
+            yield _describe_relay(affected) if name == "relay" else texts.pop()
 
 
-def _can_affect_runs(name: str, scenario: Scenario) -> bool:
-    """Return whether a scenario has the traitors, lies or channel to which a parameter applies."""
-    if name not in type(scenario).model_fields:  # a user's model can have the name of a core model
-        return False
-    if name in _ONLY_WITH_TRAITORS and not scenario.traitors_by_kind():
-        return False
-    if isinstance(scenario, PriceLedgerScenario) and name == "head_start":
-        return scenario.conduct.lies
-    if isinstance(scenario, PriceLedgerScenario) and name == "lies_use_channel":
-        return scenario.conduct.lies and can_delay_or_lose(scenario.channel)
-    return True
+def _describe_relay(scenarios: Sequence[Scenario]) -> str:
+    """Return the words on a relay, with the routes that it needs if traitors could change messages unnoticed."""
+    relay = "a `relay` where links are missing"
+    if any(isinstance(scenario, MessageScenario) and may_lie(scenario) for scenario in scenarios):
+        return f"{relay} (Byzantine protocols without signatures need 2f + 1 disjoint routes, even against crashes)"
+    return relay
 
 
 def _describe_choice(name: str, scenario: Scenario) -> str:

@@ -78,18 +78,28 @@ def describe_dependent_defaults(
     `unknown` has the fields of each scenario in which a default stands for a user's class.
     """
     states: dict[tuple[str, type], dict[Hashable, str]] = {}
+    derived_from_f = set()
     for point, scenario in scenarios.items():
         for name, owner, state in _list_defaults(scenario):
             if name.partition(".")[0] not in unknown[point]:
                 states.setdefault((name, type(owner)), {})[point] = state
+            if name != "f" and "f" in _find_sources(scenario, owner, name):
+                derived_from_f.add((name, type(owner)))
+
+    deciding = {
+        parameter: _find_deciding_factors(pd.Series(by_point), levels)
+        for parameter, by_point in states.items()
+        if len(set(by_point.values())) > 1
+    }
+    factors_of_f = next((factors for (name, _), factors in deciding.items() if name == "f"), ["f"])
 
     followers: dict[str, dict[str, None]] = {}
-    for (name, _), by_point in states.items():
-        if len(set(by_point.values())) > 1:
-            factors = _find_deciding_factors(pd.Series(by_point), levels)
-            if name not in factors and (name, factors) != ("traitors", [SHARE]):
-                leaders = _join_names(factors) if factors else "the factors"
-                followers.setdefault(leaders, {})[name] = None
+    for (name, owner_class), factors in deciding.items():
+        if (name, owner_class) in derived_from_f and factors == factors_of_f:
+            continue  # `f` stands for the thresholds that a protocol computes from it
+        if name not in factors and (name, factors) != ("traitors", [SHARE]):
+            leaders = _join_names(factors) if factors else "the factors"
+            followers.setdefault(leaders, {})[name] = None
 
     clauses = []
     for leaders, names in followers.items():

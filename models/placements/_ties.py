@@ -50,5 +50,7 @@ def _count_tied_places(degrees: NDArray[np.integer], places: int) -> int:
     """Return the number of chosen nodes that have the same degree as a node that is not chosen."""
     if places >= len(degrees):
         return 0
+    if np.all(degrees == len(degrees) - 1):  # in a complete network, all choices have the same links
+        return 0
     ranked = np.sort(degrees)[::-1]
     return int(np.count_nonzero(ranked[:places] == ranked[places]))

@@ -3,7 +3,8 @@
 **Rule.** The traitors get the nodes with the highest degrees. In a directed network, these are the nodes that most
 others hear. With ``ties=random``, each replicate puts nodes with equal degrees in a random order, and a further traitor
 does not move the others. By default, lower ids come first, so the results depend on the numbering: on a torus, the
-traitors fill one row after another. accord warns if the numbering decides most of the places.
+traitors fill one row after another. accord warns if the numbering decides most of the places, unless the
+network is complete.
 **Names.** Targeted attack, hubs first.
 
 References

@@ -53,6 +53,36 @@ def test_only_unvaried_choices_that_matter_are_named():
 
 
 @pytest.mark.parametrize(
+    ("model", "factors", "named", "omitted"),
+    [
+        ("market", {"institution": "call-auction", "periods": 3}, "periods=3", "shouts"),
+        ("market", {"institution": ["call-auction", "continuous-double-auction"]}, "shouts=200", "placement"),
+        ("market", {"traitors": 1, "conduct": "bluff"}, "placement=random", "escrow"),
+        ("market", {"accidents": 0.1, "mix": "{zip: 1}"}, "escrow=True", "trader="),
+        (
+            "negotiation",
+            {"procedure": "deferred-acceptance", "roles": "{0: seller, 1: buyer}", "domain": "trade"},
+            "domain",
+            "deadline",
+        ),
+        ("negotiation", {"procedure": "sealed-offers", "domain": "trade"}, "tactic", "break_off"),
+        ("negotiation", {"procedure": "single-text"}, "deadline", "tactic"),
+        ("price-ledger", {"traitors": 1, "conduct": "silent"}, "placement", "head_start"),
+        ("price-ledger", {"traitors": 1, "conduct": "crash", "channel": "loss"}, "placement", "lies_use"),
+        ("generals", {"relay": True}, "initial=bits", "relay"),
+        ("generals", {"network": ["complete(n=4)", "ring(n=4)"]}, "2f + 1 disjoint routes", "placement"),
+        ("servers", {"network": "ring(n=5)"}, "a relay where links are missing", "2f + 1"),
+        ("registers", {"traitors": 1}, "Assumptions: placement=random.", "relay"),
+        ("settlement", {"faulty_servers": 1}, "server_placement=random", " placement"),
+    ],
+)
+def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitted):
+    text = describe_sweep(model, factors)
+    assert named in text
+    assert omitted not in text
+
+
+@pytest.mark.parametrize(
     ("model", "factors", "clause"),
     [
         ("averaging", {"rule": ["linear", "trimmed-mean"], "traitors": [1, 3]}, "rule.f follows traitors."),
@@ -63,13 +93,16 @@ def test_only_unvaried_choices_that_matter_are_named():
             {"network": "ring", "network.n": [10, 30], "traitor_share": 0.1},
             "traitors follows network.n.",
         ),
-        ("generals", {"protocol": "flood-set", "traitors": [0, 1]}, "f and protocol.rounds follow traitors."),
+        ("generals", {"protocol": "flood-set", "traitors": [0, 1]}, "f follows traitors."),
+        ("generals", {"traitors": [0, 1]}, "f follows traitors."),
+        ("generals", {"f": [0, 1]}, ""),
+        ("generals", {"f": 1, "network.n": [4, 7]}, "protocol.echo follows network.n."),
         ("generals", {"f": 1, "traitors": [0, 1]}, ""),
         ("servers", {"traitors": [0, 1]}, ""),
         ("servers", {"network.n": [3, 7]}, "f and protocol.quorum follow network.n."),
         ("price-ledger", {"network": ["ring(n=9)", "ring(n=20)"]}, "witnesses follows network."),
         ("price-ledger", {"network": ["ring(n=9)", "complete(n=9)"]}, ""),
-        ("registers", {"protocol": "abd", "network.n": [3, 7]}, "f and protocol.quorum follow network.n."),
+        ("registers", {"protocol": "abd", "network.n": [3, 7]}, "f follows network.n."),
         (
             "registers",
             {"protocol": "abd", "network.n": 5, "f": 1, "protocol.read_quorum": [2, 4]},

@@ -2,7 +2,6 @@
 
 import numpy as np
 import pytest
-from accord.core.errors import SettingWarning
 from accord.models import PriceLedger, Settlement
 from accord.models.networks.network import Network
 from accord.models.placements.highest_degree import HighestDegree
@@ -37,6 +36,8 @@ def test_random_ties_are_uniform_and_a_further_traitor_moves_no_other() -> None:
         ("ring(n=9)", 2, "worst(of=highest-degree)", True),
         ("ring(n=9)", 2, "highest-degree(ties=random)", False),
         ("ring(n=9)", 0, "highest-degree", False),
+        ("complete(n=9)", 2, "highest-degree", False),
+        ("ring(n=4)", 1, "highest-degree", True),
         ("star(n=9)", 2, "highest-degree", False),
         ("star(n=9)", 3, "highest-degree", True),
         ("watts-strogatz(n=36, k=4, p=0.01)", 6, "highest-degree", True),
@@ -48,6 +49,5 @@ def test_it_warns_if_the_numbering_decides_most_places(network, traitors, placem
     assert ("ties=random" in " ".join(scenario.cautions())) == warns
 
 
-def test_the_warning_covers_faulty_servers() -> None:
-    with pytest.warns(SettingWarning, match="server_placement: the numbering"):
-        Settlement(faulty_servers=1, server_placement="highest-degree")
+def test_the_complete_network_of_a_settlements_servers_gets_no_warning() -> None:
+    assert not Settlement.Scenario(faulty_servers=1, server_placement="highest-degree").cautions()

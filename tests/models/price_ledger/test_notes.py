@@ -18,8 +18,27 @@ def test_misreport_without_a_factor_is_not_the_default_lie():
     assert not read_notes()
 
 
-@pytest.mark.parametrize("slow", [{"resends": 1}, {"record": ["trajectories"]}])
-def test_the_note_on_speed_depends_on_seconds_and_comes_once(slow, monkeypatch, caplog):
+@pytest.mark.parametrize(
+    ("slow", "cause"),
+    [
+        ({"resends": 1}, "resends=1"),
+        ({"record": ["trajectories"]}, "the recording of trajectories"),
+        ({"mechanism": "signed-median"}, "mechanism=signed-median"),
+        ({"channel": "loss"}, "channel=loss"),
+        ({"traitors": 1, "conduct": "random"}, "conduct=random"),
+        (
+            {
+                "mechanism": "averaging",
+                "channel": "loss",
+                "traitors": 1,
+                "conduct": "forging",
+                "lies_use_channel": True,
+            },
+            "lies_use_channel=True",
+        ),
+    ],
+)
+def test_the_note_on_speed_depends_on_seconds_and_comes_once(slow, cause, monkeypatch, caplog):
     assert not read_notes(network="ring(n=20000)", resends=1)
     monkeypatch.delenv("ACCORD_QUIET_WORKER")
     monkeypatch.setattr(run_notes, "_slow_seconds", 0.0)
@@ -28,10 +47,10 @@ def test_the_note_on_speed_depends_on_seconds_and_comes_once(slow, monkeypatch, 
 
     PriceLedger(**slow, max_steps=2, rng=1).run()
     assert not caplog.messages
-    PriceLedger(**slow, rng=1).run()
+    PriceLedger(**slow, max_steps=5, rng=1).run()
     (message,) = caplog.messages
     assert "one by one for 6 s" in message
-    assert "resends or trajectories" in message
+    assert f"; the cause is {cause}; " in message
 
 
 def test_noisy_opinions_get_a_note_on_max_steps(caplog):
