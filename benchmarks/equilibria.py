@@ -74,8 +74,8 @@ def measure() -> Iterator[str]:
     for seed in SEEDS:
         game, text = _solved(**FIRST_PRICE | {"replicates": 2, "checks": 6}, budget=12, seed=seed)
         verdict = "REMAINS" if "bluff(share=0.55)" in {*game.equilibria["strategy"]} else "is gone"
-        caveats = " ".join(game.caveats)
-        yield f"first price with best replies, seed {seed}: the shade 0.55 {verdict} after {text} {caveats}"
+        cautions = " ".join(game.cautions)
+        yield f"first price with best replies, seed {seed}: the shade 0.55 {verdict} after {text} {cautions}"
 
 
 def _solved(**call: Any) -> tuple[Equilibria, str]:

@@ -90,7 +90,7 @@ def replay(
     if out is not None:
         check_writable(out)
     given = [*(settings or []), *(more or [])]
-    remarks: list[Remark] = []
+    messages: list[LogMessage] = []
     is_new = any("=" in each for each in given) or (
         not where.exists() and (str(where) in catalogue("model") or ":" in str(where))
     )
@@ -102,7 +102,7 @@ def replay(
             if is_new:
                 found = _new_run(where, given, seed, model)
             else:
-                found, remarks = _run_of(where, _run_number(given), model, code)
+                found, messages = _run_of(where, _run_number(given), model, code)
         finally:  # the answers also explain a run that fails
             if usage.answers:
                 from accord.analysis.reports.dialogue import dialogue
@@ -114,8 +114,8 @@ def replay(
             f"skipped  {skipped} choices of the schedule, because they were impossible when their turn came"
         )
     _show_run(found, out, window)
-    _tell(remarks)
-    if any(level >= ERROR for level, _ in remarks):
+    _tell(messages)
+    if any(level >= ERROR for level, _ in messages):
         raise typer.Exit(1)
 
 
@@ -166,8 +166,8 @@ def shrink(
         out = where.with_suffix(".shrunk.json") if run is None else where / "shrunk" / f"{run}.json"
     if out.suffix != ".json":
         raise InputError(f"{out}: a run file must end in .json; use {out.with_suffix('.json')}")
-    found, remarks = _run_of(where, run, model, code)
-    _tell(remarks, WARNING)
+    found, messages = _run_of(where, run, model, code)
+    _tell(messages, WARNING)
     check_writable(out)
     before = len(Schedule.of(found))
     schedule, stopped = _shrunk(found, violated, time_limit)
@@ -253,8 +253,8 @@ def recorded_run(file: str, settings: Mapping[str, str]) -> "AgreementModel":
     """Return the run of a run file."""
     if settings:
         raise InputError(f"the settings of the run in {file} are recorded; remove {', '.join(settings)}")
-    found, remarks = _run_of(Path(file), None, None)
-    _tell(remarks, WARNING)
+    found, messages = _run_of(Path(file), None, None)
+    _tell(messages, WARNING)
     return found
 
 
@@ -262,14 +262,14 @@ class RunError(Exception):
     """A repeated run has failed. The message says whether it failed as recorded."""
 
 
-Remark = tuple[int, str]
+LogMessage = tuple[int, str]
 """A sentence about a run and its record, with its level in a log."""
 
 
 def _run_of(
     where: Path, run: int | None, named: str | None, code: list[Path] | None = None
-) -> tuple["AgreementModel", list[Remark]]:
-    """Repeat a run. Return its model, and the remarks about the run and its record."""
+) -> tuple["AgreementModel", list[LogMessage]]:
+    """Repeat a run. Return its model, and the messages about the run and its record."""
     from accord.experiments import Result, read_run
     from accord.experiments.user_code.loading import forbid_sweeps, load_model
 
@@ -278,7 +278,7 @@ def _run_of(
     if where.suffix == ".json":
         if run is not None:
             raise InputError(f"{where} contains one run; remove the run number {run}")
-        with _remarks() as found:
+        with _collect_messages() as found:
             return read_run(where, model, code=code), found
     if where.is_file():
         raise InputError(f"{where} is neither a folder of results nor a run file; use {where.parent}")
@@ -287,18 +287,18 @@ def _run_of(
         raise InputError(
             f"{where} contains {len(result.runs)} runs; add a run number, such as {_example(result)}"
         )
-    with _remarks() as found:
+    with _collect_messages() as found:
         return result.replay(run, model), found
 
 
 @contextmanager
-def _remarks() -> Iterator[list[Remark]]:
-    """Collect the remarks about a run that the block repeats. If the run fails, show them and raise a RunError."""
+def _collect_messages() -> Iterator[list[LogMessage]]:
+    """Collect the messages about a run that the block repeats. If the run fails, show them and raise a RunError."""
     from accord.experiments import VersionWarning
     from accord.experiments.executors.block import one_line
     from accord.experiments.sharing import replaying
 
-    usual, found = warnings.showwarning, list[Remark]()
+    usual, found = warnings.showwarning, list[LogMessage]()
 
     def show(message: Warning | str, category: type[Warning], *where: Any) -> None:
         if issubclass(category, VersionWarning):
@@ -328,9 +328,9 @@ def _remarks() -> Iterator[list[Remark]]:
         log.setLevel(NOTSET)
 
 
-def _tell(remarks: Iterable[Remark], least: int = DEBUG) -> None:
-    """Show remarks with at least the given level on standard error."""
-    for level, text in remarks:
+def _tell(messages: Iterable[LogMessage], least: int = DEBUG) -> None:
+    """Show messages with at least the given level on standard error."""
+    for level, text in messages:
         if level >= least:
             typer.echo(f"accord: {text}", err=True)
 

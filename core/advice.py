@@ -160,8 +160,10 @@ def _is_idle(kind: type[ScenarioLike], fix: Fix, settings: Mapping[str, Any]) ->
     scenario = try_build_scenario(kind, {**settings, **fix.settings}) if field else None
     if scenario is None:
         return False
-    starts = (f"{field}=", fix.target or field)
-    return any(sentence.startswith(starts) for sentence in scenario.idle_settings())
+    idle = {caution.subject.partition("=")[0] for caution in scenario._list_idle_cautions()}
+    if field in idle and field not in scenario.idle_in_baselines:  # a defence may only lack an attack
+        return True
+    return (fix.target or field) in idle
 
 
 def _list_meanings(

@@ -6,6 +6,8 @@ from typing import Any, ClassVar, Protocol
 from pydantic import ConfigDict
 from pydantic.fields import FieldInfo
 
+from .cautions import Caution
+
 __all__ = ["ScenarioLike"]
 
 
@@ -13,6 +15,7 @@ class ScenarioLike(Protocol):
     """The members of `accord.models.Scenario` that advice on settings needs."""
 
     model_config: ClassVar[ConfigDict]
+    idle_in_baselines: ClassVar[tuple[str, ...]]
     __pydantic_fields__: ClassVar[dict[str, FieldInfo]]
     has_dynamic_links: ClassVar[bool]
     has_buyers_and_sellers: ClassVar[bool]
@@ -28,5 +31,5 @@ class ScenarioLike(Protocol):
     def count_parties(self) -> int:
         """Return the number of parties."""
 
-    def idle_settings(self) -> list[str]:
-        """Return a sentence for each setting without effect."""
+    def _list_idle_cautions(self) -> list[Caution]:
+        """Return a caution for each setting without effect."""

@@ -2,7 +2,6 @@
 
 import sys
 from collections.abc import Collection, Mapping, Sequence
-from functools import lru_cache
 from logging import getLogger
 from math import ceil
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self
@@ -17,6 +16,7 @@ from ..core.dotted_parameters import merge_dotted_parameters
 from ..core.errors import InputError
 from ..core.fields import list_entry_names
 from ..core.loop_cache import Loops
+from ..core.notes import log_note_once
 from ..core.parameters import (
     Parameters,
     is_of_accord,
@@ -29,7 +29,7 @@ from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_trait
 if TYPE_CHECKING:
     from .networks.network import Network
 
-__all__ = ["TRAITOR_COUNTS", "Grain", "Scenario", "Traitors", "log_note_once"]
+__all__ = ["TRAITOR_COUNTS", "Grain", "Scenario", "Traitors"]
 
 TRAITOR_COUNTS = {
     "conduct": "traitors",
@@ -120,12 +120,12 @@ class Scenario(Parameters):
     """The parameters on which `traitors_by_kind` depends."""
 
     sometimes_idle: ClassVar[tuple[str, ...]] = ()
-    """The parameters that only some settings use. Their sentences in `idle_settings` begin with their names.
+    """The parameters that only some settings use. Plain sentences in `idle_settings` begin with their names.
 
     A sweep does not warn of such a parameter if it has one level, and some point uses it.
     """
     idle_in_baselines: ClassVar[tuple[str, ...]] = ()
-    """The first words of sentences in `idle_settings` that a sweep shows only if they apply to all its points."""
+    """The subjects of sentences in `idle_settings` that a sweep shows only if they apply to all its points."""
 
     def __init_subclass__(cls, **keywords: Any) -> None:
         super().__init_subclass__(**keywords)
@@ -403,7 +403,7 @@ class Scenario(Parameters):
     def log_notes(self) -> None:
         """Log the notes on inputs that this process has not logged before, as in a loop over seeds."""
         for note in self.list_notes_on_inputs():
-            log_note_once(note)
+            log_note_once(note, getLogger(__name__))
 
     def count_parties(self) -> int:
         """Return the number of parties; 0 if the parameters do not state it."""
@@ -460,9 +460,3 @@ class Scenario(Parameters):
     def merge_dotted_parameters(cls, parameters: Mapping[str, Any]) -> dict[str, Any]:
         """Return the parameters. Those with a dot in their name, such as ``network.n``, are merged into ``network``."""
         return merge_dotted_parameters(cls, parameters)
-
-
-@lru_cache(maxsize=1_000)
-def log_note_once(note: str) -> None:
-    """Log a note, unless this process has done so before."""
-    getLogger(__name__).warning(note)

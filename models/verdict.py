@@ -245,7 +245,7 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         )
 
     @property
-    def caveat(self) -> str:
+    def safety_note(self) -> str:
         """A sentence that says why safety is not guaranteed in this run; empty if there is no such reason."""
         return f"Safety is not guaranteed: {self.uncovered}" if self.uncovered else ""
 
@@ -264,7 +264,7 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         """One line for each property, with its judgement."""
         width = max(map(len, self), default=0)
         lines = [f"{judged.name:<{width}}  {self.describe_property(judged)}" for judged in self.properties]
-        return "\n".join([*lines, self.caveat] if self.caveat else lines)
+        return "\n".join([*lines, self.safety_note] if self.safety_note else lines)
 
     def describe_property(self, judged: Property, *, max_parties: int | None = None) -> str:
         """Return the status of a property, its step, its reason, and up to `max_parties` parties that show it."""

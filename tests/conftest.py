@@ -157,6 +157,12 @@ def _no_language_server(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(autouse=True)
+def _no_logged_notes() -> None:
+    """Let each test see the notes that a process logs only once."""
+    import_module("accord.core.notes")._logged.clear()
+
+
+@pytest.fixture(autouse=True)
 def _no_printed_log():
     """Begin each test without the handler and the level that an earlier command has given to accord's logger."""
     log = logging.getLogger("accord")

@@ -6,11 +6,11 @@ import pandas as pd
 
 from ...experiments.frames.outcomes import find_quantity
 from ..labels import number
-from ..questions.tally import remark_on
+from ..questions.tally import describe_tally
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of
 
-__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "is_share", "remark_with_ranges", "run_texts"]
+__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "describe_tally_of_cells", "is_share", "run_texts"]
 
 AT_LEAST = "≥ "
 """The sign before a lower bound."""
@@ -44,9 +44,9 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     return value
 
 
-def remark_with_ranges(counts: Mapping[str, int], *, advice: bool = True) -> str:
+def describe_tally_of_cells(counts: Mapping[str, int], *, advice: bool = True) -> str:
     """Return how many runs did not end normally. Unlike a question, a map has upper ends, which the text explains."""
-    return remark_on({**counts, "value_upper": 0}, advice=advice)
+    return describe_tally({**counts, "value_upper": 0}, advice=advice)
 
 
 def is_share(runs: pd.DataFrame, name: str) -> bool:

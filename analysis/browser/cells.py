@@ -19,7 +19,7 @@ from ..statistics.endings import Outcome, outcome_of
 from ..statistics.summary import summarise
 from ..statistics.tallies import opposite
 from ..styles.style import VALUES, VERMILION, ink
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, describe_tally_of_cells, is_share
 from .selection import Selection, level_texts, outcomes, places, worst
 from .views import Chart
 
@@ -115,10 +115,10 @@ class Cells:
         total: Counter[str] = Counter()
         for each in self.cells:
             total.update(each.counts)
-        remark = remark_with_ranges(total)
+        caution = describe_tally_of_cells(total)
         if any(0 < cell.valued < cell.runs for cell in self.cells):
-            remark += " In a cell, n is the number of runs that count."
-        return remark
+            caution += " In a cell, n is the number of runs that count."
+        return caution
 
     @property
     def option(self) -> Chart:
@@ -222,7 +222,7 @@ class Cells:
         if cell.open:
             lines.append(f"no result in {plural(cell.open, 'run')} with other harmful settings")
         if cell.counts["cut"] or has_gaps(cell.counts):
-            lines += remark_with_ranges(cell.counts, advice=False).replace(". ", ".\n").splitlines()
+            lines += describe_tally_of_cells(cell.counts, advice=False).replace(". ", ".\n").splitlines()
         elif cell.unfinished:
             lines.append(f"{plural(cell.unfinished, 'run')} did not finish")
         return lines

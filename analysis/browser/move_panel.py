@@ -81,13 +81,13 @@ def _result(model: "AgreementModel", playback: Playback) -> str:
     parts = []
     for number, table in enumerate(model.tables, start=1):
         if persons(table):
-            ending, deals, remarks = hindsight(table)
+            ending, deals, comments = hindsight(table)
             parts += [
                 _paragraphs([f"Session {number}: {ending}" if len(model.tables) > 1 else ending]),
                 deals.to_html(index=False, border=0, classes="accord-table").replace(
                     "<table", '<table tabindex="0"', 1
                 ),
-                _paragraphs([" ".join(["Gains are in points, compared with no deal.", *remarks])]),
+                _paragraphs([" ".join(["Gains are in points, compared with no deal.", *comments])]),
             ]
     nodes = sorted({table.nodes[seat] for table in model.tables for seat in persons(table)})
     you = f"In the charts, you are {' and '.join(map(model.label, nodes))}."

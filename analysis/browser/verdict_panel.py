@@ -49,8 +49,8 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         if not (judgement.vacuous and verdict.deal_counts)
     ]
     rv.Html(tag="p", class_="accord-spoken", attributes={"aria-live": "polite"}, children=[" ".join(decided)])
-    if verdict.caveat:
-        solara.HTML(tag="small", unsafe_innerHTML=escape(verdict.caveat))
+    if verdict.safety_note:
+        solara.HTML(tag="small", unsafe_innerHTML=escape(verdict.safety_note))
 
 
 @solara.component

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from logging import getLogger
 from typing import Any
 
+from ...core.cautions import Caution
 from ...core.errors import SettingWarning, UnknownNameError
 from ...core.user_line import warn_at_user_line
 from ..questions.fitting.acceptance import Codes
@@ -76,7 +77,7 @@ def observed_deals(
             deals, options, parameters
         )
     message = f"notes on {table.file.name}: {'; '.join(table.notes)}"
-    if "left out" in message:
+    if any(isinstance(note, Caution) for note in table.notes):
         warn_at_user_line(message, SettingWarning)
     elif table.notes:
         getLogger(__name__).warning(message)

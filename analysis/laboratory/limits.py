@@ -3,6 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import UnknownNameError
 from ...models.bargaining.domains.trade import Trade
 from ...models.spreadsheets.decimals import number_in
@@ -38,11 +39,19 @@ def note_unused_limits(table: Export, trade: Trade) -> Export:
             continue
         if name in table.columns:
             if {*map(number_in, table.numbers(name))} != {common}:
-                notes.append(f"the {name} of the domain is left out, because each row has its own")
+                notes.append(
+                    Caution(
+                        f"the {name} of the domain is left out, because each row has its own",
+                        CautionKind.OMITTED_DATA,
+                    )
+                )
         elif found:
             notes.append(
-                f"the column {found[0]} is left out, because the domain gives all rows one {name} "
-                f"(add '{name}={found[0]}' to columns to use it)"
+                Caution(
+                    f"the column {found[0]} is left out, because the domain gives all rows one {name} "
+                    f"(add '{name}={found[0]}' to columns to use it)",
+                    CautionKind.OMITTED_DATA,
+                )
             )
     return replace(table, notes=tuple(notes))
 

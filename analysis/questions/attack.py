@@ -123,7 +123,7 @@ def attack(
     runs, tried = _Runs(stages, target), list[_Tried]()
     if folder is not None:
         claim(folder, {"response": runs.response.name, "smallest": smallest})
-    warn_of_settings(space)
+    setting_cautions = warn_of_settings(space)
     try:
         with notes_once():
             known = runs.simulate(space.defaults, "catalogue", replicates)
@@ -137,17 +137,17 @@ def attack(
             # earlier versions counted undecided runs and could choose other winners, whose runs stay in the folder
             if any(count_undecided(attempt.tally) for attempt in (*known, *tried)):
                 last += "-decided"
-            doubts = runs.response.is_property and not smallest
+            prefers_inconclusive = runs.response.is_property and not smallest
             best, earlier = (
                 [one for some in (known, tried) for one in _worst_first(some, sign, each)[:FINALISTS]]
-                for each in (doubts, False)
+                for each in (prefers_inconclusive, False)
             )
             ties = not all(map(is_, best, earlier))  # earlier versions did not break ties
             name = f"selection-{last}{'-ties' * ties}"
             again = runs.simulate([each.strategy for each in best], name, checks, stage=1)
             (winner, usual), earlier = (
                 [_worst_first(some, sign, each)[0] for some in (again, again[: min(FINALISTS, len(known))])]
-                for each in (doubts, False)
+                for each in (prefers_inconclusive, False)
             )
             ties = ties or not all(map(is_, (winner, usual), earlier))
             control = {**winner.strategy, "conduct": Honest()}
@@ -174,6 +174,7 @@ def attack(
         broken=tuple(runs.broken.values()),
         tallies=tuple(each.tally for each in final),
         searched=tuple(each.tally for each in (*known, *tried)),
+        setting_cautions=setting_cautions,
     )
 
 
@@ -274,14 +275,17 @@ def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:
         )
 
 
-def _worst_first(tried: Sequence[_Tried], sign: float, doubts: bool) -> list[_Tried]:
+def _worst_first(tried: Sequence[_Tried], sign: float, prefers_inconclusive: bool) -> list[_Tried]:
     """Return the strategies, the most harmful first.
 
-    With `doubts`, more inconclusive runs break a tie, because they can hide violations. Other ties keep their order.
+    With `prefers_inconclusive`, more inconclusive runs break a tie, because they can hide violations.
+    Other ties keep their order.
     """
 
     def harm(each: _Tried) -> tuple[float, int]:
-        return -np.inf if np.isnan(each.mean) else sign * each.mean, doubts * each.tally["inconclusive"]
+        return -np.inf if np.isnan(each.mean) else sign * each.mean, prefers_inconclusive * each.tally[
+            "inconclusive"
+        ]
 
     return sorted(tried, key=harm, reverse=True)
 

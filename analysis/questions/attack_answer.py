@@ -7,6 +7,7 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
+from ...core.cautions import Caution
 from ...core.printing import escape_unprintable_text
 from ...core.text_form import written
 from ...experiments.result import Result
@@ -14,7 +15,7 @@ from ..labels import number, share
 from ..reports.plain_text import code
 from ..statistics.comparisons import compute_sign_test
 from .response import Response
-from .tally import count_undecided, remark_on
+from .tally import count_undecided, describe_tally
 
 __all__ = ["Attack", "answer", "describe_event", "theory"]
 
@@ -56,6 +57,8 @@ class Attack:
         `accord.analysis.questions.tally`. A mean with unfinished durations is a lower bound.
     searched : tuple of mappings
         The same numbers for each row of `strategies`.
+    setting_cautions
+        The cautions about the settings, of which the search warned before its first run.
     """
 
     response: Response
@@ -70,25 +73,29 @@ class Attack:
     broken: tuple[str, ...]
     tallies: tuple[Mapping[str, int], ...] = ({}, {}, {})
     searched: tuple[Mapping[str, int], ...] = ()
+    setting_cautions: tuple[Caution, ...] = ()
 
     def __str__(self) -> str:
         return " ".join(answer(self))
 
 
 def answer(found: Attack) -> list[str]:
-    """Return the answer, and then its caveats."""
+    """Return the answer, and then its cautions."""
     checked, searched = (sum(map(Counter, part), Counter[str]()) for part in (found.tallies, found.searched))
-    counts = {"Final check": remark_on(checked, advice=False), "Search": remark_on(searched, advice=False)}
+    counts = {
+        "Final check": describe_tally(checked, advice=False),
+        "Search": describe_tally(searched, advice=False),
+    }
     is_proven = found.response.name in found.proven and not found.smallest
-    caveats = [theory(found) if found.broken or is_proven else "A better attack can exist."]
+    cautions = [theory(found) if found.broken or is_proven else "A better attack can exist."]
     if found.response.name == "traitor_gain" and not found.smallest:
-        caveats.append("These traitors may gain as much without lies; see `accord incentives`.")
+        cautions.append("These traitors may gain as much without lies; see `accord incentives`.")
     wider = [code(f"conduct={written(conduct)}") for conduct in found.beyond]
-    caveats += [f"A wider range may do more damage: {setting}." for setting in wider]
-    caveats += [f"{stage}: {text}" for stage, text in counts.items() if text]
+    cautions += [f"A wider range may do more damage: {setting}." for setting in wider]
+    cautions += [f"{stage}: {text}" for stage, text in counts.items() if text]
     if checked["too_short"] or searched["too_short"]:
-        caveats.append("Use a greater max_steps, so that more runs end.")
-    return [_conclusion(found, is_decided=not count_undecided(checked + searched)), *caveats]
+        cautions.append("Use a greater max_steps, so that more runs end.")
+    return [_conclusion(found, is_decided=not count_undecided(checked + searched)), *cautions]
 
 
 def _conclusion(found: Attack, *, is_decided: bool) -> str:

@@ -54,13 +54,15 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     )
     with style():
         figure = figure_lines(progress(found), "Progress of the search", folder, "progress", caption)
-    name, (text, *caveats) = code(found.response.name), answer(found)
+    name, (text, *cautions) = code(found.response.name), answer(found)
     gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
     question = f"Which strategy of the traitors is the worst for {name} in {model_name}?"
     what = f"Share that {describe_event(found)}" if found.response.is_share else f"Mean of {name}"
     title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. "
     title += "The paired difference compares the first two rows."
-    first = FirstScreen(question, [text], figure, table.assign(**gaps), title, caveats)
+    first = FirstScreen(
+        question, [text], figure, table.assign(**gaps), title, cautions, warnings=found.setting_cautions
+    )
     hint = f"In the browser, click on the cell of the worst strategy, and then on run {found.run}."
     lines = ["## The worst run", "", code_block(commands), "", *([] if is_file else [hint, ""])]
     lines += [*reproduction_lines(found.check), f"Optuna {version('optuna')} proposed the strategies.", ""]

@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...core.cautions import Caution
 from ...core.errors import InputError, quote_value
 from ...core.parameters import get_name_for_errors
 from ...core.printing import escape_unprintable_text
@@ -60,6 +61,7 @@ class Incentives:
     `equilibria` has the shares of liars if each party chooses between honesty and the best lie, with the columns of the
     same measure. If parties have roles, it has a row for each `equilibrium` and `role`. `replies` has the best other
     lie that a search found for each role in each stable equilibrium, with its `gain` there and a 95 % interval.
+    `setting_cautions` has the cautions about the settings, of which the search warned before its first run.
     """
 
     best: "pd.Series[Any]"
@@ -71,6 +73,7 @@ class Incentives:
     beyond: tuple[str, ...]
     is_gang: bool
     replies: pd.DataFrame = field(default_factory=pd.DataFrame)
+    setting_cautions: tuple[Caution, ...] = ()
 
     def __str__(self) -> str:
         return self.answer
@@ -175,7 +178,7 @@ def incentives(
     stages = Stages(space, seed, folder, workers, time_limit, record=("parties",))
     if folder is not None:
         claim(folder, {"question": "incentives"})
-    warn_of_settings(space)
+    setting_cautions = warn_of_settings(space)
     with resumable("search", folder), notes_once():
         known, tried = _score_strategies(stages, space.defaults, "catalogue", replicates)[0], []
         for name, strategies in stages.batches(budget, "incentives", progress):
@@ -206,7 +209,16 @@ def incentives(
     is_gang = is_gang and any(map(lie["conduct"].defines, ("honours", "accuses")))
     checked = pd.Series(best).drop("strategy")
     return Incentives(
-        checked, curve, equilibria, lies, check, sweep, space.beyond(strategy), is_gang, replies
+        checked,
+        curve,
+        equilibria,
+        lies,
+        check,
+        sweep,
+        space.beyond(strategy),
+        is_gang,
+        replies,
+        setting_cautions=setting_cautions,
     )
 
 

@@ -24,16 +24,18 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     has_roles = "role" in found.equilibria
     with style():
         drawn = figure_lines(figure.page(found.sweep), "Incentives", folder, "incentives", figure.caption)
-    caveats = ["A more profitable lie can exist."]
-    caveats += [f"A wider range may pay more: {code(f'conduct={written(wider)}')}." for wider in found.beyond]
+    cautions = ["A more profitable lie can exist."]
+    cautions += [
+        f"A wider range may pay more: {code(f'conduct={written(wider)}')}." for wider in found.beyond
+    ]
     if has_roles:
-        caveats.append("The figure pools the roles; the equilibria by role can differ from it.")
+        cautions.append("The figure pools the roles; the equilibria by role can differ from it.")
     if found.is_gang:
-        caveats.append("The curve shows the gain from joining a gang; `gang=false` makes thieves strangers.")
+        cautions.append("The curve shows the gain from joining a gang; `gang=false` makes thieves strangers.")
     for stage, result in (("Final check", found.check), ("Curve", found.sweep)):
-        caveats += [f"{stage}: {text}" for text in caveats_of(result.runs)]
+        cautions += [f"{stage}: {text}" for text in caveats_of(result.runs)]
     if unknown := int(lies["temptation"].isna().sum()):
-        caveats.append(f"Search: {unknown:,} of {len(lies):,} lies have no result.")
+        cautions.append(f"Search: {unknown:,} of {len(lies):,} lies have no result.")
     question = f"Does a lie pay in {model_name}?"
     answer = replace(found, best=best.iloc[0])
     title = "The gain of one party from the best lie, in the final check with new random numbers."
@@ -46,5 +48,7 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
         lines += ["## Equilibria", "", *table_lines(found.equilibria, caption, folder, "equilibria")]
     lines += ["## The curve", "", *table_lines(table, measure.caption, folder, "incentives")]
     lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
-    first = FirstScreen(question, [answer.answer], drawn, best, title, caveats)
+    first = FirstScreen(
+        question, [answer.answer], drawn, best, title, cautions, warnings=found.setting_cautions
+    )
     return write_document(first, lines, folder / "report.md")

@@ -47,7 +47,7 @@ from .response import (
     with_steps,
 )
 from .sensitivity_report import Sensitivity
-from .tally import count_undecided, marks_of, remark_on, tally_of
+from .tally import count_undecided, describe_tally, marks_of, tally_of
 
 __all__ = ["ResponseError", "sensitivity"]
 
@@ -245,7 +245,7 @@ def _responses(result: Result, response: str) -> tuple[NDArray[np.float64], Coun
     missing = np.flatnonzero(~np.isfinite(values) & ~(marks["untested"] | marks["inconclusive"]))
     kept = f"the runs are kept in {result.folder}"
     if tally["too_short"] or count_undecided(tally):
-        kept += f". {remark_on(tally)}"
+        kept += f". {describe_tally(tally)}"
     if len(missing):
         row = runs.iloc[missing[0]]
         reason = "" if row["status"] == "ok" else f" ({row['status']}: {row['error']})"

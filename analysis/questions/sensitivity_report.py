@@ -26,7 +26,7 @@ from ..styles.style import COLUMN, axes, colour_of, marker_of, style
 from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
 from .report_parts import figure_lines, range_lines, reproduction_lines, table_lines
-from .tally import count_undecided, remark_on
+from .tally import count_undecided, describe_tally
 
 __all__ = ["Sensitivity"]
 
@@ -92,7 +92,7 @@ class Sensitivity:
             [self._ranking()],
             table=self.table.drop(columns="runs"),
             title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
-            caveats=[f"{remark_on(self.tally)} {self.noise_in_words}".lstrip()],
+            caveats=[f"{describe_tally(self.tally)} {self.noise_in_words}".lstrip()],
             circumstances=circumstances(self.result.without_absolute_paths()),
         )
         reports, title = self.result.folder.glob("sensitivity-*.md"), f"# {first.question}".encode()
@@ -108,7 +108,7 @@ class Sensitivity:
     @property
     def answer(self) -> str:
         """The answer in words. It says how many runs did not end normally."""
-        return f"{self._ranking()} {remark_on(self.tally)}".rstrip()
+        return f"{self._ranking()} {describe_tally(self.tally)}".rstrip()
 
     def _ranking(self) -> str:
         main, rows = self._method.main, self.table.to_dict("records")
@@ -165,7 +165,7 @@ class Sensitivity:
             ax.set_yticks(rows + 0.12 * (len(self._method.names) - 1), map(heading, self.table["parameter"]))
             ax.tick_params(axis="y", length=0)
             ax.set_ylim(len(rows) - 0.5, -0.25)
-            ax.set_xlabel(f"{self._method.quantity} of {heading(self.response).lower()}{self._caveat}")
+            ax.set_xlabel(f"{self._method.quantity} of {heading(self.response).lower()}{self._axis_suffix}")
             ax.legend(loc="lower center", bbox_to_anchor=(0.5, 1), ncols=2)
             keep_as_text(ax, but=formulas)
         return ax
@@ -203,7 +203,7 @@ class Sensitivity:
         write_document(replace(report.first_screen, figure=figure), lines, report)
 
     @property
-    def _caveat(self) -> str:
+    def _axis_suffix(self) -> str:
         """A line for the figure about runs without a clear result; usually empty."""
         if count := self.tally.get("unfinished"):
             return f"\n(lower bounds in {count:,} of {len(self.result.runs):,} runs)"

@@ -143,18 +143,15 @@ def warn_of_menu(scenarios: Sequence[Scenario]) -> None:
             warn_at_user_line(caution.to_warning())
 
 
-def warn_of_settings(space: Strategies) -> None:
-    """Issue the cautions of a search as warnings."""
-    for caution in list_search_cautions(space):
-        warn_at_user_line(caution.to_warning())
-
-
-def list_search_cautions(space: Strategies) -> list[Caution]:
-    """Return the cautions that all conducts share, because the search can pass over those that cannot act."""
+def warn_of_settings(space: Strategies) -> tuple[Caution, ...]:
+    """Issue and return the cautions that all conducts share. The search can pass over those that cannot act."""
     first, *others = (space.check(strategy).list_all_cautions() for strategy in space.defaults)
     cautions = [caution for caution in first if all(caution in other for other in others)]
     for sentence in space.check({**space.defaults[0], "conduct": Honest()}).cautions():
         if sentence not in first:
             caution = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
             cautions.append(caution.reword(f"in the control runs, {caution}"))
-    return cautions
+
+    for caution in cautions:
+        warn_at_user_line(caution.to_warning())
+    return tuple(cautions)

@@ -8,7 +8,7 @@ import pandas as pd
 from ...experiments.frames.outcomes import is_cut, is_ok
 from ..statistics.endings import GAPS, Outcome, counts_in_words
 
-__all__ = ["count_undecided", "has_gaps", "marks_of", "remark_on", "tally_of"]
+__all__ = ["count_undecided", "describe_tally", "has_gaps", "marks_of", "tally_of"]
 
 
 def marks_of(runs: pd.DataFrame, outcome: Outcome) -> pd.DataFrame:
@@ -36,10 +36,10 @@ def has_gaps(tally: Mapping[str, int]) -> bool:
     return any(tally.get(gap) for gap in GAPS)
 
 
-def remark_on(tally: Mapping[str, int], *, advice: bool = True) -> str:
+def describe_tally(tally: Mapping[str, int], *, advice: bool = True) -> str:
     """Return how many runs did not end normally, with advice if longer runs would help; empty if all ended normally.
 
-    >>> remark_on({"ok": 10, "cut": 2, "missing": 2, "too_short": 2})
+    >>> describe_tally({"ok": 10, "cut": 2, "missing": 2, "too_short": 2})
     'Of 10 runs, 2 hit the step or event limit, and 2 have no value. Use a greater max_steps, so that more runs end.'
     """
     row = {f"value_{name}" if name in GAPS else name: count for name, count in tally.items()}

@@ -19,7 +19,7 @@ from ...core.side_effects import SideEffectError
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
-from ...experiments.designs.plan_cautions import warn_of_settings
+from ...experiments.designs.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.executors.progress import open_progress_bar
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
@@ -149,15 +149,16 @@ def threshold(
         grid,
         folder,
         sum((each.tally for each in searches), Counter[str]()),
+        setting_cautions=tuple(list_plan_cautions(plan)),
     )
     if folder is not None:
         write_report(found, folder, by)
     kept = f" (the runs are in {folder})" if folder else ""
     if not found.table["runs"].any():
         raise InputError(
-            f"no run decided {quote_value(response)}; choose other settings or another response{kept}. {found.remark}"
+            f"no run decided {quote_value(response)}; choose other settings or another response{kept}. {found.caution}"
         )
-    # runs that did not decide the response can hide a crossing, so the remark of the answer explains this case
+    # runs that did not decide the response can hide a crossing, so the caution of the answer explains this case
     if found.table["trend"].isin(["above", "below"]).all() and not count_undecided(found.tally):
         sides = " and ".join(found.table["trend"].unique())
         raise InputError(

@@ -5,10 +5,11 @@ from dataclasses import dataclass, field
 
 import pandas as pd
 
+from ...core.cautions import Caution
 from ...core.printing import escape_unprintable_text
 from ...experiments.folders.kept_path import KeptPath
 from ..runs.quantities import quantities
-from .tally import count_undecided, remark_on
+from .tally import count_undecided, describe_tally
 
 __all__ = ["Threshold"]
 
@@ -39,6 +40,8 @@ class Threshold:
         The folder with the results; None if they were not kept.
     tally
         The numbers of runs that did not end normally, as in `accord.analysis.questions.tally`.
+    setting_cautions
+        The cautions about the settings, of which the search warned before its first run.
     """
 
     table: pd.DataFrame
@@ -50,6 +53,7 @@ class Threshold:
     grid: int
     folder: KeptPath = KeptPath()  # noqa: RUF009  # a descriptor
     tally: Mapping[str, int] = field(default_factory=dict)
+    setting_cautions: tuple[Caution, ...] = ()
 
     @property
     def runs(self) -> int:
@@ -57,9 +61,9 @@ class Threshold:
         return int(self.table["runs"].sum() + self.table["failed"].sum()) + count_undecided(self.tally)
 
     @property
-    def remark(self) -> str:
+    def caution(self) -> str:
         """How many runs did not end normally, and what to do about them; empty if all did."""
-        sentences = [remark_on(self.tally)]
+        sentences = [describe_tally(self.tally)]
         if count_undecided(self.tally):
             if empty := sorted(set(self.shares.loc[self.shares["runs"] == 0, self.factor])):
                 start = "In some settings, no" if len(self.table) > 1 else "No"

@@ -79,14 +79,14 @@ class Line(NamedTuple):
 
 
 class Hindsight(NamedTuple):
-    """A finished session: how it ended, a table that compares its result with other deals, and remarks on both.
+    """A finished session: how it ended, a table that compares its result with other deals, and comments on both.
 
     The table consists of strings. It has a row for each deal, and a column for each issue and for each party's gain.
     """
 
     ending: str
     deals: pd.DataFrame
-    remarks: list[str]
+    comments: list[str]
 
 
 def names_in(transcript: Transcript, reader: int | None = None) -> list[str]:
@@ -187,20 +187,20 @@ def hindsight(table: Table) -> Hindsight:
         rows = [row("Your deal", table.agreed, listed)]
     rows += [row(title, deal, bargain.utilities[deal] - bargain.disagreement) for title, deal in alternatives]
     columns = ["Outcome", *(issue.name for issue in space.issues), *(f"Gain for {name}" for name in names)]
-    remarks = [*_assess_deal(table)]
+    comments = [*_assess_deal(table)]
     if not np.allclose(listed, table.gains()):
         real = ", ".join(
             f"{points(gain)} for {name}" for name, gain in zip(names, table.gains(), strict=True)
         )
-        remarks.insert(0, f"The table ignores delay and default. In the end, the gains were {real}.")
+        comments.insert(0, f"The table ignores delay and default. In the end, the gains were {real}.")
     for seat in others:
         if (parts := value_points(space, bargain.profiles[seat])) and len(parts) > 1:
             stakes = (
                 f"{points(np.ptp(part))} for {issue.name}"
                 for issue, part in zip(space.issues, parts, strict=True)
             )
-            remarks.append(f"At stake for {names[seat]}: {', '.join(stakes)}.")
-    return Hindsight(f"{_ending(table)}.", pd.DataFrame(rows, columns=columns), remarks)
+            comments.append(f"At stake for {names[seat]}: {', '.join(stakes)}.")
+    return Hindsight(f"{_ending(table)}.", pd.DataFrame(rows, columns=columns), comments)
 
 
 def _improvements(table: Table) -> list[int]:

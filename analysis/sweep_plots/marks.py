@@ -13,10 +13,10 @@ from matplotlib.transforms import ScaledTranslation
 from ..styles.style import GREY, font_size, marker_of
 from ..styles.undecided import mark_range
 
-__all__ = ["Group", "curve", "dots", "drop_crowded_remarks", "points", "single_runs"]
+__all__ = ["Group", "curve", "dots", "drop_crowded_annotations", "points", "single_runs"]
 
 _DASHES = ("-", "--", "-.", ":")
-_REMARK = "runs that tested a share"  # the label by which remarks are found
+_ANNOTATION = "runs that tested a share"  # the label by which annotations are found
 _RUNS = 500  # largest number of single runs that are drawn
 
 
@@ -61,7 +61,7 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
     if "among" in numbers and len(x) <= 15:
         for at, height, text in zip(x[known], mean[known], numbers["among"][known], strict=True):
             if text:
-                _remark(ax, text, at, height, group, is_last=at == x.max() > x.min())
+                _annotate_share(ax, text, at, height, group, is_last=at == x.max() > x.min())
     if not known.all():
         look["transform"] = ax.get_xaxis_transform() + shift
         ax.plot(x[~known], np.zeros((~known).sum()), "x", markersize=4, clip_on=False, zorder=3, **look)
@@ -70,7 +70,7 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
     return line
 
 
-def _remark(ax: Axes, text: str, x: float, share: float, group: Group, *, is_last: bool) -> None:
+def _annotate_share(ax: Axes, text: str, x: float, share: float, group: Group, *, is_last: bool) -> None:
     """Write a text next to a mark, on the side where the panel has room. Each group has its own line."""
     offset = (-4 if is_last else 4, (1 if share < 0.5 else -1) * 7 * (1 + group.place))
     ax.annotate(
@@ -82,21 +82,21 @@ def _remark(ax: Axes, text: str, x: float, share: float, group: Group, *, is_las
         va="center",
         color=group.colour,
         fontsize=font_size(6),
-        label=_REMARK,
+        label=_ANNOTATION,
     )
 
 
-def drop_crowded_remarks(panels: Iterable[Axes]) -> None:
-    """Remove all remarks next to the marks of a finished figure, if two of them overlap."""
-    remarks = [[each for each in ax.texts if each.get_label() == _REMARK] for ax in panels]
-    several = [each for each in remarks if len(each) > 1]
+def drop_crowded_annotations(panels: Iterable[Axes]) -> None:
+    """Remove all annotations next to the marks of a finished figure, if two of them overlap."""
+    annotations = [[each for each in ax.texts if each.get_label() == _ANNOTATION] for ax in panels]
+    several = [each for each in annotations if len(each) > 1]
     if not several:
         return
     figure: Any = several[0][0].get_figure()
     figure.figure.draw_without_rendering()  # the layout determines their places
     boxes = ([each.get_window_extent().shrunk(1, 0.8) for each in some] for some in several)
     if any(one.overlaps(other) for some in boxes for one, other in combinations(some, 2)):
-        for some in remarks:
+        for some in annotations:
             for each in some:
                 each.remove()
 

@@ -55,11 +55,16 @@ NAMES: dict[str, dict[str, Entry]] = {
     "analysis.labels": {
         "spelled_out": Wrapper("runs:spelled_out", "accord.analysis.runs.object_texts.spelled_out"),
     },
+    "analysis.questions.fitting.fit_answer": {"Fit.caveats": Alias("notes")},
     "analysis.questions.fitting.likelihood": {
         "Prediction.draws": Wrapper("fitting:draws", "scipy.stats.multivariate_t with df=10"),
     },
     "analysis.questions.fitting.report": {
         "summary": Wrapper("fitting:summary", "Fit.answer and Fit.warnings")
+    },
+    "analysis.questions.game.equilibria": {
+        "Equilibria": Keywords({"caveats": "cautions"}),
+        "Equilibria.caveats": Alias("cautions"),
     },
     "analysis.questions.report_parts": {
         "write_lines": Wrapper("reports:write_lines", "accord.analysis.reports.document.write_document"),
@@ -67,6 +72,8 @@ NAMES: dict[str, dict[str, Entry]] = {
             "session", "reports:reproduction_lines", "reproduction_lines(result)"
         ),
     },
+    "analysis.questions.threshold_answer": {"Threshold.remark": Alias("caution")},
+    "analysis.reports.games": {"Hindsight.remarks": Alias("comments")},
     "analysis.reports.methods": {
         "provenance": Arguments("session", "reports:provenance", "provenance(result)")
     },

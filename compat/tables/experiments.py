@@ -31,7 +31,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "experiments.designs.nesting": {"nested": Alias("expand_nested_factors")},
     "experiments.designs.wording": {
         "collect_user_labels_of_levels": Wrapper(
-            "plans:collect_user_labels_of_levels", "Plan.remarks.wording"
+            "plans:collect_user_labels_of_levels", "Plan.origin.wording"
         ),
         "list_given_names": Alias("experiments.designs.given_factors:list_given_names"),
         "prepare_factors": Alias("experiments.designs.given_factors:prepare_factors"),
@@ -58,7 +58,8 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Plan.opened": Wrapper("plans:opened", "Plan.history.opened"),
         "Plan.former": Wrapper("plans:former", "Plan.history.build_former"),
         "Plan.unseated": Wrapper("plans:unseated", "Plan.history.unseated"),
-        "Plan.reach": Wrapper("plans:reach", "Plan.remarks.reach"),
+        "Plan.remarks": Alias("origin"),
+        "Plan.reach": Wrapper("plans:reach", "Plan.origin.reach"),
         "Plan.input_factors": Wrapper("plans:input_factors", "Plan.inputs.factors"),
         "Plan.files": Wrapper("plans:files", "Plan.inputs.hash_files"),
         "Plan.networks": Wrapper("plans:networks", "Plan.inputs.describe_networks_files_and_tables"),

@@ -361,5 +361,8 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.optimisation.data_sets": {
         "require_finite": Alias("models.optimisation.data_sets._base:require_finite")
     },
-    "models.verdict": {"judged_columns": Alias("judgements_to_columns")},
+    "models.verdict": {
+        "Verdict.caveat": Alias("safety_note"),
+        "judged_columns": Alias("judgements_to_columns"),
+    },
 }

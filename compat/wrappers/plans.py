@@ -24,7 +24,7 @@ _FIELDS = {
     "opened": "history.opened",
     "former": "history.build_former",
     "unseated": "history.unseated",
-    "reach": "remarks.reach",
+    "reach": "origin.reach",
 }
 
 checked = property(attrgetter("points.scenarios"))
@@ -35,7 +35,7 @@ drawn = property(attrgetter("points.drawn"))
 opened = property(attrgetter("history.opened"))
 former = property(attrgetter("history.build_former"))
 unseated = property(attrgetter("history.unseated"))
-reach = property(attrgetter("remarks.reach"))
+reach = property(attrgetter("origin.reach"))
 input_factors = property(attrgetter("inputs.factors"))
 
 

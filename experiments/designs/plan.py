@@ -34,7 +34,7 @@ from .design import Design, grid
 from .factors import add_control_defaults, build_levels
 from .levels import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
 from .parts import Needed, Part
-from .plan_context import FolderHistory, Remarks
+from .plan_context import FolderHistory, Origin
 from .plan_inputs import PlanInputs
 from .precision import Precision
 from .seats import add_traitor_seats_to_controls
@@ -79,7 +79,7 @@ class Plan:
         The runs to compute; None for all runs.
     until : Precision or None
         The precision that determines the number of replicates; None if the number is fixed.
-    points, remarks, history
+    points, origin, history
         What the validation has found, what reports say about the arguments, and the plan's past in folders. They
         affect no result.
     listed_seeds : tuple of int
@@ -95,7 +95,7 @@ class Plan:
     part: Part | Needed | None = None
     until: Precision | None = None
     points: CheckedPoints = field(default_factory=CheckedPoints, repr=False, compare=False)
-    remarks: Remarks = field(default_factory=Remarks, repr=False, compare=False)
+    origin: Origin = field(default_factory=Origin, repr=False, compare=False)
     history: "FolderHistory[Plan]" = field(default_factory=FolderHistory, repr=False, compare=False)
     listed_seeds: tuple[int, ...] = ()
 
@@ -170,7 +170,7 @@ class Plan:
     @property
     def inputs(self) -> PlanInputs:
         """The files, networks and tables that the user has given."""
-        return PlanInputs(self.model, self.design, self.points.scenarios, self.remarks.wording)
+        return PlanInputs(self.model, self.design, self.points.scenarios, self.origin.wording)
 
     @property
     def job(self) -> Job:

@@ -16,7 +16,7 @@ def warn_of_settings(plan: Plan) -> None:
 
 def list_plan_cautions(plan: Plan) -> list[Caution]:
     """Return the cautions that `warn_of_settings` issues."""
-    unreached = plan.remarks.reach.warnings
+    unreached = plan.origin.reach.warnings
     cautions = [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in unreached]
     if not unreached:  # a level that network.n has missed keeps its default size, and already has its caution
         cautions += plan.points.cautions.of_default_sizes()

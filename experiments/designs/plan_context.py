@@ -1,4 +1,4 @@
-"""What accompanies a plan without affecting its runs: remarks for the user, and its history in folders."""
+"""What accompanies a plan without affecting its runs: its origin and its history in folders."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
@@ -7,13 +7,13 @@ from typing import Any, Generic, TypeVar
 from .design import Design
 from .reach import Reach
 
-__all__ = ["FolderHistory", "Remarks"]
+__all__ = ["FolderHistory", "Origin"]
 
 PlanT = TypeVar("PlanT")
 
 
 @dataclass(frozen=True)
-class Remarks:
+class Origin:
     """What notes and reports say about the arguments from which a plan was built."""
 
     reach: Reach = field(default_factory=Reach)

@@ -2,7 +2,9 @@
 
 from logging import INFO, getLogger
 
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import shorten_text
+from ...core.notes import Note, log_note
 from ...core.parameters import Parameters
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
@@ -21,12 +23,15 @@ def log_plan_notes(plan: Plan) -> None:
     """Tell the user about the networks and tables of a plan, and how accord reads its settings."""
     networks = plan.inputs.describe_networks_files_and_tables()
     notes = (*plan.design.notes, *list_scenario_notes(plan))
-    for line in networks:
-        if not any(note.startswith(f"notes on {line}, ") for note in notes):  # such a note says more
-            _LOG.info(line)
-    for line in notes:
-        if not (_LOG.isEnabledFor(INFO) and line.removeprefix("notes on ") in networks):  # as in the shell
-            _LOG.warning(line)
+    extended = {note.input_summary for note in notes if isinstance(note, Note) and note.extends_summary}
+    summaries = [line for line in networks if line not in extended]
+    for line in summaries:
+        _LOG.info(line)
+
+    shown = summaries if _LOG.isEnabledFor(INFO) else []  # the command line shows this level
+    for note in notes:
+        if not (isinstance(note, Note) and note.input_summary in shown):
+            log_note(note, _LOG)
 
     note = plan.model.note_on(plan.record)
     if note:
@@ -34,30 +39,42 @@ def log_plan_notes(plan: Plan) -> None:
 
 
 def list_scenario_notes(plan: Plan) -> list[str]:
-    """Return the notes of the scenarios, such as unused columns. Each parameter and table has at most one."""
+    """Return the notes of the scenarios, such as unused columns. Each subject has at most one.
+
+    A message about an unfair comparison is a `Caution`, although it goes to the logger like the notes.
+    """
     design = plan.design
     scenarios = _select_scenarios(plan)
     notes: dict[str, str] = {}
     for scenario in scenarios:
         for note in scenario.list_notes_on_inputs(scenarios):
-            subject = note if note.startswith("notes on ") else note.partition(": ")[0]
+            subject = note.subject if isinstance(note, Note) else note
             notes.setdefault(subject, note)
 
+    cautions = []
     placements = design.levels.get("placement", ())
     if design.control and any(isinstance(placement, Worst) for placement in placements):
-        notes["placement"] = (
-            "placement=worst chooses the traitors of each run anew, so a control run can have other traitors; "
-            "compare the column traitor_nodes, or use placement=given(nodes=...)"
+        cautions.append(
+            Caution(
+                "placement=worst chooses the traitors of each run anew, so a control run can have other traitors; "
+                "compare the column traitor_nodes, or use placement=given(nodes=...)",
+                CautionKind.UNFAIR_COMPARISON,
+                subject="placement",
+            )
         )
 
     for factor, levels in design.levels.items():
         twice = _find_ambiguous_text(levels)
         if twice is not None:
-            notes[factor] = (
-                f"{factor} has {shorten_text(twice)} as a string and as another value, but the results show both as "
-                "one level; change the string"
+            cautions.append(
+                Caution(
+                    f"{factor} has {shorten_text(twice)} as a string and as another value, "
+                    "but the results show both as one level; change the string",
+                    CautionKind.UNFAIR_COMPARISON,
+                    subject=factor,
+                )
             )
-    return [*plan.remarks.reach.notes, *notes.values(), *list_seating_notes(design)]
+    return [*plan.origin.reach.notes, *notes.values(), *cautions, *list_seating_notes(design)]
 
 
 def _select_scenarios(plan: Plan) -> list[Scenario]:

@@ -39,7 +39,7 @@ from .levels import are_equivalent_levels, expand_levels
 from .listed_seeds import add_listed_seeds, read_listed_seeds
 from .nesting import expand_nested_factors
 from .plan import Plan, check_integer, check_seed
-from .plan_context import Remarks
+from .plan_context import Origin
 from .precision import Precision
 from .reach import SIZE, Reach
 from .rounding import round_sample
@@ -170,7 +170,7 @@ def build_plan(
 
     if plan.points.resized:
         plan = replace(plan, design=add_network_sizes(plan.design, plan.points.resized))
-    plan = replace(plan, remarks=Remarks(reach, build_wording(plan.design)))
+    plan = replace(plan, origin=Origin(reach, build_wording(plan.design)))
 
     if most is not None:
         check_integer("most", most, 1)

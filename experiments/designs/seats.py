@@ -11,6 +11,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.conducts._several import Several
+from ...core.cautions import Caution, CautionKind
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
@@ -66,8 +67,12 @@ def list_seating_notes(design: Design) -> list[str]:
     if not seating or is_stated or not (has_baseline or "conduct" in design.control):
         return []
     return [
-        f"conduct={seating[0]} chooses its own traitors, so runs with another conduct can have other traitors; to "
-        "compare the same parties, use the control conduct=honest"
+        Caution(
+            f"conduct={seating[0]} chooses its own traitors, so runs with another conduct can have other traitors; to "
+            "compare the same parties, use the control conduct=honest",
+            CautionKind.UNFAIR_COMPARISON,
+            subject="conduct",
+        )
     ]
 
 

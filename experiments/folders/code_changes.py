@@ -92,8 +92,8 @@ def check_user_code_unchanged(
         raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
 
     if not is_quiet:
-        for doubt in _list_warnings_about_resuming(comparison):
-            warn_at_user_line(doubt, SettingWarning)
+        for caution in _list_warnings_about_resuming(comparison):
+            warn_at_user_line(caution, SettingWarning)
         _log_unchecked_runs_and_values(comparison)
     return comparison.repeat
 
@@ -183,7 +183,7 @@ def _refuse_unconfirmed_code_changes(comparison: _Comparison) -> None:
 
 def _list_warnings_about_resuming(comparison: _Comparison) -> list[str]:
     """Return the warnings about a folder that continues."""
-    doubts = [
+    cautions = [
         f"{name} has changed since the first runs in {comparison.folder}; if your code reads it, use another folder"
         for name in list_changed_names([comparison.manifest["identity"], comparison.identity], INPUT)
     ]
@@ -196,10 +196,10 @@ def _list_warnings_about_resuming(comparison: _Comparison) -> list[str]:
         explanations = _list_reasons_repeat_may_differ(comparison)
         if not comparison.is_comparable:
             explanations.append(uncompared)
-        doubts.append(_describe_differing_repeat(comparison.folder, comparison.repeat, explanations))
+        cautions.append(_describe_differing_repeat(comparison.folder, comparison.repeat, explanations))
     elif not comparison.is_comparable and not comparison.repeat.is_complete:
-        doubts.append(f"{comparison.folder} continues, but {uncompared}")
-    return doubts
+        cautions.append(f"{comparison.folder} continues, but {uncompared}")
+    return cautions
 
 
 def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:

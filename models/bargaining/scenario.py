@@ -16,6 +16,7 @@ from ...agents.conducts.inventing import Inventing
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
 from ...core.by_party import PerParty, numbers_in, serialised
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ..deals.base import DealingScenario
@@ -315,8 +316,11 @@ class NegotiationScenario(DealingScenario):
             sentences += self.procedure.idle_settings(self, seating)
         elif self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
             sentences.append(
-                f"rival_offers={self.rival_offers} has no effect, because a party that can sign all its deals has no "
-                "rival offers; use capacity=1"
+                Caution.idle(
+                    "rival_offers",
+                    f"rival_offers={self.rival_offers} has no effect, "
+                    "because a party that can sign all its deals has no rival offers; use capacity=1",
+                )
             )
 
         can_be_unclear = self.roles is None and self.domain.role_names and self.has_known_nodes
@@ -334,8 +338,11 @@ class NegotiationScenario(DealingScenario):
             )
         if type(self.procedure) is SingleText:
             sentences += [
-                f"{name}={getattr(self, name)} has no effect, because parties only vote with "
-                f"procedure={self.procedure}; use {name}=annealing, or procedure=alternating-offers"
+                Caution.idle(
+                    name,
+                    f"{name}={getattr(self, name)} has no effect, because parties only vote with "
+                    f"procedure={self.procedure}; use {name}=annealing, or procedure=alternating-offers",
+                )
                 for name in sorted(list_changed_parameters(self) & {"tactic", "rivals"})
                 # `stubborn` is the usual name for a party that accepts no loss
                 if not isinstance(getattr(self, name), PerParty | Stubborn)

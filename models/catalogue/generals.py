@@ -27,6 +27,7 @@ from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.server import General
 from ...agents.traitor import Traitor
+from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
@@ -73,9 +74,12 @@ class GeneralsScenario(MessageScenario):
         sentences = super().idle_settings()
         if self.protocol.problem is Problem.BROADCAST and self._has_differing_fixed_inputs():
             sentences.append(
-                f"initial={shorten_text(self.initial)}: only the input of party 0 has an effect, because "
-                f"protocol={self.protocol} broadcasts it; give all parties the same input, or use a protocol for "
-                "consensus, such as phase-king"
+                Caution.idle(
+                    "initial",
+                    f"initial={shorten_text(self.initial)}: only the input of party 0 has an effect, because "
+                    f"protocol={self.protocol} broadcasts it; give all parties the same input, or use a protocol for "
+                    "consensus, such as phase-king",
+                )
             )
         return sentences
 

@@ -23,6 +23,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.opinions.rules import Contact, Rule, rules
 from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ..agreement import AgreementModel
@@ -127,9 +128,12 @@ class OptimisationScenario(PartyScenario):
         instead = "all neighbours" if self.rule.contact is Contact.PUSH else "its first neighbour"
         return [
             *super().idle_settings(),
-            f"rule={get_public_name(type(self.rule))} chooses no random neighbours in optimisation, "
-            "so a party always hears "
-            f"{instead}; use one of {', '.join(self.choices('rule'))}",
+            Caution.idle(
+                "rule",
+                f"rule={get_public_name(type(self.rule))} chooses no random neighbours in optimisation, "
+                "so a party always hears "
+                f"{instead}; use one of {', '.join(self.choices('rule'))}",
+            ),
         ]
 
     def limited_sizes(self) -> Sizes:

@@ -18,6 +18,7 @@ If this is not certain, as with code of the user, it ends after `patience` uneve
 
 from collections.abc import Collection, Sequence
 from functools import cached_property, partial
+from logging import getLogger
 from math import isnan, nan
 from time import perf_counter
 from typing import Any, ClassVar, Self
@@ -29,6 +30,7 @@ from ...agents.mechanisms.averaging import Averaging
 from ...agents.party.base import Party
 from ...core.cautions import issue_caution
 from ...core.errors import InputError
+from ...core.notes import log_note_once
 from ...core.parameters import is_of_accord
 from ..declarations import Feature
 from ..dissemination.arrays.choice import are_arrays_worthwhile
@@ -62,7 +64,6 @@ from ..price_ledger.setup import assign_conducts, build_dissemination_task, plac
 from ..price_ledger.stage import LedgerStage
 from ..price_ledger.trial import try_plain_lies
 from ..records import Column, Detail, rows_to_step_columns
-from ..scenario import log_note_once
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 
@@ -274,7 +275,7 @@ class PriceLedger(LedgerModel):
                 self._history.ending = Ending.AT_REST
         if is_last_round and self.issues_warnings:
             for note in describe_noisy_ending(self.scenario, self._history):
-                log_note_once(note)
+                log_note_once(note, getLogger(__name__))
 
     def _open_ledgers(self, task: Task, history: History) -> None:
         """Hand the prices to the witnesses."""

@@ -22,6 +22,7 @@ from ...agents.conducts.named import Named
 from ...agents.conducts.ring import Ring
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AgreementModel
@@ -132,10 +133,15 @@ class DealingScenario(PartyScenario):
                     and is_of_accord(type(single))
                     and (reason := self.hinders(single))
                 ):
-                    sentences.append(f"conduct={single} has no effect, because {reason}")
+                    sentences.append(
+                        Caution.idle("conduct", f"conduct={single} has no effect, because {reason}")
+                    )
         if self.traitors and not self.conduct.lies and has_own_code(self.conduct):
             sentences.append(
-                f"conduct={self.conduct} has no effect, because its property lies is False; derive it from Conduct"
+                Caution.idle(
+                    "conduct",
+                    f"conduct={self.conduct} has no effect, because its property lies is False; derive it from Conduct",
+                )
             )
         return sentences
 

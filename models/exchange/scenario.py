@@ -10,6 +10,7 @@ from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.silent import Silent
 from ...agents.exchange.exchanges import ExchangeRule, exchanges
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ..deals.base import DealingScenario
 from ..networks.built import build_undirected_network
@@ -77,8 +78,11 @@ class ExchangeScenario(DealingScenario):
             return sentences
         return [
             *sentences,
-            "tolerance has no effect if parties exchange money, because they have no prices to agree on; omit "
-            "tolerance, or use exchange=barter",
+            Caution.idle(
+                "tolerance",
+                "tolerance has no effect if parties exchange money, because they have no prices to agree on; omit "
+                "tolerance, or use exchange=barter",
+            ),
         ]
 
     @model_validator(mode="after")

@@ -17,6 +17,7 @@ from ...agents.market.traders.shaded import Shaded
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
 from ...agents.reputation.rules.accusers import Accusers
+from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
 from ..networks.built import build
 from .institutions import Auction
@@ -70,28 +71,45 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
     if not can_deals_break(scenario):
         fix = "add traitors with conduct=breach, or accidents"
         if not scenario.escrow:
-            yield f"escrow has no effect if nobody breaks a deal; {fix}"
+            yield Caution.idle("escrow", f"escrow has no effect if nobody breaks a deal; {fix}")
         is_known = scenario.remembers and is_of_accord(type(rule))  # a user's rule can refuse for any reason
         if is_known and not any(conduct.defines("accuses") for conduct in active):
-            yield f"reputation has no effect if nobody breaks a deal; {fix}"
+            yield Caution.idle("reputation", f"reputation has no effect if nobody breaks a deal; {fix}")
     if not rule.takes_accusations and any(isinstance(conduct, Slander) for conduct in singles):
-        yield "conduct=slander has no effect without accusations; use reputation=accusers or conduct=breach"
+        yield Caution.idle(
+            "conduct=slander",
+            "conduct=slander has no effect without accusations; use reputation=accusers or conduct=breach",
+        )
     is_unlimited = isinstance(rule, Accusers) and rule.quota is None
     for option in ("prey", "careful", "defenceless", "drain"):
         if any(isinstance(single, Breach) and getattr(single, option) for single in singles):
             if not rule.takes_accusations:
-                yield f"{option} has no effect without accusations; use reputation=accusers, or omit {option}"
+                yield Caution.idle(
+                    option,
+                    f"{option} has no effect without accusations; use reputation=accusers, or omit {option}",
+                )
             elif is_unlimited and option in ("defenceless", "drain"):
-                yield f"{option} finds no victim without a quota; give accusers a quota, or omit {option}"
+                yield Caution.idle(
+                    option,
+                    f"{option} finds no victim without a quota; give accusers a quota, or omit {option}",
+                )
     if isinstance(rule, Accusers) and rule.forfeit != "ban" and not rule.deposit:
-        yield f"forfeit has no effect without a deposit; add one, as in accusers(deposit=2, forfeit={rule.forfeit})"
+        yield Caution.idle(
+            "forfeit",
+            f"forfeit has no effect without a deposit; add one, as in accusers(deposit=2, forfeit={rule.forfeit})",
+        )
     if not (scenario.gang or scenario.remembers or scenario.conduct.schemes):
-        yield "gang has no effect if traitors choose no partners and nobody remembers; add a reputation, or omit gang"
+        yield Caution.idle(
+            "gang",
+            "gang has no effect if traitors choose no partners and nobody remembers; add a reputation, or omit gang",
+        )
     remembers = scenario.remembers or scenario.agent_classes
     if not remembers and any(
         isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles
     ):
-        yield "rename has no effect if traders remember nothing; use reputation=own, or omit rename"
+        yield Caution.idle(
+            "rename", "rename has no effect if traders remember nothing; use reputation=own, or omit rename"
+        )
 
 
 def largest_ring(scenario: MarketScenario) -> float:

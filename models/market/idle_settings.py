@@ -9,6 +9,7 @@ import numpy as np
 
 from ...agents.market.traders import Trader, traders
 from ...core.by_party import PerParty
+from ...core.cautions import Caution
 from ..networks.built import build
 from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction
@@ -25,15 +26,25 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
     """Yield one sentence for each setting of a `MarketScenario` that has no effect, with a fix."""
     if not scenario.institution.counts_shouts and scenario.shouts != scenario.default_of("shouts"):
         yield (
-            "shouts has no effect outside the continuous double auction, because other institutions ask all traders "
-            "for their prices; omit shouts, or use institution=continuous-double-auction"
+            Caution.idle(
+                "shouts",
+                "shouts has no effect outside the continuous double auction, "
+                "because other institutions ask all traders for their prices; omit shouts, "
+                "or use institution=continuous-double-auction",
+            )
         )
     has_mix, has_tolerance = bool(scenario.mix.shares), scenario.tolerance != scenario.default_of("tolerance")
     if scenario.mix_side != "both" and not has_mix:
-        yield "mix_side has no effect without a mix; give one, such as mix={zip: 0.5}, or omit mix_side"
+        yield Caution.idle(
+            "mix_side",
+            "mix_side has no effect without a mix; give one, such as mix={zip: 0.5}, or omit mix_side",
+        )
     later, valuation = range(2, min(scenario.periods, scenario.max_steps) + 1), scenario.valuation
     if valuation.redraws and not any(valuation.redrawn(period, UNUSED) for period in later):
-        yield "redraw has no effect if its valuation applies only in the first period; add periods, or omit redraw"
+        yield Caution.idle(
+            "redraw",
+            "redraw has no effect if its valuation applies only in the first period; add periods, or omit redraw",
+        )
     is_mixed = has_mix or bool(scenario.traders.by_name)
     limits = scenario.interventions
     if not (has_tolerance or is_mixed or limits.controls_prices or limits.reserve):
@@ -41,16 +52,23 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
     schedules = build(scenario.valuation, np.random.default_rng(0))
     if has_tolerance and _has_one_price(scenario, schedules):
         yield (
-            "tolerance has no effect if a period has only one price, as in a call auction or with a single unit; omit "
-            "tolerance"
+            Caution.idle(
+                "tolerance",
+                "tolerance has no effect if a period has only one price, "
+                "as in a call auction or with a single unit; omit tolerance",
+            )
         )
     widest = schedules.stages[-1]
     # 0 is the usual first level of a sweep, even if prices begin higher
     for name, price in (("floor", limits.floor), ("reserve", limits.reserve)):
         if price and price < widest.low:
-            yield f"{name} has no effect below the lowest price of the valuation; raise or omit it"
+            yield Caution.idle(
+                name, f"{name} has no effect below the lowest price of the valuation; raise or omit it"
+            )
     if limits.ceiling is not None and limits.ceiling > widest.high:
-        yield "ceiling has no effect above the highest price of the valuation; lower or omit it"
+        yield Caution.idle(
+            "ceiling", "ceiling has no effect above the highest price of the valuation; lower or omit it"
+        )
     if is_mixed and not isinstance(scenario.trader, PerParty):
         yield from _strategies(scenario, schedules)
 
@@ -92,15 +110,21 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
         yield "a share of mix has no effect, because it is rounded to no trader; raise it, or add traders"
     if scenario.sellers is not None and scenario.sellers not in sellers:
         yield (
-            "sellers has no effect, because mix or traders gives all sellers other strategies; omit sellers, use "
-            "mix_side=buyers, or name fewer traders"
+            Caution.idle(
+                "sellers",
+                "sellers has no effect, because mix or traders gives all sellers other strategies; omit sellers, use "
+                "mix_side=buyers, or name fewer traders",
+            )
         )
     if scenario.trader == traders.choose(scenario.default_of("trader")):
         return
     if scenario.trader not in (buyers + sellers if scenario.sellers is None else buyers):
         yield (
-            "trader has no effect, because mix or traders gives all its traders other strategies; omit trader, lower "
-            "the shares, or name fewer traders"
+            Caution.idle(
+                "trader",
+                "trader has no effect, because mix or traders gives all its traders other strategies; "
+                "omit trader, lower the shares, or name fewer traders",
+            )
         )
     elif scenario.mix_side == "both" and scenario.sellers is None:
         for side, other, count, strategies, name in (
@@ -109,8 +133,11 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
         ):
             if count == 1 and name not in own and scenario.trader not in strategies:
                 yield (
-                    f"mix replaces the strategy of the only {side}, so trader has no effect on it; use "
-                    f"mix_side={other}, or give the {side} its strategy in traders"
+                    Caution.idle(
+                        "mix",
+                        f"mix replaces the strategy of the only {side}, so trader has no effect on it; use "
+                        f"mix_side={other}, or give the {side} its strategy in traders",
+                    )
                 )
 
 

@@ -10,6 +10,7 @@ from pydantic import BeforeValidator, PrivateAttr, model_validator
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
+from ...core.notes import Note
 from ..deals.base import DealingScenario
 from ..messages.channels import Channel, channels
 from ..messages.delay_cautions import (
@@ -167,7 +168,10 @@ class SocietyScenario(DealingScenario):
         notes = [*super().list_notes_on_inputs(others)]
         if self._is_weighted:
             notes.append(
-                "weights: meetings and imitate ignore them; your code can read given_network.adjacency"
+                Note(
+                    "weights: meetings and imitate ignore them; your code can read given_network.adjacency",
+                    is_general=True,
+                )
             )
         return notes
 

@@ -25,6 +25,7 @@ from ...agents.messages.machine import Decide, Send
 from ...agents.messages.protocols import Problem
 from ...agents.messages.protocols.ben_or import BenOr
 from ...agents.messages.protocols.minimum import Minimum
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
@@ -58,7 +59,7 @@ def idle_traitors(scenario: MessageScenario) -> Iterator[str]:
         if not reason and is_known and is_alone:
             reason = _not_alone(single, scenario)
         if reason:
-            yield f"conduct={single} has no effect, because {reason}"
+            yield Caution.idle("conduct", f"conduct={single} has no effect, because {reason}")
 
 
 def idle_clients(scenario: MessageScenario) -> Iterator[str]:
@@ -69,8 +70,11 @@ def idle_clients(scenario: MessageScenario) -> Iterator[str]:
         yield from misread("client_conduct", single, scenario)
         if type(single) in _TWINS and single is scenario.client_conduct:
             yield (
-                f"client_conduct={single} has no effect, because both copies of a client send the same commands; use "
-                "client_conduct=forging"
+                Caution.idle(
+                    "client_conduct",
+                    f"client_conduct={single} has no effect, "
+                    "because both copies of a client send the same commands; use client_conduct=forging",
+                )
             )
 
 
@@ -78,8 +82,11 @@ def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator
     """Yield a sentence if a parameter of a conduct names a lie that no message can contain."""
     if (type(conduct) is Equivocating or type(conduct) is Random) and conduct.reach:
         yield (
-            f"{field}={conduct}: reach has no effect, because a lie in a message is 0, 1 or the input of a party; "
-            "remove reach"
+            Caution.idle(
+                field,
+                f"{field}={conduct}: reach has no effect, because a lie in a message is 0, 1 or the input of a party; "
+                "remove reach",
+            )
         )
     if type(conduct) is Stubborn and isinstance(conduct.value, float) and conduct.value not in (0, 1):
         value, inputs = conduct.value, list[float]()
@@ -89,8 +96,11 @@ def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator
         if value not in inputs:
             nearest = min(sorted({0, 1, *inputs}), key=lambda candidate: abs(candidate - value))
             yield (
-                f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
-                f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value"
+                Caution.idle(
+                    field,
+                    f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
+                    f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value",
+                )
             )
 
 

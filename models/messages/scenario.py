@@ -10,6 +10,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
+from ...core.notes import Note
 from ..agreement import AnyScenario
 from ..limits import CONNECTIONS, MESSAGES, RELAYED, Sizes
 from ..networks.built import build, count_nodes_and_edges
@@ -182,13 +183,19 @@ class MessageScenario(PartyScenario):
         notes = super().list_notes_on_inputs(others)
         if self.has_implied_relay:
             notes.append(
-                "the protocol assumes a complete network, so parties relay messages where links are missing "
-                "(relay=True)"
+                Note(
+                    "the protocol assumes a complete network, so parties relay messages where links are missing "
+                    "(relay=True)",
+                    is_general=True,
+                )
             )
             if may_lie(self):
                 notes.append(
-                    "this protocol has no signatures, so its relay needs 2f + 1 disjoint routes to tolerate "
-                    "f traitors, even if they only crash"
+                    Note(
+                        "this protocol has no signatures, so its relay needs 2f + 1 disjoint routes to tolerate "
+                        "f traitors, even if they only crash",
+                        is_general=True,
+                    )
                 )
         return notes
 

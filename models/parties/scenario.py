@@ -15,6 +15,7 @@ from ...agents.conducts.named import Named
 from ...core.by_party import FromAttribute, GivenNumbers, PerParty, walk_named_parts
 from ...core.errors import InputError, quote_value
 from ...core.nodes import WithNodes, find_parts_with_nodes, resolve_node_names
+from ...core.notes import Note
 from ...core.parameters import Parameters, has_own_code
 from ..limits import PLACED, Sizes
 from ..networks.attributes import entries_of
@@ -372,11 +373,17 @@ class PartyScenario(Scenario):
             for name, values in lists.items():
                 pairs = [f"{label} gets {value:g}" for label, value in zip(labels[:6], values, strict=False)]
                 notes.append(
-                    f"{name} follows the order of the nodes: {listed(pairs, 5)}; you can give it by name"
+                    Note(
+                        f"{name} follows the order of the nodes: {listed(pairs, 5)}; you can give it by name",
+                        subject=name,
+                    )
                 )
             if named := [f"{node} is {labels[int(node)]}" for node in ids if _is_id(node, labels)]:
                 notes.append(
-                    f"placement counts the nodes from 0: {listed(named, 5)}; you can give names instead"
+                    Note(
+                        f"placement counts the nodes from 0: {listed(named, 5)}; you can give names instead",
+                        subject="placement",
+                    )
                 )
         if self.table is not None:
             joined = self._joined()
@@ -384,9 +391,12 @@ class PartyScenario(Scenario):
             if unused := self._unread([*joined.columns], others):
                 noun = "columns" if len(unused) > 1 else "column"
                 notes.append(
-                    f"{self.table.roster.name}: no parameter reads the "
-                    f"{noun} {listed(unused)}; a parameter reads a column with "
-                    "attribute(name=COLUMN)"
+                    Note(
+                        f"{self.table.roster.name}: no parameter reads the "
+                        f"{noun} {listed(unused)}; a parameter reads a column with "
+                        "attribute(name=COLUMN)",
+                        subject=self.table.roster.name,
+                    )
                 )
         return notes
 

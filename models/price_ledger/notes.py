@@ -7,6 +7,9 @@ from ...agents.conducts import Conduct
 from ...agents.conducts.misreport import Misreport
 from ...agents.mechanisms import Mechanism
 from ...agents.party.parts import Agents
+from ...core.cautions import Caution, CautionKind
+from ...core.notes import Note
+from ...core.parameters import has_own_code
 from ..dissemination.lies import USUAL_LIE
 from ..dissemination.rest import has_no_plan_for_later_rounds
 from ..messages.channels import Row
@@ -27,10 +30,15 @@ def generate_scenario_notes(
     is_comparison = len({type(mechanism) for mechanism in mechanisms_of_sweep}) > 1
     is_lossy = not Row.of(scenario.channel).reliable()
     if is_comparison and is_lossy and "resends" not in scenario.model_fields_set:
-        yield (
+        sentence = (
             "resends: the built-in mechanisms send votes, proofs and announcements only once, so lost messages "
             "favour any mechanism that repeats itself; for a fair comparison, also try resends=10"
         )
+        may_repeat = any(mechanism.converges or has_own_code(mechanism) for mechanism in mechanisms_of_sweep)
+        if may_repeat:
+            yield Caution(sentence, CautionKind.UNFAIR_COMPARISON, subject="resends")
+        else:
+            yield Note(sentence, is_general=True)
 
     nodes, _ = count_nodes_and_edges(scenario.network)
     is_waiting_slow = nodes * min(scenario.patience, scenario.max_steps) > _MAX_IDLE_STEPS_WITHOUT_NOTE
@@ -38,14 +46,21 @@ def generate_scenario_notes(
     for part in parts:  # a sweep may begin without traitors
         if type(part) is Misreport and "factor" not in part.model_fields_set:
             yield (
-                "misreport: without a factor, it adds 10 % to the price, whereas the default conduct and forging "
-                f"add 50 %; for lies of the same size, use {USUAL_LIE}"
+                Note(
+                    "misreport: without a factor, it adds 10 % to the price, whereas the default conduct and forging "
+                    f"add 50 %; for lies of the same size, use {USUAL_LIE}",
+                    is_general=True,
+                )
             )
         classes = part.classes if isinstance(part, Agents) else [type(part)]
         for kind in classes:
             if is_waiting_slow and kind.settles is None and not has_no_plan_for_later_rounds(part):
                 yield (
-                    f"{kind.__name__}: a stalled run waits for patience={scenario.patience} uneventful rounds, "
-                    "which is slow at this size; if the class never acts after a wait or by chance, give it "
-                    "the attribute settles = True, and otherwise settles = False"
+                    Note(
+                        f"{kind.__name__}: a stalled run waits for patience={scenario.patience} uneventful rounds, "
+                        "which is slow at this size; if the class never acts after a wait or by chance, give it "
+                        "the attribute settles = True, and otherwise settles = False",
+                        subject=kind.__name__,
+                        is_general=True,
+                    )
                 )

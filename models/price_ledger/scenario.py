@@ -12,6 +12,7 @@ from ...agents.conducts._several import Several
 from ...agents.conducts.misreport import Misreport
 from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.parts import Agents
+from ...core.cautions import Caution
 from ...core.compiled import is_enabled
 from ...core.errors import InputError, UnknownNameError
 from ...core.loop_cache import Loops
@@ -366,15 +367,21 @@ class PriceLedgerScenario(PartyScenario):
         sentences = super().idle_settings()
         if self.traitors and self.conduct == Misreport(factor=1):
             sentences.append(
-                f"conduct={self.conduct} has no effect, because it tells the true price; use {USUAL_LIE}"
+                Caution.idle(
+                    "conduct",
+                    f"conduct={self.conduct} has no effect, because it tells the true price; use {USUAL_LIE}",
+                )
             )
 
         quotes = any(single.quotes for single in list_price_changing_conducts(self.conduct))
         uses_guesses = self.mechanism.converges or has_own_code(self) or (self.traitors and quotes)
         if "guess_error" in list_changed_parameters(self) and not uses_guesses:
             sentences.append(
-                f"guess_error has no effect, because servers do not guess with mechanism={self.mechanism}; remove it, "
-                "or use mechanism=averaging"
+                Caution.idle(
+                    "guess_error",
+                    f"guess_error has no effect, because servers do not guess with mechanism={self.mechanism}; "
+                    "remove it, or use mechanism=averaging",
+                )
             )
 
         may_wait = any(map(has_own_code, self._server_parts)) or (
@@ -382,8 +389,11 @@ class PriceLedgerScenario(PartyScenario):
         )
         if "patience" in list_changed_parameters(self) and not may_wait:
             sentences.append(
-                f"patience has no effect, because accord knows when a run with mechanism={self.mechanism} is over; "
-                "remove it"
+                Caution.idle(
+                    "patience",
+                    f"patience has no effect, because accord knows when a run with mechanism={self.mechanism} is over; "
+                    "remove it",
+                )
             )
         return sentences
 

@@ -12,6 +12,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.base import Faults
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.opinions.rules import Rule, rules
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.user_line import warn_at_user_line
 from ..deals.base import DealingScenario
@@ -156,8 +157,11 @@ class SettlementScenario(DealingScenario, FittedScenario):
             )
         if self.weights != schemes.choose("metropolis"):
             warn_at_user_line(
-                f"weights={self.weights} has no effect: traders hear the prices of all others, which have the same "
-                "weight; remove this parameter",
+                Caution.idle(
+                    "weights",
+                    f"weights={self.weights} has no effect: traders hear the prices of all others, which have the same "
+                    "weight; remove this parameter",
+                ),
                 FutureWarning,
             )
         if self.valuation.redraws:
@@ -213,8 +217,11 @@ class SettlementScenario(DealingScenario, FittedScenario):
             ]
         elif conduct.adaptive or conduct.faults is not Faults.BYZANTINE:
             sentences.append(
-                f"server_conduct={conduct} has no effect, because servers without a quorum never fail, and are "
-                "never corrupted during the run; use server_conduct=forging, or quorum=true"
+                Caution.idle(
+                    "server_conduct",
+                    f"server_conduct={conduct} has no effect, because servers without a quorum never fail, and are "
+                    "never corrupted during the run; use server_conduct=forging, or quorum=true",
+                )
             )
         return sentences
 

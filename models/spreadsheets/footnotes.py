@@ -3,6 +3,7 @@
 import re
 from typing import Final
 
+from ...core.cautions import Caution, CautionKind
 from .header import Rows, format_row
 
 __all__ = ["LAST_ROWS", "footnotes"]
@@ -33,7 +34,9 @@ def footnotes(rows: Rows) -> tuple[int, tuple[str, ...]]:
         form = _MARKED if filled[start - 1] or _MARKED.match(" ".join(below[0])) else _SENTENCE
         if form.match(" ".join(below[0])) and not any(form.match(row[0]) for row in above[1:]):
             end = max(place for place in range(start) if filled[place]) + 1
-            return len(rows) - end, (f"footnote left out: {format_row(below[0])}",)
+            return len(rows) - end, (
+                Caution(f"footnote left out: {format_row(below[0])}", CautionKind.OMITTED_DATA),
+            )
     last = max((place for place, row in enumerate(filled) if row), default=0)
     is_apart = last > 2 and not filled[last - 1] and len(filled[last]) < len(filled[last - 2])
     return 0, (

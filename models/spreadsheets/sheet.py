@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any, Final, NoReturn
 
 import numpy as np
 
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from .. import files
 from .choice import choose
@@ -184,16 +185,23 @@ class Sheet:
         if not any(sheet.rows[0]):  # rows of empty cells above the table
             sheet = replace(sheet._without(1, starts[0] - 1, ""), notes=sheet.notes)
         if titles := place_of_header(rows, known):
-            sheet = sheet._without(1, starts[titles] - 1, f"title left out: {format_row(rows[0])}")
+            sheet = sheet._without(
+                1,
+                starts[titles] - 1,
+                Caution(f"title left out: {format_row(rows[0])}", CautionKind.OMITTED_DATA),
+            )
 
         count = further_headers(rows[titles + 1 :]) if has_header or known(rows[titles]) else 0
         type_rows = count_type_rows(rows[titles + 1 :])
         if type_rows > count:
-            note = f"{TYPES_LEFT_OUT}: {format_row(rows[titles + 1])}"
+            note = Caution(f"{TYPES_LEFT_OUT}: {format_row(rows[titles + 1])}", CautionKind.OMITTED_DATA)
             sheet = sheet._without(lines[titles] + 1, starts[titles + type_rows + 1] - 1, note)
         elif count:
             row_noun = "rows" if count > 1 else "row"
-            note = f"{count} further header {row_noun} left out: {format_row(rows[titles + 1])}"
+            note = Caution(
+                f"{count} further header {row_noun} left out: {format_row(rows[titles + 1])}",
+                CautionKind.OMITTED_DATA,
+            )
             sheet = sheet._without(lines[titles] + 1, lines[titles + count], note)
         # a total must be compared with the right numbers, and a mean can be the only number with a comma in its column
         sheet = sheet._without_thousands(known, has_header)._without_totals(

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, Self
 
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value, shorten_text
 from ...core.fields import index_names
 from .choice import choose
@@ -154,7 +155,9 @@ class Spreadsheet:
         start = max(further_headers(rows[:_SAMPLE]), count_type_rows(rows[:_SAMPLE]))
         count, note = totals(rows[start:])
         row_noun = "rows" if start > 1 else "row"
-        header = f"{start} further header {row_noun} left out" if start else ""
+        header = (
+            Caution(f"{start} further header {row_noun} left out", CautionKind.OMITTED_DATA) if start else ""
+        )
         places = range(start, len(rows) - count)
         rows, notes = rows[start : places.stop], (*filter(None, (header, note, *told)),)
         return cls(Path(name), 0, names, [*places], rows, notes, labels=[*frame.index]).named(known)

@@ -9,6 +9,7 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
+from ...core.cautions import Caution, CautionKind
 from .decimals import is_amount, with_points
 from .header import Rows, format_row
 
@@ -56,7 +57,10 @@ def totals(rows: Rows, *, sums_alone: bool = True) -> tuple[int, str]:
             if (_is_named(row, _SUMS) and any(fits)) or (is_unnamed and not row[0] and fits and all(fits)):
                 return (
                     count,
-                    f"{'total' if count == 1 else f'{count} totals'} at the end left out: {format_row(rows[end])}",
+                    Caution(
+                        f"{'total' if count == 1 else f'{count} totals'} at the end left out: {format_row(rows[end])}",
+                        CautionKind.OMITTED_DATA,
+                    ),
                 )
     doubtful = [row for row in rows[-MOST_TOTALS:] if _is_named(row, _SUMS) and any(map(is_amount, row))]
     fits = [_fits(column[:-1], column[-1], means=False) for column in columns if column[-1]]

@@ -9,7 +9,7 @@ import pandas as pd
 from scipy.special import chdtrc, stdtr
 
 from ..ranges import Range
-from ..tally import has_gaps, remark_on
+from ..tally import describe_tally, has_gaps
 from .settings import Setting
 from .surface import Floats
 from .waves import Condition, Explored
@@ -146,9 +146,9 @@ def _gaps(found: Explored) -> Iterator[str]:
     for name in found.waves[0].tallies:
         tally = sum((wave.tallies[name] for wave in found.waves), Counter[str]())
         if has_gaps(tally):
-            names.setdefault(remark_on(tally), []).append(name)
-    for remark, each in names.items():
-        yield f"Some runs have no clear result for {', '.join(each)}. {remark}"
+            names.setdefault(describe_tally(tally), []).append(name)
+    for caution, each in names.items():
+        yield f"Some runs have no clear result for {', '.join(each)}. {caution}"
 
 
 def _name_statistic(row: Mapping[str, Any]) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from itertools import compress
 
+from ....core.cautions import Caution, CautionKind
 from ....models.spreadsheets.decimals import is_missing, number_in
 from .acceptance import has_answers, read_acceptances, read_truth
 from .exports import GROUP, PERIOD, WIDE, Export, Sources
@@ -111,7 +112,10 @@ def clear_rejected_offers(table: Export, chosen: Sources, column: str) -> Export
     notes = [*table.notes]
     if rows != table.rows:
         notes.append(
-            f"{', '.join(sorted(terms))} left out for {KINDS['rejected']} (keep=rejected keeps them)"
+            Caution(
+                f"{', '.join(sorted(terms))} left out for {KINDS['rejected']} (keep=rejected keeps them)",
+                CautionKind.OMITTED_DATA,
+            )
         )
     return replace(table, rows=rows, notes=tuple(notes), tested=(*table.tested, column))
 

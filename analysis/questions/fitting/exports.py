@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Self
 
+from ....core.cautions import Caution, CautionKind
 from ....core.errors import InputError, UnknownNameError
 from ....core.shell import format_shell_command
 from ....models import files
@@ -78,7 +79,11 @@ class Export(Spreadsheet):
     def without(self, rows: Collection[int], what: str) -> Self:
         """Return the table without some rows, and with a note on them."""
         kept = [row for row in range(len(self.rows)) if row not in rows]
-        notes = (*self.notes, f"{plural(len(rows), 'row')} left out: {what}") if rows else self.notes
+        notes = (
+            (*self.notes, Caution(f"{plural(len(rows), 'row')} left out: {what}", CautionKind.OMITTED_DATA))
+            if rows
+            else self.notes
+        )
         return replace(
             self, lines=[self.lines[at] for at in kept], rows=[self.rows[at] for at in kept], notes=notes
         )

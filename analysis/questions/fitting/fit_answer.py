@@ -97,8 +97,8 @@ class Fit:
 
     @property
     def answer(self) -> str:
-        """The result in words: the `comparison`, the `conclusion` and the `caveats`."""
-        return " ".join([self.comparison, self.conclusion, *self.caveats]).lstrip()
+        """The result in words: the `comparison`, the `conclusion` and the `notes`."""
+        return " ".join([self.comparison, self.conclusion, *self.notes]).lstrip()
 
     @property
     def comparison(self) -> str:
@@ -110,8 +110,8 @@ class Fit:
         place = int(self.settings["probability"].argmax())
         best, defeat = self.settings.iloc[place], (self, *self.rivals)[place]._defeat
         percent = "more than 99" if best["probability"] > 0.99 else f"{100 * best['probability']:.0f}"
-        doubt = (defeat and f", but it {defeat}") if best["fits"] else ", but it does not fit"
-        return f"The most probable of the {len(self.settings)} settings is {best['setting']} ({percent} %){doubt}."
+        qualifier = (defeat and f", but it {defeat}") if best["fits"] else ", but it does not fit"
+        return f"The most probable of the {len(self.settings)} settings is {best['setting']} ({percent} %){qualifier}."
 
     @property
     def conclusion(self) -> str:
@@ -142,12 +142,14 @@ class Fit:
         return f"predicts the answers worse than one constant for everybody (errors {model:.3g} and {constant:.3g})"
 
     @property
-    def caveats(self) -> list[str]:
+    def notes(self) -> list[str]:
         """Sentences about the error of measurement, and whether the model beats the first wave of a panel."""
         sentences = []
         if self.fits and self.error:
-            doubt = ", an estimate that can hide a misfit" if self.is_estimated else ""
-            sentences.append(f"The error of measurement has the standard deviation {self.error:.2g}{doubt}.")
+            qualifier = ", an estimate that can hide a misfit" if self.is_estimated else ""
+            sentences.append(
+                f"The error of measurement has the standard deviation {self.error:.2g}{qualifier}."
+            )
         if (persons := self.persons) is not None and persons["first"].notna().any():
             model, rival = (float(f"{error:.3g}") for error in errors_of(persons))
             verdict = "beats" if model < rival else "does not beat"

@@ -17,6 +17,7 @@ from typing import Any
 
 import pandas as pd
 
+from ....core.cautions import Caution, CautionKind
 from ....core.errors import InputError, UnknownNameError, quote_value, shorten_text
 from ....experiments.designs.levels import level_to_label
 from ....experiments.designs.tables import parts_of_table
@@ -76,7 +77,7 @@ def read_export(
     if unknown_kinds:
         raise UnknownNameError("kind of rows to keep", min(unknown_kinds), KINDS)
     parts = list(data) if isinstance(data, list | tuple) and data else [data]
-    tables, notes = list[Export](), []
+    tables, notes = list[Export](), list[str]()
     for number, source in enumerate(parts, 1):
         try:
             tables.append(_table(source, known, None if sheet is None else str(sheet), where))
@@ -84,9 +85,18 @@ def read_export(
             if number == len(parts) and not tables:
                 raise
             name = "DataFrame" if isinstance(source, pd.DataFrame) else Path(source).name
-            notes.append(f"file {number} ({name}) left out: where excludes all its rows")
+            notes.append(
+                Caution(
+                    f"file {number} ({name}) left out: where excludes all its rows", CautionKind.OMITTED_DATA
+                )
+            )
     if len(distinct := [*{repr((part.columns, part.rows)): part for part in tables}.values()]) < len(tables):
-        notes.append(f"{plural(len(tables) - len(distinct), 'file')} left out: the same rows as another")
+        notes.append(
+            Caution(
+                f"{plural(len(tables) - len(distinct), 'file')} left out: the same rows as another",
+                CautionKind.OMITTED_DATA,
+            )
+        )
         tables = distinct
     table = _stack_tables(tables) if len(tables) > 1 else tables[0]
     chosen = _choose_columns(table, columns, known)
@@ -98,7 +108,12 @@ def read_export(
             if name in needed or marker(table, name, ignore):
                 chosen[name] = [column]
             elif table.rows:
-                notes.append(f"the column {column} is left out, because it has no usable entries")
+                notes.append(
+                    Caution(
+                        f"the column {column} is left out, because it has no usable entries",
+                        CautionKind.OMITTED_DATA,
+                    )
+                )
     for part in tables:
         absent = [column for source in chosen.values() for column in source if not part.find(column)]
         if absent:
@@ -198,7 +213,11 @@ def _stack_tables(tables: list[Export]) -> Export:
         earlier = {column.lower() for column in columns}
         columns += [column for column in table.columns if column.lower() not in earlier]
     rows, origins, seen = list[list[str]](), list[tuple[str, str]](), dict[str, str]()
-    notes = [f"{name}: {note}" for name, table in zip(names, tables, strict=True) for note in table.notes]
+    notes = [
+        note.reword(f"{name}: {note}") if isinstance(note, Caution) else f"{name}: {note}"
+        for name, table in zip(names, tables, strict=True)
+        for note in table.notes
+    ]
     for name, table in zip(names, tables, strict=True):
         code = table.find("session.code")  # oTree's codes are unique, but other names can recur by chance
         column = code or table.find("session")

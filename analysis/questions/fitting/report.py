@@ -1,7 +1,6 @@
 """The report of a fit: the answer in words, its warnings, the tables and figures, and a run to replay."""
 
 import os
-import re
 from pathlib import Path
 
 import pandas as pd
@@ -55,8 +54,11 @@ def write_fit(found: Fit) -> tuple[Report, str]:
     lines += table_lines(settings, _SETTINGS, folder, "settings", shown=MOST_ROWS if found.rivals else 0)
     for place, fitted in enumerate(fits):
         lines += [f"## The setting {code(fitted.setting)}" if found.rivals else "## The fit", ""]
-        lines += [] if place == winner else [escaped(" ".join([fitted.conclusion, *fitted.caveats])), ""]
-        lines += [line for warning in fitted.warnings for line in (f"**Warning.** {escaped(warning)}", "")]
+        if place != winner:  # the first screen has those of the winner
+            lines += [escaped(" ".join([fitted.conclusion, *fitted.notes])), ""]
+            lines += [
+                line for warning in fitted.warnings for line in (f"**Warning.** {escaped(warning)}", "")
+            ]
         for figure, table, caption, name in parts[place]:
             lines += [] if figure is drawn else figure
             lines += table_lines(table, caption, folder, name, shown=MOST_ROWS if table is main else 0)
@@ -88,18 +90,12 @@ def write_fit(found: Fit) -> tuple[Report, str]:
 
 
 def _first_screen(found: Fit, chosen: Fit, figure: list[str], table: pd.DataFrame, title: str) -> FirstScreen:
-    """Return the beginning of the report, about the `chosen` setting. A warning keeps its diagnosis and numbers."""
+    """Return the beginning of the report, about the `chosen` setting."""
     model, data = code(found.model), code(found.observed.source)
     asked = f"Which values of {model}" if len(found.table) else f"Does {model}"
     question = f"Which setting of {model} fits {data} best?" if found.rivals else f"{asked} reproduce {data}?"
-    warnings = [
-        sentence
-        for warning in chosen.warnings
-        for place, sentence in enumerate(re.split(r"(?<=\.) (?=[A-Z])", warning))
-        if not place or re.search(r"\d", sentence)
-    ]
     answer = f"{found.comparison} {chosen.conclusion}".lstrip()
-    return FirstScreen(question, [answer], figure, table, title, [*warnings, *chosen.caveats])
+    return FirstScreen(question, [answer], figure, table, title, [*chosen.warnings, *chosen.notes])
 
 
 def _parts(found: Fit, folder: Path, suffix: str) -> list[tuple[list[str], pd.DataFrame, str, str]]:

@@ -29,7 +29,7 @@ from ....experiments.user_code.origins import list_edited_user_code_names
 from ....experiments.user_code.stored_files import line_end_variants
 from ....models.agreement import AgreementModel
 from ..repeated_sweeps import round_seed
-from ..tally import has_gaps, remark_on
+from ..tally import describe_tally, has_gaps
 from .likelihood import Likelihood
 from .measurement import Measurement, add_error
 from .panel_likelihood import PanelLikelihood
@@ -227,10 +227,10 @@ class Waves:
                 reason = f"{len(errors)} runs failed ({errors[0]})" if errors else "the model leaves it empty"
                 name = self.names[int(empty_places[0])]
                 tally = waves[0].tallies.get(name, Counter())
-                remark = f". {remark_on(tally)}" if has_gaps(tally) else ""
+                caution = f". {describe_tally(tally)}" if has_gaps(tally) else ""
                 raise InputError(
                     f"no run with {setting.name} has {name}, because {reason}; choose other parameters, or ignore this "
-                    f"column{remark}"
+                    f"column{caution}"
                 )
             known = condition.known
             likelihoods.append(Likelihood(places, values[..., known], condition.groups[:, known]))

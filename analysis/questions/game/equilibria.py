@@ -41,7 +41,7 @@ class Equilibria:
         The strategies of each role, including the added ones.
     converged : float
         The share of random starts from which the replicator dynamics reached an equilibrium.
-    caveats : tuple of str
+    cautions : tuple of str
         The sentences about the limits of this answer.
     sweeps : dict
         The `Result` of each sweep, by the name of its folder. The names for the payoff table begin with "table".
@@ -52,7 +52,7 @@ class Equilibria:
     replies: pd.DataFrame
     menu: Mapping[str, list[str]]
     converged: float
-    caveats: tuple[str, ...]
+    cautions: tuple[str, ...]
     sweeps: Mapping[str, Result]
 
     def __str__(self) -> str:
@@ -60,7 +60,7 @@ class Equilibria:
 
     @property
     def answer(self) -> str:
-        """The menu, a paragraph for each equilibrium, and the caveats."""
+        """The menu, a paragraph for each equilibrium, and the cautions."""
         lines = [f"Menu of the {role}: {', '.join(choices)}." for role, choices in self.menu.items()]
         for place, rows in self.equilibria.groupby("equilibrium"):
             whole, payoffs = rows.iloc[0], rows.drop_duplicates("role")
@@ -82,7 +82,7 @@ class Equilibria:
             lines.append("± marks a standard error.")
         if self.equilibria.empty:
             lines.append("No equilibrium was found.")
-        return "\n".join([*lines, *self.caveats])
+        return "\n".join([*lines, *self.cautions])
 
     def plot(self) -> "Figure":
         """Draw the shares of the strategies in each equilibrium, beside its welfare and its regret."""

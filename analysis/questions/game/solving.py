@@ -101,7 +101,7 @@ class Solving:
             replies=pd.DataFrame(self._replies, columns=_REPLIES),
             menu={role: [choice.name for choice in choices] for role, choices in self._menu.items()},
             converged=converged,
-            caveats=(*self._on_replies(mixtures, unsearched), *self._on_runs(game, converged, is_fixed)),
+            cautions=(*self._on_replies(mixtures, unsearched), *self._on_runs(game, converged, is_fixed)),
             sweeps=self._search.players.sweeps,
         )
 

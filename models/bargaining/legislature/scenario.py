@@ -10,6 +10,7 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError, quote_value
+from ....core.notes import Note
 from ...limits import CONTINUATIONS, Sizes
 from ...networks.built import Same, build_undirected_network, count_nodes_and_edges
 from ...networks.network import Network
@@ -139,7 +140,10 @@ class LegislatureScenario(PartyScenario):
     def list_notes_on_inputs(self, others: Sequence[Scenario] = ()) -> list[str]:
         """Return the notes of all scenarios with parties, and the unit of votes if weights have decimals."""
         scale = scale_of([*self.weights.by_name.values()])
-        note = f"weights have decimals: the results count {scale:,} votes for the weight 1"
+        note = Note(
+            f"weights have decimals: the results count {scale:,} votes for the weight 1",
+            subject="unit of weights",
+        )
         return [*super().list_notes_on_inputs(others), *([note] if scale > 1 else [])]
 
     @property

@@ -18,6 +18,7 @@ from ....agents.conducts._crashes import is_always_silent
 from ....agents.conducts.crash import Crash
 from ....agents.conducts.inventing import Inventing
 from ....agents.conducts.silent import Silent
+from ....core.cautions import Caution
 from ....core.errors import InputError
 from ...deals.deal import Ending
 from ..liars import Lying
@@ -72,7 +73,7 @@ class DeferredAcceptance(Stepwise):
             idle.append("a crash after the start")
 
         reason = f"procedure={self} makes all offers in one step; omit it, or use alternating-offers"
-        return [f"{setting} has no effect, because {reason}" for setting in idle]
+        return [Caution.idle(setting, f"{setting} has no effect, because {reason}") for setting in idle]
 
     def play(self, table: Table) -> None:
         """Close a session that has no rivals."""

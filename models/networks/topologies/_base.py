@@ -10,6 +10,7 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
+from ....core.notes import Note
 from ....core.parameters import Parameters
 from ..built import build
 from ..network import Network
@@ -158,7 +159,10 @@ class Topology(Parameters, ABC):
         if not self.is_random and ("path" in fields or "network" in fields):
             built: Network = build(self, np.random.default_rng(0), changing=True)
             uses = describe_use(built) if describe_use else []
-            return [", ".join([f"notes on {built.summary}", *uses])] if built.notes or uses else []
+            if not (built.notes or uses):
+                return []
+            text = ", ".join([f"notes on {built.summary}", *uses])
+            return [Note(text, input_summary=built.summary, extends_summary=bool(uses))]
         parts = (part for value in fields.values() for part in (value if type(value) is tuple else [value]))
         return [
             note
