@@ -5,9 +5,7 @@ Large packages are imported only when a command needs them. Help and tab complet
 
 import logging
 import sys
-import warnings
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from itertools import chain
 from traceback import format_exception
 from typing import Annotated, Any
@@ -15,6 +13,7 @@ from typing import Annotated, Any
 import typer
 from accord import __version__
 from accord.commands.attack import attack, incentives
+from accord.commands.caution_lines import show_warnings_briefly, take_unseen_cautions
 from accord.commands.exploring import check, explore
 from accord.commands.fit import fit
 from accord.commands.folders import bundle, compare, merge, verify
@@ -27,8 +26,9 @@ from accord.commands.sensitivity import sensitivity
 from accord.commands.sweeps import resume, run, sweep
 from accord.commands.threshold import threshold
 from accord.commands.watching import watch
+from accord.core.cautions import Caution
 from accord.core.error_places import place_in
-from accord.core.errors import InputError, SettingWarning
+from accord.core.errors import InputError
 from accord.core.printing import escape_unknown_letters
 from typer.core import TyperGroup
 
@@ -116,27 +116,14 @@ class _Log(logging.Handler):
     """Shows what a command has read, in one line for each file, and notes on the model."""
 
     def emit(self, record: logging.LogRecord) -> None:
+        if hasattr(record, "caution"):  # the command shows it below the results
+            return
         label = "note" if record.levelno > logging.INFO else "read"
-        if not hasattr(record, "python_only"):
-            typer.echo(f"{label:<8} {record.getMessage()}", err=getattr(record, "stderr", False))
-
-
-@contextmanager
-def _short_warnings() -> Iterator[None]:
-    """Show each warning about a setting in one line, without the place in the source code."""
-    usual = warnings.showwarning
-
-    def show(message: Warning | str, category: type[Warning], *where: Any) -> None:
-        if issubclass(category, SettingWarning):
-            typer.echo(f"warning  {message}", err=True)
-        else:
-            usual(message, category, *where)
-
-    warnings.showwarning = show  # type: ignore[assignment]  # it forwards all arguments
-    try:
-        yield
-    finally:
-        warnings.showwarning = usual
+        if isinstance(record.msg, Caution):
+            label = "caution"
+            if not take_unseen_cautions([record.msg]):
+                return
+        typer.echo(f"{label:<8} {record.getMessage()}", err=getattr(record, "stderr", False))
 
 
 def main(arguments: list[str] | None = None) -> None:
@@ -150,7 +137,7 @@ def main(arguments: list[str] | None = None) -> None:
     log.handlers = [_Log()]
     log.setLevel(logging.INFO)
     try:
-        with _short_warnings():
+        with show_warnings_briefly():
             _commands(args=arguments, prog_name="accord")
     except SystemExit as end:
         if end.code == 130:  # typer converts a KeyboardInterrupt to this code

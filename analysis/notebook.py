@@ -1,12 +1,12 @@
 """Notebooks: what models, results and verdicts show at the end of a cell."""
 
 from base64 import b64encode
+from collections.abc import Iterable
 from html import escape
 from io import BytesIO
 from typing import Any
 
 from ..core.parameters import get_public_name
-from ..experiments.frames.failures import describe_first_error
 from ..experiments.result import Result
 from ..models.agreement import AgreementModel
 from ..models.verdict import Status, Verdict
@@ -15,6 +15,7 @@ from .labels import heading
 from .reports.circumstances import circumstances
 from .reports.short_summary import short_summary
 from .run_plots.picture import picture
+from .runs.cautions import format_caution
 from .runs.deal_results import in_words, tiles, without_lies
 from .runs.outcomes import equal_replicates
 from .sweep_plots.factor_labels import factor_labels
@@ -58,26 +59,28 @@ def of_result(result: Result) -> str:
         for factor, levels in labels.items()
     )
     name = escape(result.manifest["identity"]["model"])
-    table = ""
+    body = _write_paragraphs(map(format_caution, result.cautions)) + _write_traceback(result)
     if "ok" in result.counts:
-        texts, remarks = short_summary(result)
-        lines = [remarks, *(line.replace("`", "") for line in circumstances(result))]
-        table = texts.to_html(index=False, border=0) + "".join(f"<p>{escape(line)}</p>" for line in lines)
-    if result.counts.keys() - {"ok", "missing"}:
-        table = _failure(result) + table
+        texts, notes = short_summary(result)
+        setting = _write_paragraphs(line.replace("`", "") for line in circumstances(result))
+        body = texts.to_html(index=False, border=0) + _write_paragraphs([notes]) + body + setting
+    elif len(result.failed):
+        body = f"<p><b>No run was successful.</b></p>{body}"
+
     size = f"{len(result.design):,} points, {result.replicates:,} replicates ({counts})"
-    remark = equal_replicates(result)
-    size += f". {remark}" if remark else ""
-    return f"<div><p><b>Sweep of {name}</b>: {size}</p><ul>{factors}</ul>{table}</div>"
+    if note := equal_replicates(result):
+        size += f". {note}"
+    return f"<div><p><b>Sweep of {name}</b>: {size}</p><ul>{factors}</ul>{body}</div>"
 
 
-def _failure(result: Result) -> str:
-    """Return the error of the first unsuccessful run, with its traceback."""
-    trace = result.failed["traceback"].fillna("").iloc[0]
-    start = "" if "ok" in result.counts else "<b>No run was successful.</b> "
-    details = trace and f"<details><summary>Traceback</summary><pre>{escape(trace)}</pre></details>"
-    cause = escape(describe_first_error(result.runs))
-    return f"<p>{start}The first unsuccessful run is {cause}</p>{details}"
+def _write_paragraphs(texts: Iterable[str]) -> str:
+    return "".join(f"<p>{escape(text)}</p>" for text in texts)
+
+
+def _write_traceback(result: Result) -> str:
+    """Return the traceback of the first unsuccessful run; empty if there is none."""
+    trace = next(iter(result.failed["traceback"].fillna("")), "")
+    return f"<details><summary>Traceback</summary><pre>{escape(trace)}</pre></details>" if trace else ""
 
 
 def of_verdict(verdict: Verdict) -> str:

@@ -9,6 +9,8 @@ from textwrap import wrap
 from typing import TYPE_CHECKING, Any
 
 import typer
+from accord.commands.caution_lines import take_unseen_cautions
+from accord.core.cautions import Caution, CautionKind
 from accord.core.shell import format_shell_command
 
 if TYPE_CHECKING:
@@ -43,23 +45,16 @@ def write_report(
     against: dict[str, Any] | None = None,
 ) -> None:
     """Write the report of a study, and name its file. The user has `asked` for these measures and figures."""
-    from accord.analysis.labels import heading
-    from accord.analysis.reports.report import BUG, write_report
+    from accord.analysis.reports.report import write_report
 
     report = write_report(result, study, folder, only, workers=workers, columns=columns, against=against)
-    text, is_complete = report.read_text(encoding="utf-8"), True
     show_report(report)
-    for name in asked:
-        missing = re.search(
-            rf"{re.escape(heading(name))}(?:\.\*\*)?\s+\*Not available: (.+)\.\*$", text, re.MULTILINE
-        )
-        if missing:
-            typer.echo(f"accord: {name} is not available: {unescape(missing[1])}", err=True)
-            is_complete = False
-    if BUG in text:
+    refusals = {name: reason for name, reason in report.refusals if name in asked}
+    for name, reason in refusals.items():
+        typer.echo(f"accord: {name} is not available: {reason}", err=True)
+    if report.has_bug:
         typer.echo(f"accord: a bug stopped a figure or measure; {report} shows the error", err=True)
-        is_complete = False
-    if not is_complete:
+    if refusals or report.has_bug:
         raise typer.Exit(1)
 
 
@@ -70,16 +65,17 @@ def show_report(report: "Report") -> None:
     first = report.first_screen
     words = [unescape(re.sub(r"\\(.)|\*\*", r"\1", text)) for text in first.own_words]
     has_table = not first.is_complete and len(first.table)
-    parts = {
-        "question": _wrap_paragraphs([first.question] if "?" in first.question else []),
-        "answer": _wrap_paragraphs([*first.answer, *(line for text in words for line in text.split("\n"))]),
-        "setting": _wrap_paragraphs(first.circumstances),
-        "table": [*_wrap_paragraphs([first.heading]), *plain(first.rows).split("\n")] if has_table else [],
-        "caveats": _wrap_paragraphs([" ".join([*first.caveats, *(first.signs if has_table else ())])]),
-    }
-    for label, lines in parts.items():
-        if lines:
-            _show(label, "\n".join(lines))
+    if "?" in first.question:
+        _show_paragraphs("question", [first.question])
+    _show_paragraphs("answer", [*first.answer, *(line for text in words for line in text.split("\n"))])
+    _show_cautions(first.cautions)
+    _show_paragraphs("setting", first.circumstances)
+
+    notes = [*first.notes]
+    if has_table:
+        _show("table", "\n".join([*_wrap_paragraphs([first.heading]), plain(first.rows)]))
+        notes += first.explain_symbols()
+    _show_paragraphs("note", [" ".join(notes)])
     typer.echo(f"report   {report}")
     typer.echo(f"open     {report.with_suffix('.html')}")
 
@@ -91,13 +87,27 @@ def show_summary(result: "Result") -> None:
 
     if "ok" in result.counts and not result.manifest.get("part"):
         result = result.without_absolute_paths()
-        texts, remarks = short_summary(result)
+        texts, notes = short_summary(result)
         _show(
             "summary",
-            "\n".join([texts.to_string(index=False), *wrap(remarks, _WIDTH, break_on_hyphens=False)]),
+            "\n".join([texts.to_string(index=False), *wrap(notes, _WIDTH, break_on_hyphens=False)]),
         )
-        if lines := circumstances(result):
-            _show("setting", "\n".join(_wrap_paragraphs(lines)))
+        _show_cautions(result.cautions)
+        _show_paragraphs("setting", circumstances(result))
+
+
+def _show_cautions(cautions: Sequence[str]) -> None:
+    """Show the cautions that are new to the user. Failed runs go to standard error, as they cause the exit code 1."""
+    for caution in take_unseen_cautions(cautions):
+        if isinstance(caution, Caution) and caution.kind == CautionKind.FAILED_RUNS:
+            typer.echo(f"accord: {caution}", err=True)
+        else:
+            _show_paragraphs("caution", [caution])
+
+
+def _show_paragraphs(label: str, paragraphs: Sequence[str]) -> None:
+    if lines := _wrap_paragraphs(paragraphs):
+        _show(label, "\n".join(lines))
 
 
 def _wrap_paragraphs(paragraphs: Sequence[str]) -> list[str]:
@@ -116,18 +126,15 @@ def _show(label: str, text: str) -> None:
         )
 
 
-def _show_failures(result: "Result") -> None:
-    """Show which runs failed, and why, on standard error."""
-    if result._earlier_failures:
-        statuses = ",".join(sorted(set(result.failed["status"])))
-        retry = format_shell_command("accord", "resume", result.folder, "--retry", statuses)
-        typer.echo(
-            f"note     an earlier call computed {result._earlier_failures:,} of the unsuccessful runs, and {retry} "
-            "repeats them",
-            err=True,
-        )
-    for line in result._describe_failures(result.runs):
-        typer.echo(f"accord: {line}", err=True)
+def _show_how_to_retry(result: "Result") -> None:
+    """Say on standard error that some failed runs come from an earlier call."""
+    statuses = ",".join(sorted(set(result.failed["status"])))
+    retry = format_shell_command("accord", "resume", result.folder, "--retry", statuses)
+    typer.echo(
+        f"note     an earlier call computed {result._earlier_failures:,} of the unsuccessful runs, and {retry} "
+        "repeats them",
+        err=True,
+    )
 
 
 def _show_how_to_write_csv(folder: Path) -> None:
@@ -139,6 +146,7 @@ def _show_how_to_write_csv(folder: Path) -> None:
 
 def show_result(result: "Result") -> None:
     """Show the folder and the number of runs. The exit code is 1 if some runs were not successful."""
+    _show_cautions(result.cautions)
     typer.echo(f"results  {result.folder}")
     typer.echo("runs     " + ", ".join(f"{number} {status}" for status, number in result.counts.items()))
     if result.folder.suffix.lower() in _TABLE_SUFFIXES:
@@ -158,7 +166,7 @@ def show_result(result: "Result") -> None:
         if old := old_report(result.folder, sum(result.counts.values())):
             typer.echo(f"note     {old}")
         typer.echo(f"next     {format_shell_command('accord', 'plot', result.folder)}")
-    if set(result.counts) - {"ok", "missing"}:
-        _show_failures(result)
+    if result._earlier_failures:
+        _show_how_to_retry(result)
     if set(result.counts) - {"ok"}:
         raise typer.Exit(1)

@@ -132,6 +132,8 @@ MOVED = {
     "analysis.sequence_sheet": "analysis.sequences.sheet",
     "analysis.sequence_text": "analysis.sequences.text",
     "analysis.sequences": "analysis.run_plots.sequences",
+    "experiments.designs.run_warnings": "experiments.designs.run_cautions",
+    "experiments.designs.setting_warnings": "experiments.designs.setting_cautions",
     "analysis.subjects.bias": "analysis.subjects.regulation",
     "analysis.subjects.coordination": "analysis.subjects.two_generals",
     "analysis.subjects.deal_prices": "analysis.subjects.market",

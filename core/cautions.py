@@ -3,11 +3,11 @@
 The only other kind of message is a note, which says what accord did; see `notes.py`.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from enum import StrEnum
-from typing import Self
+from typing import Any, Self
 
 from .errors import NoEffectWarning, SettingWarning
 from .user_line import warn_at_user_line
@@ -21,12 +21,16 @@ class CautionKind(StrEnum):
     IDLE_SETTING = "idle-setting"  # a setting cannot change the runs
     DECISIVE_SETTING = "decisive-setting"  # a setting decides the results, although users may not notice it
     NO_LIES = "no-lies"  # there were liars, but no lie reached an honest party
+    UNFAIR_COMPARISON = "unfair-comparison"  # settings differ in more than the results show
+    OMITTED_DATA = "omitted-data"  # a part of the user's table was left out
     RUN = "run"  # anything else that a model noticed during a run, usually in the user's code
     FAILED_RUNS = "failed-runs"
     CUT_RUNS = "cut-runs"  # runs hit the step or event limit
     FEW_REPLICATES = "few-replicates"
     SHARED_SEEDS = "shared-seeds"  # replicates are copies of each other
-    INCOMPARABLE_RUNS = "incomparable-runs"  # code, data or global values differed between the runs
+    SHARED_STATE = "shared-state"  # the results can depend on the user's global values
+    DIFFERING_REPEAT = "differing-repeat"  # a folder was continued, although a stored run had another result
+    OUTDATED_RUNS = "outdated-runs"  # accord has corrected these results since
 
 
 class Caution(str):
@@ -73,6 +77,15 @@ class Caution(str):
     def idle(cls, subject: str, text: str) -> "Caution":
         """Return a caution that says that the parameter `subject` has no effect."""
         return cls(text, CautionKind.IDLE_SETTING, subject=subject)
+
+    @classmethod
+    def from_json(cls, stored: Mapping[str, Any]) -> Self:
+        """Return the caution that `to_json` has described."""
+        return cls(stored["text"], stored["kind"], subject=stored["subject"], results=stored["results"])
+
+    def to_json(self) -> dict[str, Any]:
+        """Return the caution as plain values, for a results folder."""
+        return {"text": str(self), "kind": self.kind, "subject": self.subject, "results": list(self.results)}
 
     def reword(self, text: str) -> "Caution":
         """Return a caution with the same attributes and another text."""

@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
+from .cautions import Caution
 from .notebook_errors import mark_as_refusal
 
 if TYPE_CHECKING:
@@ -102,6 +103,18 @@ class Summarised(Displayed):
 
         __iter__ = None  # otherwise, Python would iterate with `__getitem__`
 
+    @property
+    def cautions(self) -> list[Caution]:
+        """Everything that can make a conclusion from these runs false, each with a fix and a `kind`.
+
+        The folder keeps its cautions, and a selection has only those that concern its runs.
+        """
+        return self._list_cautions()
+
+    def _list_cautions(self, *, saves_memory: bool = False) -> list[Caution]:
+        cautions: list[Caution] = _analysis("runs.cautions").list_cautions(self, saves_memory=saves_memory)
+        return cautions
+
     def plot(
         self,
         y: str | Sequence[str] = "",
@@ -191,7 +204,7 @@ class Summarised(Displayed):
             `name_inconclusive`, and `name_untested` and `name_missing`, which the mean leaves out. `name_unfinished`
             counts durations that had not ended. Their mean is a lower bound. The frame has the levels of `runs`, and
             prints them with the labels of figures. It also prints the sizes of compared networks, the conduct of
-            any traitors, the main assumptions of a core model, and the parameters that follow a factor. Its method
+            any traitors, the main assumptions, and the parameters that follow a factor. Its method
             ``to_pandas()`` returns a plain frame with the levels as you typed them, to merge with `to_pandas`.
 
         Raises
@@ -207,7 +220,7 @@ class Summarised(Displayed):
            traitors  runs  failed  efficiency  efficiency_low  efficiency_high
         0         8    20       0       -0.55           -0.63            -0.48
         Conduct of the traitors: breach. Assumptions: institution=continuous-double-auction, trader=zero-intelligence,
-        shouts=200, escrow=True.
+        periods=5, shouts=200, escrow=True, placement=random.
         """
         table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(
             self, columns, against, versus

@@ -14,8 +14,9 @@ from typing import TYPE_CHECKING, Any, Self
 
 import numpy as np
 
+from ..core.cautions import Caution, CautionKind
 from ..core.display import Summarised
-from ..core.errors import InputError
+from ..core.errors import InputError, escape_control_characters
 from ..core.printing import escape_unprintable_text
 from ..models.agreement import AgreementModel
 from ..models.declarations import Feature, Theory, parse_enum_members
@@ -29,6 +30,7 @@ from .folders.shards import (
     read_recorded_values_of_run,
     read_run_numbers_and_statuses,
 )
+from .folders.stored_cautions import read_run_cautions
 from .frames.answers import build_answers_frame
 from .frames.controls import subtract_control_runs
 from .frames.failures import describe_failed_settings, describe_first_error
@@ -244,20 +246,28 @@ class Result(StoredFrames, Summarised):
         """
         return build_answers_frame(self.runs, lambda run: self._prepare_repetition(run, None)[0])
 
-    def _describe_failures(self, runs: "pd.DataFrame") -> tuple[str, str]:
-        """Return two clauses about the frame of runs: where runs failed, and the first error."""
+    @cached_property
+    def _run_cautions(self) -> dict[Caution, set[int]]:
+        """The cautions that arose during the runs of the whole folder, each with the numbers of its runs."""
+        if self._whole is not None:
+            return self._whole._run_cautions
+        return read_run_cautions(self._require_folder(), self._layout)
+
+    def _describe_failures(self) -> Caution:
+        """Return where runs failed, and the first error. At least one run must have failed."""
         factors = self.factors
         varied = [factor for factor, levels in factors.items() if len(levels) > 1]
         words = {factor: self._levels.get_labels(factor) for factor in varied or factors}
-        return (
-            describe_failed_settings(runs, words, self.replicates),
-            f"the first unsuccessful run is {describe_first_error(runs)}",
+        settings = describe_failed_settings(self.runs, words, self.replicates)
+        text = (
+            f"{settings}; the first unsuccessful run is {describe_first_error(self.runs)}; see result.failed"
         )
+        return Caution(text, CautionKind.FAILED_RUNS)
 
     def _report_failures_once(self) -> None:
         """Log the failed runs, unless the sweep or an earlier call has done so."""
         if not self._are_failures_reported and not is_ok(self.runs).all():
-            getLogger(__name__).warning("%s; %s; see result.failed", *self._describe_failures(self.runs))
+            getLogger(__name__).warning("%s", self._describe_failures())
             self._are_failures_reported = True
 
     @property
@@ -361,6 +371,9 @@ class Result(StoredFrames, Summarised):
         """
         repeat, identity = self._prepare_repetition(run, model)
         origin = self.computed_by(run) or identity
+        for caution, runs in self._run_cautions.items():
+            if run in runs:
+                getLogger(__name__).warning(caution.reword(escape_control_characters(caution)))
         return replay_and_compare_run(
             repeat, f"run {run}", origin, identity, lambda: self._read_outcomes(int(run))
         )

@@ -95,7 +95,7 @@ class Record:
     frames
         The columns of each other recorded frame, by frame and name. The model declares them in `frame_outcomes`.
     cautions
-        The sentences of `cautions_of_run`. They are not stored.
+        The cautions that arose during the run. A sweep stores them with it.
     """
 
     run: Mapping[str, Any]

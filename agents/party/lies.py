@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from functools import lru_cache
 from inspect import isfunction
 
+from ...core.cautions import Caution, CautionKind
 from ...core.parameters import is_of_accord
 from ..messages.base import Faults
 from ..messages.machine import Effect, Message, Seat, Send, Value
@@ -13,10 +14,12 @@ from .model_types import ConductScenario
 
 __all__ = ["NO_LIE", "Lies"]
 
-NO_LIE = (
+NO_LIE = Caution(
     "no lie reached an honest agent, so these runs say nothing about liars; let the agents read self.heard or "
     "self.inbox, give a Traitor a method quote or step, or use another conduct, such as extreme (in generals, "
-    "corrupting)"
+    "corrupting)",
+    CautionKind.NO_LIES,
+    subject="conduct",
 )
 
 

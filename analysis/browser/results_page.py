@@ -12,6 +12,7 @@ from ...core.errors import InputError
 from ...experiments.result import Result
 from ..figures import figures
 from ..labels import heading, plural
+from ..runs.cautions import format_caution
 from ..runs.headlines import headlines
 from .cell_runs import MOST, listed, table
 from .cells import Cells
@@ -77,7 +78,7 @@ def Sweep(
 
 @solara.component
 def About(result: Result, reload: Callable[[], None]) -> None:
-    """Show the question of the study, the number of runs by status, and a warning if versions have changed."""
+    """Show the question of the study, the number of runs by status, the cautions, and any changed versions."""
     study = result.manifest.get("study") or {}
     counts = ", ".join(f"{count:,} {status}" for status, count in result.counts.items())
     runs = plural(len(result.design) * result.replicates, "run")
@@ -89,11 +90,14 @@ def About(result: Result, reload: Callable[[], None]) -> None:
         with solara.Row(gap="12px", style="align-items: center"):
             solara.Text(f"{runs} of {result.manifest['identity']['model']}: {counts}")
             solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
+        cautions = solara.use_memo(lambda: result.cautions, [id(result)])
+        for caution in cautions:
+            solara.Warning(format_caution(caution), dense=True)
         for line in result.manifest["plan"].get("networks", ()):
             solara.Div(children=[solara.Text(line)])
-        remark = solara.use_memo(lambda: headlines(result).remark.replace("`", ""), [id(result)])
-        if remark:
-            solara.Info(remark, dense=True)
+        note = solara.use_memo(lambda: headlines(result).note.replace("`", ""), [id(result)])
+        if note:
+            solara.Info(note, dense=True)
         changed = solara.use_memo(lambda: changed_since(result), [id(result)])
         if changed:
             solara.Warning(

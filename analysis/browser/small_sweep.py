@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
@@ -18,7 +19,7 @@ from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.plan_cautions import list_plan_cautions
 from ...experiments.designs.plan_notes import list_scenario_notes
-from ...experiments.designs.run_warnings import list_run_cautions
+from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares
 from ...experiments.frames.truth_values import convert_truth_columns
@@ -36,7 +37,7 @@ from ..statistics.endings import outcome_of, title_of
 from ..statistics.summary import summarise
 from .address import Address
 from .allowance import without_answers
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, is_share, remark_with_ranges, run_texts
+from .cell_texts import AT_LEAST, NO_VALUE, cell_label, describe_tally_of_cells, is_share, run_texts
 from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
@@ -183,9 +184,17 @@ class SmallSweep:
         plan = self._plan
         cautions = self._cautions.copy()  # another thread adds runs
         seeds = {name: [row.get(name) for _, row in self._rows] for name in SEED_COLUMNS}
-        shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
+        runs_by_caution: dict[Caution, set[int]] = {}
+        for run, sentences in cautions.items():
+            for sentence in sentences:
+                runs_by_caution.setdefault(Caution.of(sentence, CautionKind.RUN), set()).add(run)
 
-        found = [*self._plan_warnings, *list_run_cautions(cautions, plan.design, plan.replicates)]
+        finished = np.array([*cautions], dtype=np.int64)
+        found = [
+            *self._plan_warnings,
+            *merge_run_cautions(runs_by_caution, finished, plan.design, plan.replicates),
+        ]
+        shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
         if shared_seeds:
             fix = "remove the fixed seed from your code"
             if "model_seed" in plan.design.levels:
@@ -251,7 +260,7 @@ class SmallSweep:
     def endings(self, shown: str) -> str:
         """Return how many runs did not end normally, or lack a result; empty if there are none."""
         runs, _ = self._frame()
-        return remark_with_ranges(tally_of(marks_of(runs, outcome_of(runs, shown)))) if len(runs) else ""
+        return describe_tally_of_cells(tally_of(marks_of(runs, outcome_of(runs, shown)))) if len(runs) else ""
 
     def option(self, judged: str) -> dict[str, Any]:
         """Return a chart with the share or the mean of one of the `results`. A click on a mark reports its cell.
@@ -293,7 +302,7 @@ class SmallSweep:
             whole = f"{AT_LEAST * bool(counts['unfinished'])}{text} of {plural(len(known), 'run')}"
             lines = [
                 f"{self.where(cell)}: {whole if len(known) else 'no result'}",
-                *filter(None, [remark_with_ranges(counts, advice=False)]),
+                *filter(None, [describe_tally_of_cells(counts, advice=False)]),
             ]
             item = {
                 "name": ". ".join(lines) if has_gaps(counts) else lines[0],  # for the table of the map

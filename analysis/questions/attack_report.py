@@ -61,7 +61,7 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. "
     title += "The paired difference compares the first two rows."
     first = FirstScreen(
-        question, [text], figure, table.assign(**gaps), title, cautions, warnings=found.setting_cautions
+        question, [text], figure, table.assign(**gaps), title, [*found.setting_cautions, *cautions]
     )
     hint = f"In the browser, click on the cell of the worst strategy, and then on run {found.run}."
     lines = ["## The worst run", "", code_block(commands), "", *([] if is_file else [hint, ""])]

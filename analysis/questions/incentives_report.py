@@ -3,11 +3,12 @@
 from dataclasses import replace
 from pathlib import Path
 
+from ...core.cautions import CautionKind
 from ...core.text_form import written
 from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
 from ..reports.document import Report, write_document
-from ..reports.first_screen import FirstScreen, caveats_of
+from ..reports.first_screen import FirstScreen
 from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from ..styles.style import style
@@ -15,6 +16,8 @@ from .incentives import Incentives
 from .report_parts import figure_lines, reproduction_lines, table_lines
 
 __all__ = ["write_incentives"]
+
+_OF_RUNS = (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)
 
 
 def write_incentives(found: Incentives, folder: Path) -> Report:
@@ -33,7 +36,7 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     if found.is_gang:
         cautions.append("The curve shows the gain from joining a gang; `gang=false` makes thieves strangers.")
     for stage, result in (("Final check", found.check), ("Curve", found.sweep)):
-        cautions += [f"{stage}: {text}" for text in caveats_of(result.runs)]
+        cautions += [f"{stage}: {caution}" for caution in result.cautions if caution.kind in _OF_RUNS]
     if unknown := int(lies["temptation"].isna().sum()):
         cautions.append(f"Search: {unknown:,} of {len(lies):,} lies have no result.")
     question = f"Does a lie pay in {model_name}?"
@@ -48,7 +51,5 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
         lines += ["## Equilibria", "", *table_lines(found.equilibria, caption, folder, "equilibria")]
     lines += ["## The curve", "", *table_lines(table, measure.caption, folder, "incentives")]
     lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
-    first = FirstScreen(
-        question, [answer.answer], drawn, best, title, cautions, warnings=found.setting_cautions
-    )
+    first = FirstScreen(question, [answer.answer], drawn, best, title, [*found.setting_cautions, *cautions])
     return write_document(first, lines, folder / "report.md")

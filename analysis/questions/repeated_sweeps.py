@@ -11,6 +11,7 @@ from warnings import catch_warnings
 
 import numpy as np
 
+from ...core.cautions import CautionKind
 from ...core.errors import SettingWarning
 from ...experiments.executors.running import check_options, run_plan
 from ...experiments.folders.identities import common, difference
@@ -61,10 +62,12 @@ def notes_once() -> Iterator[None]:
 
     def is_new(record: LogRecord) -> bool:
         note = record.getMessage()
-        if hasattr(record, "failures"):
-            note = "failures"
+        if hasattr(record, "caution"):
+            if record.caution.kind != CautionKind.FAILED_RUNS:
+                return False
+            note = CautionKind.FAILED_RUNS
             record.msg = "in one sweep of this search, %s"
-            record.args = (record.failures,)
+            record.args = (record.caution,)
 
         before = len(seen)
         seen.add(note)

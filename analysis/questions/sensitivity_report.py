@@ -11,6 +11,7 @@ import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from ...core.cautions import CautionKind
 from ...core.printing import escape_unprintable_text
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
@@ -92,7 +93,8 @@ class Sensitivity:
             [self._ranking()],
             table=self.table.drop(columns="runs"),
             title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
-            caveats=[f"{describe_tally(self.tally)} {self.noise_in_words}".lstrip()],
+            cautions=[*filter(None, [*self._list_sweep_cautions(), describe_tally(self.tally)])],
+            notes=[self.noise_in_words],
             circumstances=circumstances(self.result.without_absolute_paths()),
         )
         reports, title = self.result.folder.glob("sensitivity-*.md"), f"# {first.question}".encode()
@@ -109,6 +111,11 @@ class Sensitivity:
     def answer(self) -> str:
         """The answer in words. It says how many runs did not end normally."""
         return f"{self._ranking()} {describe_tally(self.tally)}".rstrip()
+
+    def _list_sweep_cautions(self) -> list[str]:
+        """Return the cautions of the sweep, apart from those that the tally repeats."""
+        counted = (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)
+        return [caution for caution in self.result.cautions if caution.kind not in counted]
 
     def _ranking(self) -> str:
         main, rows = self._method.main, self.table.to_dict("records")

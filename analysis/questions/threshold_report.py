@@ -63,8 +63,8 @@ def first_screen(found: Threshold) -> FirstScreen:
         # the ends have their own columns, because they also bound a threshold that is unknown
         table=table.rename(columns={"threshold_low": "at_least", "threshold_high": "at_most"}),
         title=f"Thresholds with {100 * found.confidence:g} % intervals. Whole numbers lie just beyond the crossing.",
-        caveats=[f"{found.caution} The intervals assume a single crossing.".lstrip()],
-        warnings=found.setting_cautions,
+        cautions=[*filter(None, [*found.setting_cautions, found.caution])],
+        notes=["The intervals assume a single crossing."],
         circumstances=_circumstances(found),
     )
 

@@ -9,7 +9,7 @@ import pandas as pd
 from ...experiments.result import Result
 from ..labels import heading, number, plural, share, span
 from ..runs.frames import group_numbers
-from ..runs.outcomes import describe_dependence
+from ..runs.outcomes import has_shared_seeds
 from ..statistics.by_factor import drawn_factors
 from ..statistics.directions import directions
 from ..statistics.endings import has_converged, outcome_of, title_of
@@ -38,7 +38,7 @@ class Comparison:
         self.name, self.title = name, title_of(name, [*runs.columns])
         self._pairs = pairs
         self._is_share = outcome.is_share
-        self._has_replicates = result.replicates > 1 and not describe_dependence(result)
+        self._has_replicates = result.replicates > 1 and not has_shared_seeds(result)
         self._cells = directions(result, outcome, pairs)
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())

@@ -2,7 +2,7 @@
 
 import re
 from base64 import b64encode
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from html import escape
 from itertools import groupby
 from pathlib import Path
@@ -34,6 +34,8 @@ class Report(type(Path())):  # type: ignore[misc]  # `Path` itself has no subcla
     """The path of a report in Markdown. A notebook shows the report with its figures."""
 
     first_screen: FirstScreen
+    refusals: Sequence[tuple[str, str]] = ()  # each measure or figure that is not available, with the reason
+    has_bug: bool = False  # whether a measure or figure raised an unexpected error
 
     def _repr_html_(self) -> str | None:
         if self.name != "report.md":  # such as the folder of the report

@@ -1,20 +1,19 @@
-"""The first screen of every report: the question, the answer, one figure, one table and one line of caveats."""
+"""The first screen of every report: the question, the answer with its cautions, one figure and one table."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 import pandas as pd
 
-from ...experiments.frames.outcomes import is_ok
-from ..statistics.endings import RANGES, is_cut
+from ..statistics.endings import RANGES
 from ..statistics.excerpts import excerpt, left_out
 from .plain_text import escaped
 from .tables import markdown, plain
 
-__all__ = ["MOST_ROWS", "FirstScreen", "caveats_of"]
+__all__ = ["MOST_ROWS", "FirstScreen"]
 
 MOST_ROWS = 12
-_SIGNS = {"≥": "≥ marks a lower bound.", "–": RANGES}
+_SYMBOLS = {"≥": "≥ marks a lower bound.", "–": RANGES}
 
 
 @dataclass(frozen=True)
@@ -31,10 +30,10 @@ class FirstScreen:
         The lines of Markdown that show the figure and its caption.
     table, title
         The table, and one line that says what it compares. A long table is shortened to its `rows`.
-    caveats
-        Short sentences, such as the number of runs that reached the step limit.
-    warnings
-        The warnings about settings, which the terminal has shown before the runs.
+    cautions
+        What can make the answer false, such as runs that reached the step limit.
+    notes
+        Short sentences below the table, which say how it was made.
     is_complete
         Whether the answer has its numbers, so that a terminal need not show the table.
     own_words
@@ -48,8 +47,8 @@ class FirstScreen:
     figure: Sequence[str] = ()
     table: pd.DataFrame = field(default_factory=pd.DataFrame)
     title: str = ""
-    caveats: Sequence[str] = ()
-    warnings: Sequence[str] = ()
+    cautions: Sequence[str] = ()
+    notes: Sequence[str] = ()
     is_complete: bool = False
     own_words: Sequence[str] = ()
     circumstances: Sequence[str] = ()
@@ -64,31 +63,18 @@ class FirstScreen:
         """The title of the table, with the number of its rows if some are left out."""
         return f"{self.title} {left_out(self.table, MOST_ROWS)}".rstrip()
 
-    @property
-    def signs(self) -> list[str]:
-        """The caveats about signs in the table."""
+    def explain_symbols(self) -> list[str]:
+        """Return a note for each symbol in the table."""
         text = plain(self.rows) if len(self.table) else ""
-        return [sentence for sign, sentence in _SIGNS.items() if sign in text]
+        return [sentence for symbol, sentence in _SYMBOLS.items() if symbol in text]
 
     def lines(self) -> list[str]:
-        """Return the lines of Markdown, from the question to the caveats."""
+        """Return the lines of Markdown, from the question to the notes."""
         answer = [f"{'- ' if len(self.answer) > 1 else ''}{escaped(line)}" for line in self.answer]
         table = [escaped(self.heading), "", *markdown(self.rows), ""] if len(self.table) else []
-        caveats = [
-            *(f"**Warning.** {escaped(warning)}." for warning in self.warnings),
-            *map(escaped, [*self.caveats, *self.signs]),
-        ]
-        last = [" ".join(caveats), ""] if caveats else []
-        answer += [
-            line for words in (*self.own_words, *map(escaped, self.circumstances)) for line in ("", words)
-        ]
+        notes = " ".join(map(escaped, [*self.notes, *self.explain_symbols()]))
+        cautions = [f"**Caution:** {escaped(caution.removesuffix('.'))}." for caution in self.cautions]
+        for paragraph in (*self.own_words, *cautions, *map(escaped, self.circumstances)):
+            answer += ["", paragraph]
+        last = [notes, ""] if notes else []
         return [f"# {escaped(self.question)}", "", "## Answer", "", *answer, "", *self.figure, *table, *last]
-
-
-def caveats_of(runs: pd.DataFrame) -> list[str]:
-    """Return a sentence for the runs that failed, and one for those that a limit cut."""
-    counts = {
-        "failed": int((~is_ok(runs)).sum()),
-        "reached a limit of steps or events": int(is_cut(runs).sum()),
-    }
-    return [f"{count:,} of {len(runs):,} runs {what}." for what, count in counts.items() if count]

@@ -31,7 +31,7 @@ from ..statistics.of_result import list_varied_factors, summary_of
 from ..sweep_plots.picture import draw, without_pooling
 from .answer import Comparison
 from .document import figure_lines, table_lines
-from .first_screen import FirstScreen, caveats_of
+from .first_screen import FirstScreen
 from .interactions import write_interaction
 from .methods import number_of_replicates
 from .plain_text import code, escaped
@@ -85,7 +85,7 @@ def overview(
         pictures[0] if pictures else (),
         table,
         title,
-        [*filter(None, _caveats(result, shown))],
+        notes=[*filter(None, _generate_notes(result, shown))],
     )
     lines = []
     if pairs is not None:
@@ -107,9 +107,9 @@ def headline_figure(result: Result, folder: Path) -> list[str]:
     return [] if finished(result.runs).empty else next(_pictures(result, headlines(result).names, folder), [])
 
 
-def _caveats(result: Result, shown: Headlines) -> Iterator[str]:
+def _generate_notes(result: Result, shown: Headlines) -> Iterator[str]:
     """Yield what a reader must know about the runs. Some texts are empty."""
-    yield from (*caveats_of(result.runs), shown.remark, one_replicate(result), equal_replicates(result))
+    yield from (shown.note, one_replicate(result), equal_replicates(result))
     yield from (describe_violation_steps(result.runs, name) for name in shown.names)
     if len(shown.names) > _MOST:
         yield f"The report shows {_MOST} of the {len(shown.names)} results."

@@ -5,7 +5,6 @@ files, and its figures as PNG and PDF files. If a measure or figure fails, the r
 still contains everything else.
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -16,7 +15,6 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...experiments.folders.links import check_destination
-from ...experiments.folders.sessions import describe_differing_repeat
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.provenance import fingerprint_accord_code
@@ -25,21 +23,19 @@ from ..figures import figures
 from ..labels import heading, number, plural
 from ..measures import measures
 from ..runs.frames import finished
-from ..runs.outcomes import describe_dependence
-from ..runs.stored_scenarios import list_setting_cautions
 from .circumstances import circumstances
 from .document import Report, write_document
-from .first_screen import FirstScreen, caveats_of
+from .first_screen import FirstScreen
 from .methods import design, number_of_replicates, provenance, random_numbers, table_of_factors
 from .overview import headline_figure, overview
 from .plain_text import code, escaped
 from .prompts import prompts
-from .sections import BUG, Section, sections
+from .sections import Section, sections
 from .sources import sources
 from .study_answer import columns_of, fill_in_answer
 from .tables import write_latex
 
-__all__ = ["BUG", "fitting", "write_report"]
+__all__ = ["fitting", "write_report"]
 
 _FAILURES = 5  # largest number of different errors in the report
 _SAMPLE = 50  # approximate number of runs on which measures are tried
@@ -93,7 +89,7 @@ def write_report(
     is_overview = bool(columns or against or not study.measures)
     shown = columns or (() if study.answer is None or against else columns_of(study.answer, some))
     first, general = (
-        overview(some, folder, shown, against) if is_overview else (_main_table(some, study, measured), [])
+        overview(some, folder, shown, against) if is_overview else (_main_table(study, measured), [])
     )
     figure = next((part.lines for part in drawn if part.is_drawn), None)
     if figure is not None:
@@ -101,14 +97,12 @@ def write_report(
     elif not (is_overview or study.figures):
         figure = headline_figure(some, folder)
     named = dict(zip(study.measures, measured, strict=True))
-    caveats = [
+    cautions = [
         f"The check `{name}` contradicts the theory in {plural(part.failures, 'row')} of its table."
         for name, part in named.items()
         if part.failures
     ]
-    if doubt := describe_differing_repeat(result.manifest):
-        caveats.append(doubt)
-    remarks, own = [] if study.measures or study.figures else [*_available(some)], []
+    explanations, own = [] if study.measures or study.figures else [*_available(some)], []
     if study.answer is not None and not (columns or against):
         try:
             own = [
@@ -119,8 +113,8 @@ def write_report(
                 )
             ]
         except InputError as error:
-            remarks += [escaped(f"The study's answer is not shown, because {error}."), ""]
-            caveats.append("The study's answer does not fit these runs.")
+            explanations += [escaped(f"The study's answer is not shown, because {error}."), ""]
+            cautions.append("The study's answer does not fit these runs.")
     words = [part.answer for part in measured if part.answer]
     preview = f" (Preview with {number_of_replicates(result)})" if study.preview else ""
     is_printed = any(
@@ -131,8 +125,7 @@ def write_report(
         question=(study.question or heading(study.name)) + preview,
         answer=own or ([] if words and not is_overview else first.answer),
         figure=figure or first.figure,
-        caveats=[*caveats, *first.caveats],
-        warnings=list_setting_cautions(some.runs),
+        cautions=[*cautions, *some.cautions],
         is_complete=bool(own or words) and not (columns or against or is_printed),
         own_words=words,
         circumstances=circumstances(some),
@@ -155,7 +148,7 @@ def write_report(
         *design(result),
         "",
         *([f"Study: {code(study.name)}.", ""] if study.question else []),
-        *remarks,
+        *explanations,
         *levels,
         *notes,
         *_describe_selection(only or {}),
@@ -173,18 +166,19 @@ def write_report(
     ]
     if checks:
         lines += ["", "## Checks against theory", "", *(line for check in checks for line in check.lines)]
-    return write_document(first, lines, folder / "report.md")
+    report = write_document(first, lines, folder / "report.md")
+    parts = [*named.items(), *zip(study.figures, drawn, strict=True)]
+    report.refusals = [(name, part.refusal) for name, part in parts if part.refusal]
+    report.has_bug = any(part.has_bug for _, part in parts)
+    return report
 
 
-def _main_table(result: Result, study: Study, measured: list[Section]) -> FirstScreen:
+def _main_table(study: Study, measured: list[Section]) -> FirstScreen:
     """Return a first screen with the table of the first measure that could be computed."""
-    caveats = caveats_of(result.runs)
-    if remark := describe_dependence(result):
-        caveats.append(remark)
     for name, part in zip(study.measures, measured, strict=True):
         if part.digest is not None:
-            return FirstScreen("", ["See the table."], (), part.digest, measures[name].title, caveats)
-    return FirstScreen("", ["No table could be computed; the reasons follow."], caveats=caveats)
+            return FirstScreen("", ["See the table."], (), part.digest, measures[name].title)
+    return FirstScreen("", ["No table could be computed; the reasons follow."])
 
 
 @lru_cache(maxsize=1)  # the report and the command line both call this
@@ -244,9 +238,9 @@ def _figure_notes(result: Result, drawn: list[Section]) -> list[str]:
             + "Marks that would hide each other are drawn next to each other.",
             "",
         ]
-    if any(re.search(r" (Not s|S)hown\b", part.lines[2]) for part in drawn if part.is_drawn):
+    if any(part.hides_levels for part in drawn):
         notes += [
-            "Some figures show only some levels of a factor. To draw others, use "
+            "Some figures show only some levels of a factor, or combine them. To draw others, use "
             "`accord plot FOLDER --set FACTOR=LEVEL`.",
             "",
         ]

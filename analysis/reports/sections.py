@@ -26,10 +26,7 @@ from .document import figure_lines, table_lines
 from .plain_text import code_block, escaped
 from .side_by_side import side_by_side
 
-__all__ = ["BUG", "Section", "sections"]
-
-BUG = "because of a bug"
-"""A report contains these words where a measure or figure raised an unexpected error."""
+__all__ = ["Section", "sections"]
 
 _DOTS = "Each grey dot is a point of the sample, and blue dots are the means of the table."
 _LONG = 1_000  # length of an answer that lists the points of a sample, and is therefore left out
@@ -40,7 +37,8 @@ class Section(NamedTuple):
 
     `table` is the complete table of a measure, and `digest` is the one that readers see. Both are None if the measure
     failed. `answer` has the own words of a user's measure. `failures` is the number of rows that contradict theory, or
-    None if the section is no such check. `is_drawn` marks a figure that could be drawn.
+    None if the section is no such check. `is_drawn` marks a figure that could be drawn, and `hides_levels` one that
+    omits or combines levels. If the section failed, `refusal` has the reason, or `has_bug` is true.
     """
 
     lines: list[str]
@@ -49,6 +47,9 @@ class Section(NamedTuple):
     answer: str = ""
     failures: int | None = None
     is_drawn: bool = False
+    hides_levels: bool = False
+    refusal: str = ""
+    has_bug: bool = False
 
 
 def sections(result: Result, study: Study, folder: Path, workers: int) -> tuple[list[Section], list[Section]]:
@@ -92,7 +93,7 @@ def _write_measure(
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
-        return Section([*title, _reason(error), ""])
+        return _describe_failure(f"{title[0]}\n\n", error)
     lines = table_lines(digest, caption, folder, name, complete=name_text_columns(result, table))
     return Section([*title, *lines, *figure], table, digest, answer, failures)
 
@@ -138,17 +139,20 @@ def _write_figure(result: Result, name: str, folder: Path) -> Section:
     """Draw and save a figure."""
     try:
         figure = figures[name]
-        lines = figure_lines(figure.page(result), heading(name), figure.caption, folder / "figures" / name)
+        page = figure.page(result)
+        hides_levels = bool(page.get_suptitle())  # the only text above the panels names these levels
+        lines = figure_lines(page, heading(name), figure.caption, folder / "figures" / name)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other figures
-        return Section([f"**{escaped(heading(name))}.** {_reason(error)}", ""])
-    return Section(lines, is_drawn=True)
+        return _describe_failure(f"**{escaped(heading(name))}.** ", error)
+    return Section(lines, is_drawn=True, hides_levels=hides_levels)
 
 
-def _reason(error: Exception) -> str:
+def _describe_failure(title: str, error: Exception) -> Section:
     """Return why a measure or figure is missing: a line for invalid input, and the whole traceback for a bug."""
     if isinstance(error, InputError):
-        return f"*Not available: {escaped(without_folders(str(error)))}.*"
+        reason = without_folders(str(error))
+        return Section([f"{title}*Not available: {escaped(reason)}.*", ""], refusal=reason)
     trace = without_folders("".join(traceback.format_exception(error)).rstrip())
-    return f"*Not available {BUG}:*\n\n{code_block(trace)}"
+    return Section([f"{title}*Not available because of a bug:*\n\n{code_block(trace)}", ""], has_bug=True)

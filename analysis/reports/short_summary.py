@@ -14,6 +14,7 @@ from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
 from ..labels import heading, headings, number
 from ..plain_frames import build_summary_frame, describe_plain_factor
+from ..runs.cautions import describe_cautions_of, format_caution
 from ..runs.headlines import headlines
 from ..runs.level_names import name_levels
 from ..runs.outcomes import one_replicate
@@ -37,7 +38,7 @@ _WHOLE = ("display.max_columns", None, "display.max_rows", None, "display.max_co
 
 @escape_unprintable_text
 class _Summary(pd.DataFrame):
-    """A data frame that prints its labels, its remarks, and all its columns and levels, which pandas would shorten."""
+    """A data frame that prints its labels, cautions and notes, and does not shorten its columns or levels."""
 
     @property
     def _constructor(self) -> type["_Summary"]:
@@ -55,10 +56,10 @@ class _Summary(pd.DataFrame):
     def __repr__(self) -> str:
         rows, lines = self._printed()
         with pd.option_context(*_WHOLE):
-            return "\n".join([repr(rows), *map(self._wrap_circumstance, lines)])
+            return "\n".join([repr(rows), *map(self._wrap_line, lines)])
 
-    def _wrap_circumstance(self, line: str) -> str:
-        if line not in self.attrs.get("circumstances", ()):
+    def _wrap_line(self, line: str) -> str:
+        if line not in (*self.attrs.get("cautions", ()), *self.attrs.get("circumstances", ())):
             return line
         return fill(line, _WIDTH, break_long_words=False, break_on_hyphens=False)
 
@@ -91,7 +92,14 @@ class _Summary(pd.DataFrame):
         # the circumstances describe the whole sweep, and not a selection of its rows
         is_whole = len(table) == self.attrs.get("settings")
         described = self.attrs.get("circumstances", ()) if is_whole else ()
-        lines = [left_out(levels, most), *described, self.attrs.get("remark"), *self._explain_labels()]
+        cautions = self.attrs.get("cautions", ())
+        lines = [
+            left_out(levels, most),
+            *cautions,
+            *described,
+            self.attrs.get("note"),
+            *self._explain_labels(),
+        ]
         return table.iloc[excerpt(levels, most).index], [*filter(None, lines)]
 
 
@@ -110,6 +118,7 @@ def printable_summary(
     lines = [line.replace("`", "") for line in circumstances(result.without_absolute_paths())]
     summary = _Summary(table)
     summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": lines}
+    summary.attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     summary.attrs["settings"] = len(table)
 
     factors = summary_names(list_varied_factors(result), names).factors
@@ -163,7 +172,9 @@ def latex_table(
             else " Means with unfinished durations are lower bounds."
         )
     violations = (describe_violation_steps(result.runs, name) for name in names)
-    caption = " ".join([caption, *filter(None, violations), *circumstances(result)])
+    caption = " ".join(
+        [caption, *filter(None, violations), *describe_cautions_of(result, names), *circumstances(result)]
+    )
     if title := title.strip():
         stop = "" if title.endswith((".", "?", "!", ":")) else "."
         caption = f"{title}{stop} {caption}"
@@ -256,10 +267,10 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     columns = cells(table, equal=True)
     texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))
     texts.attrs["is_excerpt"] = True
-    remarks = [
+    notes = [
         one_replicate(result).replace("`", "") or "Means with 95 % intervals.",
         left_out(table, noun="settings"),
-        *FirstScreen("", (), table=texts).signs,
-        shown.remark,
+        *FirstScreen("", (), table=texts).explain_symbols(),
+        shown.note,
     ]
-    return texts, " ".join(filter(None, remarks))
+    return texts, " ".join(filter(None, notes))

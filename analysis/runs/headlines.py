@@ -20,12 +20,12 @@ class Headlines(NamedTuple):
     ----------
     names
         The columns, properties or quantities, the most important one first.
-    remark
+    note
         A sentence about declared results that the runs lack; usually empty.
     """
 
     names: tuple[str, ...]
-    remark: str = ""
+    note: str = ""
 
 
 def headlines(result: Result) -> Headlines:
@@ -59,12 +59,12 @@ def headlines(result: Result) -> Headlines:
     filled = [
         name for name in names if name not in stored or name not in runs.columns or runs[name].notna().any()
     ]
-    remark = (
+    note = (
         f"These runs lack the result {', '.join(f'`{each}`' for each in lacking)}, so the next one is shown."
         if lacking
         else ""
     )
-    return Headlines(tuple(filled or names), remark)
+    return Headlines(tuple(filled or names), note)
 
 
 def _of_society(result: Result, numbers: list[str]) -> list[str]:

@@ -4,7 +4,7 @@ from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_se
 from ...experiments.frames.outcomes import NO_OUTCOMES, is_property
 from ...experiments.result import Result
 
-__all__ = ["describe_dependence", "equal_replicates", "numbers", "one_replicate", "properties"]
+__all__ = ["equal_replicates", "has_shared_seeds", "numbers", "one_replicate", "properties"]
 
 _OTHERS = {*NO_OUTCOMES, "seconds"}
 
@@ -30,7 +30,7 @@ def numbers(result: Result) -> list[str]:
 
 
 def one_replicate(result: Result) -> str:
-    """Return a remark if each setting has only one run, and otherwise an empty text."""
+    """Return a note if each setting has only one run, and otherwise an empty text."""
     if result.replicates > 1 or len(result.design) > result.design.block > 1:  # blocks repeat their settings
         return ""
     if "model_seed" in result.factors or "listed_seeds" in result.manifest["plan"]:
@@ -45,17 +45,16 @@ def one_replicate(result: Result) -> str:
     )
 
 
-def describe_dependence(result: Result) -> str:
-    """Return a remark if replicates share their seed, and otherwise an empty text."""
-    columns = {name: result.runs[name].tolist() for name in SEED_COLUMNS if name in result.runs.columns}
-    finding = describe_shared_seeds(columns, result.replicates)
-    return f"{finding}." if finding else ""
+def has_shared_seeds(result: Result) -> bool:
+    """Return whether replicates share their seed, so that they are not independent."""
+    columns = result.runs.filter(SEED_COLUMNS).to_dict("list")
+    return bool(describe_shared_seeds(columns, result.replicates))
 
 
 def equal_replicates(result: Result) -> str:
-    """Return a remark if replicates share a seed, or have the same outcomes at every point; else an empty text."""
-    if remark := describe_dependence(result):
-        return remark
+    """Return a note if independent replicates have the same outcomes at every point; else an empty text."""
+    if has_shared_seeds(result):
+        return ""
     runs = result.runs
     if result.replicates < 2 or runs.empty or (runs["status"] != "ok").any():
         return ""

@@ -14,7 +14,7 @@ from scipy.special import stdtr
 from ...experiments.frames.padding import Padding
 from ...experiments.result import Result
 from ..runs.frames import group_numbers
-from ..runs.outcomes import describe_dependence
+from ..runs.outcomes import has_shared_seeds
 from .comparisons import compute_sign_test
 from .endings import Outcome
 from .of_result import Pairs, list_varied_factors, pairs_against, pairs_of
@@ -63,7 +63,7 @@ def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.Data
         table = table.join(_summary(runs.iloc[pairs.treated], own, "change", change))
         table = table.join(_test_changes(outcome, change, pairs, own, table["change_low"].notna()))
         table["is_clear"] = table["is_clear"].eq(True)
-        if describe_dependence(result):
+        if has_shared_seeds(result):
             table["is_clear"] = False
     return table.set_axis(np.flatnonzero(~settings.duplicated()))
 

@@ -173,7 +173,7 @@ def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Out
 
 
 def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:
-    """Return a remark if a result such as `agreement_step` has steps of violations, and otherwise an empty text."""
+    """Return a note if a result such as `agreement_step` has steps of violations, and otherwise an empty text."""
     judged = name.removesuffix("_step")
     if judged == name or not is_property(runs, judged):
         return ""

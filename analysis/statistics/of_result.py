@@ -9,14 +9,13 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import is_of_accord
-from ...experiments.folders.sessions import describe_differing_repeat
 from ...experiments.frames.padding import plan_change_padding
 from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
 from ..runs.frames import as_floats, group_numbers, require
 from ..runs.headlines import headlines
-from ..runs.outcomes import describe_dependence, one_replicate
+from ..runs.outcomes import one_replicate
 from ..runs.reporters import with_reporter_advice, with_reporters
 from ..runs.setting_columns import recorded_model
 from .endings import Outcome, describe_violation_steps, outcome_of
@@ -129,7 +128,8 @@ def summary_of(
 
     given = column_names(columns)
     runs = with_reporters(result, given).runs
-    names, remark = (given, "") if given else headlines(result)
+    names, note = (given, "") if given else headlines(result)
+    notes = [note]
     for name in names:
         if name in list_varied_factors(result):
             raise InputError(
@@ -151,15 +151,16 @@ def summary_of(
         if versus is not None and second is not None:
             table.attrs["versus"] = _list_baseline_levels(result, second, versus)
             further += second.factors[len(versus) :]
-            remark = f"{remark} {describe_versus(table)}".lstrip()
+            notes.append(describe_versus(table))
         if further:
-            remark = f"{remark} The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
-            remark = remark.lstrip()
+            notes.append(
+                f"The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
+            )
 
-    violations = [describe_violation_steps(runs, name) for name in names]
-    doubts = [one_replicate(result), describe_dependence(result), describe_differing_repeat(result.manifest)]
-    if remark := " ".join(filter(None, [remark, *violations, *doubts])):
-        table.attrs["remark"] = remark
+    notes += [describe_violation_steps(runs, name) for name in names]
+    notes.append(one_replicate(result))
+    if any(notes):
+        table.attrs["note"] = " ".join(filter(None, notes))
     return table
 
 

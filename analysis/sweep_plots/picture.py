@@ -17,6 +17,7 @@ from ...experiments.result import Result
 from ...models.records import choose_unused_column_names
 from ..figures import figures
 from ..labels import heading
+from ..runs.cautions import describe_cautions_of
 from ..runs.frames import finished, group_numbers, require
 from ..runs.headlines import headlines
 from ..runs.outcomes import numbers, properties
@@ -95,6 +96,7 @@ def draw(
         return figures[figure](result, ax=ax, width=width)
     by, col, row = _take_factors(by, options)
     pairs = None if against is None else pairs_against(result, against).complete()
+    original = result
     result = with_reporters(result.without_absolute_paths(), filter(None, (y, *more)))
     baseline = "" if pairs is None else _name(result, pairs.factors, int(pairs.partners[0]))
     if STEP in list_varied_factors(result):  # this name belongs to the steps of the runs
@@ -114,7 +116,7 @@ def draw(
         factors += [
             name for name in list_varied_factors(result) if name not in (by, col, row, *pairs.shared)
         ][:1]
-    y, remark = (y, "") if y else _default(result, x)
+    y, note = (y, "") if y else _default(result, x)
     for name in (y, *more) * 2:  # if one result needs the steps, all others need them too
         x = STEP if _is_over_time(result, name, x, by, factors) else x
     shown = copy(result)
@@ -131,10 +133,12 @@ def draw(
     places = [name for name in dict.fromkeys([roles.x, roles.by, *roles.panels]) if name not in ("", STEP)]
     places = factors if roles.is_sample else places or ["model"]
     estimates = {name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)}
-    remark = f"{remark} Paired differences to {baseline}.".strip() if baseline else remark
+    caption = [*describe_cautions_of(original, estimates), note]
+    if baseline:
+        caption.append(f"Paired differences to {baseline}.")
     with style():
         return _draw_picture(
-            shown, roles, estimates, remark, ax=ax, width=width, options=options, has_zero=bool(baseline)
+            shown, roles, estimates, caption, ax=ax, width=width, options=options, has_zero=bool(baseline)
         )
 
 
@@ -224,8 +228,8 @@ def _rename_factor(result: Result, factor: str, name: str) -> Result:
 
 
 def _default(result: Result, x: str) -> tuple[str, str]:
-    """Return the first headline result that suits the horizontal axis, and the remark about missing ones."""
-    names, remark = headlines(result)
+    """Return the first headline result that suits the horizontal axis, and the note about missing ones."""
+    names, note = headlines(result)
     if x == STEP:
         recorded = _list_step_columns(result)
         names = (*(each for each in names if each in recorded), *recorded, *names)
@@ -237,7 +241,7 @@ def _default(result: Result, x: str) -> tuple[str, str]:
         # the first reporter of a Mesa model may always end at the same value, as the number of infected does
         counts = result.runs.filter(names).drop(columns="steps", errors="ignore").nunique()
         names = (*counts.index[counts > 1], *names)
-    return names[0], remark.replace("`", "")
+    return names[0], note.replace("`", "")
 
 
 def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
@@ -325,7 +329,7 @@ def _draw_picture(
     result: Result,
     roles: _Roles,
     results: dict[str, Estimates],
-    remark: str,
+    caption: Sequence[str],
     *,
     ax: "Axes | None",
     width: float | None,
@@ -361,7 +365,7 @@ def _draw_picture(
             data, panels, width, options, 0 if along is None else along.needed, rows_first=roles.rows_first
         )
     key: dict[str, Any] = {}
-    notes = [remark]
+    notes = [*caption]
     for y, estimates in results.items():
         frame = frames[y]
         for panel, rows in [(ax, np.ones(len(frame), dtype=bool))] if grid is None else grid.parts(frame):
@@ -389,7 +393,7 @@ def _draw_picture(
     labels = heading(roles.x), estimates.label if len(results) == 1 else ""
     if grid is not None:
         grid.finish(*labels, note, key, roles.by)
-        marks.drop_crowded_remarks(grid.figure.axes)
+        marks.drop_crowded_annotations(grid.figure.axes)
         return grid
     assert ax is not None
     ax.set(xlabel=labels[0], ylabel=labels[1])
@@ -399,7 +403,7 @@ def _draw_picture(
         ax.legend(key.values(), key.keys(), title=heading(roles.by))
     keep_as_text(ax, but=formulas)
     fit_axes(ax)
-    marks.drop_crowded_remarks([ax])
+    marks.drop_crowded_annotations([ax])
     return ax
 
 

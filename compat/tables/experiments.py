@@ -76,9 +76,12 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Precision.remarks": Alias("describe_uncertain_outcomes"),
         "estimates": Alias("experiments.frames.estimates:estimates"),
     },
-    "experiments.designs.run_warnings": {
-        name: Wrapper(f"seeds:{name}", f"accord.experiments.designs.shared_seeds.{name}")
-        for name in ("describe_shared_seeds", "warn_of_shared_seeds")
+    "experiments.designs.run_cautions": {
+        name: Wrapper(f"seeds:{name}", f"accord.experiments.designs.shared_seeds.{successor}")
+        for name, successor in (
+            ("describe_shared_seeds", "describe_shared_seeds"),
+            ("warn_of_shared_seeds", "list_seed_cautions"),
+        )
     },
     "experiments.designs.sampling": {"sampled": Alias("draw_sample")},
     "experiments.designs.tables": {"tabulated": Alias("read_table_points")},

@@ -13,10 +13,11 @@ from .levels import PLAIN
 from .plan import Plan
 from .seats import list_seating_notes
 
-__all__ = ["list_scenario_notes", "log_plan_notes"]
+__all__ = ["SWEEP_LOG", "list_scenario_notes", "log_plan_notes"]
 
 _MAX_SCENARIOS_FOR_NOTES = 50
-_LOG = getLogger("accord.experiments.executors.running")  # searches filter the notes of their sweeps there
+SWEEP_LOG = getLogger("accord.experiments.executors.running")
+"""The logger of sweeps. A search filters it, so that its many sweeps do not repeat themselves."""
 
 
 def log_plan_notes(plan: Plan) -> None:
@@ -26,16 +27,16 @@ def log_plan_notes(plan: Plan) -> None:
     extended = {note.input_summary for note in notes if isinstance(note, Note) and note.extends_summary}
     summaries = [line for line in networks if line not in extended]
     for line in summaries:
-        _LOG.info(line)
+        SWEEP_LOG.info(line)
 
-    shown = summaries if _LOG.isEnabledFor(INFO) else []  # the command line shows this level
+    shown = summaries if SWEEP_LOG.isEnabledFor(INFO) else []  # the command line shows this level
     for note in notes:
         if not (isinstance(note, Note) and note.input_summary in shown):
-            log_note(note, _LOG)
+            log_note(note, SWEEP_LOG)
 
     note = plan.model.note_on(plan.record)
     if note:
-        _LOG.warning(note)
+        SWEEP_LOG.warning(note)
 
 
 def list_scenario_notes(plan: Plan) -> list[str]:

@@ -26,7 +26,9 @@ class SettingCautions:
 
     def __init__(self) -> None:
         self._sentences: dict[str, Caution] = {}  # by their text without numbers, which a sweep can vary
-        self._cautions: dict[str, str] = {}  # in the same way
+        self._cautions: dict[str, Caution] = {}  # in the same way
+        self._points: dict[Caution, list[int]] = {}  # where each of these arose
+        self._point_count = 0
         self._rules: dict[str, set[bool]] = {}  # whether each of `Scenario.switched_rules` applies
         self._used: set[str] = set()  # those of `Scenario.sometimes_idle` that some point uses
         self._needed: set[str] = set()  # the same for `Scenario.idle_in_baselines`
@@ -37,7 +39,7 @@ class SettingCautions:
         self._chosen: dict[str, set[int]] = {}  # the numbers of nodes that the user gave to each topology
 
     def add(self, scenario: Scenario) -> None:
-        """Add the scenario of a point."""
+        """Add the scenario of the next point."""
         called = (
             scenario.list_called_hooks()
             if has_own_code(scenario) and isinstance(scenario, PartyScenario)
@@ -46,10 +48,14 @@ class SettingCautions:
         self._calls |= dict.fromkeys(called)
         of_hooks = ignored_hooks(called)
         sentences = [sentence for sentence in scenario._list_idle_cautions() if sentence not in of_hooks]
-        for sentence in sentences:
-            self._sentences.setdefault(_NUMBER.sub("", sentence), sentence)
-        for sentence in scenario.cautions():
-            self._cautions.setdefault(_NUMBER.sub("", sentence), sentence)
+        for known, found in ((self._sentences, sentences), (self._cautions, scenario.cautions())):
+            for sentence in found:
+                first = known.setdefault(
+                    _NUMBER.sub("", sentence), Caution.of(sentence, CautionKind.DECISIVE_SETTING)
+                )
+                self._points.setdefault(first, []).append(self._point_count)
+        self._point_count += 1
+
         for sentence, applies in scenario.switched_rules().items():
             self._rules.setdefault(sentence, set()).add(applies)
         subjects = {caution.subject for caution in sentences}
@@ -66,6 +72,10 @@ class SettingCautions:
                 self._sizes[name] = nodes
             elif find_innermost_topology(network).size_parameters:
                 self._chosen.setdefault(name, set()).add(nodes)
+
+    def get_points(self, caution: Caution) -> list[int]:
+        """Return the points that a caution concerns; empty if it is about the sweep as a whole."""
+        return self._points.get(caution, [])
 
     def accept_default_sizes(self) -> None:
         """Treat the sizes of all networks so far as chosen by the user."""

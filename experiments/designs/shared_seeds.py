@@ -5,12 +5,11 @@ from collections.abc import Mapping, Sequence
 from math import isfinite
 from typing import Any
 
-from ...core.errors import SettingWarning
+from ...core.cautions import Caution, CautionKind
 from ...core.generator_states import STATE_COLUMNS
-from ...core.user_line import warn_at_user_line
 from .design import Design
 
-__all__ = ["SEED_COLUMNS", "describe_shared_seeds", "warn_of_shared_seeds"]
+__all__ = ["SEED_COLUMNS", "describe_shared_seeds", "list_seed_cautions"]
 
 SEED_COLUMNS = ("run", "model_seed", *STATE_COLUMNS.values())
 """The columns that show whether replicates share a seed."""
@@ -19,8 +18,8 @@ _Columns = Mapping[Any, Sequence[Any]]
 _CONSEQUENCE = "so they are not independent and intervals are too narrow"
 
 
-def warn_of_shared_seeds(columns: _Columns, replicates: int, design: Design) -> None:
-    """Warn if the replicates of a setting gave the same seed to Mesa, or to a global generator."""
+def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> list[Caution]:
+    """Return a caution if the replicates of a setting gave the same seed to Mesa, or to a global generator."""
     if finding := _describe_shared_mesa_seed(columns, replicates):
         fix = "give your constructor the parameter rng=None, call super().__init__(rng=rng) and set no other seed"
         if "model_seed" in design.levels:
@@ -28,10 +27,11 @@ def warn_of_shared_seeds(columns: _Columns, replicates: int, design: Design) -> 
         listing = (
             "to choose the seeds, list them in place of replicates, as in accord.sweep(..., seed=[3, 7])"
         )
-        warn_at_user_line(f"{finding}; {fix}; {listing}", SettingWarning)
-    elif finding := _describe_shared_global_seed(columns, replicates):
+        return [Caution(f"{finding}; {fix}; {listing}", CautionKind.SHARED_SEEDS)]
+    if finding := _describe_shared_global_seed(columns, replicates):
         fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
-        warn_at_user_line(f"{finding}; {fix}", SettingWarning)
+        return [Caution(f"{finding}; {fix}", CautionKind.SHARED_SEEDS)]
+    return []
 
 
 def describe_shared_seeds(columns: _Columns, replicates: int) -> str:

@@ -155,7 +155,7 @@ def compute_on_cluster(
                 continue
             draft = folder / packet.file
             try:
-                yield Packet(packet.runs, packet.statuses, draft.read_bytes(), packet.cautions)
+                yield Packet(packet.runs, packet.statuses, draft.read_bytes())
             finally:
                 draft.unlink()
     finally:

@@ -74,7 +74,6 @@ class StoredPacket:
     runs: tuple[int, ...]
     statuses: tuple[str, ...]
     file: str
-    cautions: Mapping[int, tuple[str, ...]]
 
 
 def software() -> dict[str, str]:
@@ -143,7 +142,7 @@ def stored(packet: Packet, order: Order) -> Packet | StoredPacket:
         with suppress(OSError):
             file.unlink()
         return packet
-    return StoredPacket(packet.runs, packet.statuses, file.name, packet.cautions)
+    return StoredPacket(packet.runs, packet.statuses, file.name)
 
 
 def _within(patience: float, blocks: Sequence[Parcel]) -> Iterator[Parcel]:

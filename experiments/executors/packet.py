@@ -8,7 +8,7 @@ of unknown origin.
 import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from enum import StrEnum
 from itertools import chain
 from typing import Any
@@ -16,11 +16,16 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.cautions import Caution, CautionKind
 from ...models.mesa_model.values import Listed, complete_text
 from ...models.records import Record, RunColumns
 from ..frames.columns import without_own_names
+from ..user_code.stored_files import without_folders
 
-__all__ = ["Outcome", "Packet", "RunStatus", "Series", "Unpacked", "count_runs", "unpack"]
+__all__ = ["CAUTIONS_COLUMN", "Outcome", "Packet", "RunStatus", "Series", "Unpacked", "count_runs", "unpack"]
+
+CAUTIONS_COLUMN = "_cautions_of_accord"
+"""The stored column with the cautions of each run, as JSON. It exists only if there are some, and no frame shows it."""
 
 _NUMBERS = {bool, int, float, type(None)}
 _COMPLETE = (str, int, float, Listed)  # their texts omit nothing
@@ -71,14 +76,12 @@ class Packet:
     """Finished runs as bytes.
 
     `runs` and `statuses` have the number and the status of each run. `payload` is the complete content, for `unpack`.
-    `cautions` has those of the records that have some, by run. `carried` has the user's values that these runs
-    have changed; see `Watch`.
+    `carried` has the user's values that these runs have changed; see `Watch`.
     """
 
     runs: tuple[int, ...]
     statuses: tuple[str, ...]
     payload: bytes
-    cautions: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
     carried: tuple[str, ...] = ()
 
     @classmethod
@@ -94,7 +97,7 @@ class Packet:
                 "error": [_text(each.error) for each in outcomes],
                 "traceback": [_text(each.traceback) for each in outcomes],
             },
-            "outcomes": _columns([{} if each.record is None else each.record.run for each in outcomes]),
+            "outcomes": _columns([_build_row(outcome.record) for outcome in outcomes]),
             "steps": _lay_out([(run, record.steps) for run, record in records], buffers),
             "parties": _lay_out([(run, record.parties) for run, record in records], buffers),
             **{
@@ -102,8 +105,7 @@ class Packet:
                 for frame in dict.fromkeys(frame for _, record in records for frame in record.frames)
             },
         }
-        cautions = {run: record.cautions for run, record in records if record.cautions}
-        return replace(cls._packed(header, buffers), cautions=cautions)
+        return cls._packed(header, buffers)
 
     @classmethod
     def of_columns(cls, runs: Sequence[int], seconds: float, columns: RunColumns) -> "Packet":
@@ -185,6 +187,17 @@ def count_runs(damaged: bytes) -> int | None:
     """Return the number of runs in damaged packets; None if the beginning of the first one is damaged, too."""
     found = _RUNS.findall(damaged)
     return sum(each.count(b",") + 1 for each in found) if found else None
+
+
+def _build_row(record: Record | None) -> Mapping[str, Any]:
+    """Return the outcomes of a run together with its cautions."""
+    if record is None:
+        return {}
+    if not record.cautions:
+        return record.run
+    cautions = [Caution.of(sentence, CautionKind.RUN) for sentence in record.cautions]
+    stored = [caution.reword(without_folders(caution)).to_json() for caution in cautions]
+    return {**record.run, CAUTIONS_COLUMN: json.dumps(stored)}
 
 
 def _columns(rows: Sequence[Mapping[str, Any]]) -> dict[str, list[Any]]:

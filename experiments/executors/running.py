@@ -21,6 +21,7 @@ from ...agents.language.answer_files import AnswerFiles
 from ...agents.language.meter import Meter, count_requests_with
 from ...agents.language.records import Answer
 from ...agents.language.server import HaltError, read_parallel_request_limit
+from ...core.cautions import collect_cautions
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ...models.mesa_model import MesaModel
@@ -29,15 +30,13 @@ from ..designs.parts import Needed, Part
 from ..designs.plan import Plan
 from ..designs.plan_cautions import warn_of_settings
 from ..designs.plan_notes import log_plan_notes
-from ..designs.run_warnings import issue_run_cautions
-from ..designs.shared_seeds import SEED_COLUMNS, warn_of_shared_seeds
 from ..folders.claiming import claim_folder
 from ..folders.code_changes import check_user_code_unchanged
 from ..folders.file_names import MANIFEST
 from ..folders.manifest import NETWORKS, read_manifest_and_layout, recover_folder
 from ..folders.overwriting import continue_or_restart_folder
 from ..folders.refusal import CannotContinueError
-from ..folders.shards import read_run_numbers_and_statuses, read_table
+from ..folders.shards import read_run_numbers_and_statuses
 from ..folders.store import Store
 from ..folders.writing import write_file_atomically
 from ..maintenance.earlier_plans import keep_earlier_ties_of_study, keep_plan_of_earlier_version
@@ -59,6 +58,7 @@ from .in_process import compute_in_process
 from .packet import Packet
 from .progress import Clock, open_progress_bar
 from .rehearsal import check_workers_suit_language_models
+from .reporting import report_cautions
 from .scheduling import compute_threaded_run_mask, estimate_workload, split_into_blocks
 
 __all__ = ["check_options", "run_plan"]
@@ -89,11 +89,10 @@ class _Options:
 
 @dataclass(frozen=True)
 class _Round:
-    """The result after a round, with the number of failed runs in the folder before and after it."""
+    """The result after a round, with the number of failed runs in the folder before it."""
 
     result: Result
     failures_before: int
-    failures: int
 
 
 def run_plan(
@@ -212,9 +211,8 @@ def _run_all_rounds(folder: Path, plan: Plan, options: _Options) -> Result:
         rounds = run_rounds(folder, plan, meter, options)
 
     result = rounds.result
-    if rounds.failures:
-        result._earlier_failures = rounds.failures_before
-        _report_failures(result)
+    result._earlier_failures = rounds.failures_before
+    report_cautions(result)
     return result
 
 
@@ -270,7 +268,6 @@ def _run_until_precise(folder: Path, plan: Plan, meter: Meter | None, options: _
         if (needed <= done).all():
             break
 
-    _warn_if_replicates_share_seeds(folder, plan)
     for line in until.describe_uncertain_outcomes(result.runs, points, len(done)):
         _LOG.warning(line)
     return replace(last, failures_before=first.failures_before)
@@ -317,8 +314,8 @@ def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Opti
                     )
 
             packets = _start_missing_runs(store, plan, job, options, client=client, threads=threads)
-            cautions: dict[int, tuple[str, ...]] = {}
             with (
+                collect_cautions(store.cautions),
                 closing(packets),
                 options.open_progress_bar(
                     get_public_name(plan.model), finished + missing, finished
@@ -327,16 +324,11 @@ def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Opti
                 for packet in packets:
                     if packet.runs:
                         store.append(packet)
-                        cautions |= packet.cautions
                         show_progress(store.counts)
             store.record_model_features()
 
         raise_if_requests_halted(store, plan, meter)
-        issue_run_cautions(cautions, plan.design, plan.replicates)
-        if plan.until is None:  # otherwise, more rounds can follow
-            _warn_if_replicates_share_seeds(folder, plan)
-
-        return _Round(Result._open_with_plan(folder, plan), failures_before, _count_failures(store))
+        return _Round(Result._open_with_plan(folder, plan), failures_before)
     except KeyboardInterrupt:
         raise KeyboardInterrupt(_describe_interruption(folder, plan)) from None
 
@@ -398,35 +390,8 @@ def _describe_interruption(folder: Path, plan: Plan) -> str:
     return f"stopped{after}; the same call continues the sweep in {folder}"
 
 
-def _warn_if_replicates_share_seeds(folder: Path, plan: Plan) -> None:
-    """Warn if the user's code gives replicates the same seed. The runs of earlier calls count, too."""
-    has_only_builtin_code = len(plan.points.scenarios) == len(plan.design)
-    if plan.replicates == 1 or (has_only_builtin_code and not issubclass(plan.model, MesaModel)):
-        return
-    layout = read_manifest_and_layout(folder)[1]
-    columns = read_table(folder, "runs", layout, None, SEED_COLUMNS).to_pydict()
-    warn_of_shared_seeds(columns, layout.replicates, plan.design)
-
-
 def _count_failures(store: Store) -> int:
     return sum(count for status, count in store.counts.items() if status != "ok")
-
-
-def _report_failures(result: Result) -> None:
-    """Say which runs failed, and why. The commands print the same text after their summary."""
-    runs = result._read_frame("runs")  # `result.runs` would keep the frame in memory
-    advice = "see result.failed"
-    if result._earlier_failures:
-        statuses = sorted(set(runs["status"]) - {"ok"})
-        retry = statuses[0] if len(statuses) == 1 else statuses
-        advice = (
-            f"an earlier call computed {result._earlier_failures:,} of these runs, and "
-            f"accord.resume({str(result.folder)!r}, retry={retry!r}) repeats them"
-        )
-
-    failures = "; ".join(result._describe_failures(runs))
-    _LOG.warning("%s; %s", failures, advice, extra={"python_only": True, "failures": failures})
-    result._are_failures_reported = True
 
 
 def _split_chosen_runs_into_blocks(store: Store, chosen: NDArray[np.bool_], workers: int) -> Iterator[Block]:

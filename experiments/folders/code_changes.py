@@ -16,6 +16,7 @@ from typing import Any
 
 import numpy as np
 
+from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.errors import SettingWarning, shorten_text
 from ...core.parameters import is_of_accord
 from ...core.user_line import warn_at_user_line
@@ -196,7 +197,8 @@ def _list_warnings_about_resuming(comparison: _Comparison) -> list[str]:
         explanations = _list_reasons_repeat_may_differ(comparison)
         if not comparison.is_comparable:
             explanations.append(uncompared)
-        cautions.append(_describe_differing_repeat(comparison.folder, comparison.repeat, explanations))
+        text = _describe_differing_repeat(comparison.folder, comparison.repeat, explanations)
+        cautions.append(Caution(text, CautionKind.DIFFERING_REPEAT))
     elif not comparison.is_comparable and not comparison.repeat.is_complete:
         cautions.append(f"{comparison.folder} continues, but {uncompared}")
     return cautions
@@ -231,10 +233,10 @@ def warn_of_carried_state(folder: Path, plan: Plan, names: Collection[str], time
     if repeat.difference or repeat.left_out:
         changing = ", ".join(sorted(names))
         effect = ", and repeated runs give different results" if repeat.difference else ""
-        warn_at_user_line(
+        issue_caution(
             f"the runs change {changing}{effect}; if later runs read {changing}, results depend on the number of "
             "workers; create this state in __init__, or use functools.cache for a cache",
-            SettingWarning,
+            CautionKind.SHARED_STATE,
         )
     return bool(repeat.difference)
 

@@ -16,6 +16,7 @@ __all__ = [
     "count_finished",
     "describe_differing_repeat",
     "has_same_first_session",
+    "join_into_ranges",
     "list_sessions_with_their_runs",
     "now",
     "renumbered",
@@ -38,12 +39,12 @@ def list_sessions_with_their_runs(
             entered = np.zeros(len(runs), dtype=bool)
             for first, last in session["runs"]:
                 entered |= (first <= runs) & (runs <= last)
-            session["runs"] = _ranges(runs[entered])  # leaves out runs whose file was deleted
+            session["runs"] = join_into_ranges(runs[entered])  # leaves out runs whose file was deleted
             left &= ~entered
     silent = [session for session in sessions if "runs" not in session]
     starts = [session["found"] - silent[0]["found"] for session in silent[1:]]
     for session, part in zip(silent, np.split(runs[left], starts), strict=False):
-        session["runs"] = _ranges(part)
+        session["runs"] = join_into_ranges(part)
     return sessions
 
 
@@ -64,7 +65,7 @@ def count_finished(manifest: Mapping[str, Any]) -> int:
 
 
 def describe_differing_repeat(manifest: Mapping[str, Any]) -> str:
-    """Return a caveat if a folder gained runs although a repeated run differed, and otherwise an empty text."""
+    """Return a caution if a folder gained runs although a repeated run differed, and otherwise an empty text."""
     # a session that was killed has not listed its runs
     if not any(
         session.get("repeat_differed") and session.get("runs") != [] for session in manifest["sessions"]
@@ -88,13 +89,13 @@ def renumbered(ranges: Sequence[Sequence[int]], numbers: NDArray[np.int64]) -> l
     [[0, 1], [4, 4]]
     """
     runs = np.concatenate([np.zeros(0, np.int64), *(numbers[first : last + 1] for first, last in ranges)])
-    return _ranges(runs[runs >= 0])
+    return join_into_ranges(runs[runs >= 0])
 
 
-def _ranges(runs: NDArray[np.int64]) -> list[list[int]]:
+def join_into_ranges(runs: NDArray[np.int64]) -> list[list[int]]:
     """Return the first and the last number of each range of consecutive numbers.
 
-    >>> _ranges(np.array([7, 1, 2, 3]))
+    >>> join_into_ranges(np.array([7, 1, 2, 3]))
     [[1, 3], [7, 7]]
     """
     runs = np.sort(runs)

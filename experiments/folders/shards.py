@@ -21,7 +21,7 @@ from numpy.typing import NDArray
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ...models.records import Column
-from ..executors.packet import unpack
+from ..executors.packet import CAUTIONS_COLUMN, unpack
 from ..frames.unanswered import has_llm_negotiation_columns, without_unanswered
 from .file_names import (
     CHECKSUMS,
@@ -129,7 +129,7 @@ def read_frame(
             table = table.append_column(name, pa.nulls(len(table), ARROW.get(declared[name].dtype)))
     present = set(table.column_names)
     order = [name for name in declared if name in present]
-    others = [name for name in table.column_names if name not in declared]
+    others = [name for name in table.column_names if name not in declared and name != CAUTIONS_COLUMN]
     # domains have different issues, whose order must not depend on the run that finished first
     names = order + (sorted(others) if frame == "deals" else others)
     if frame == "runs":  # columns that the model does not declare come before the last three columns
@@ -240,7 +240,7 @@ def find_undeclared_columns(folder: Path, layout: Layout) -> dict[str, dict[str,
             for each in _schema(folder / name):
                 dtype = "object" if pa.types.is_list(each.type) else dtypes.get(str(each.type))
                 dtype = "bool" if pa.types.is_boolean(each.type) else dtype
-                if each.name not in layout.columns[frame] and dtype:
+                if each.name not in (*layout.columns[frame], CAUTIONS_COLUMN) and dtype:
                     column = Column(dtype, "1", each.name)
                     found.setdefault(frame, {}).setdefault(each.name, column)
     return found
@@ -334,7 +334,7 @@ def read_recorded_values_of_run(folder: Path, run: int) -> dict[str, Any]:
         else:
             rows = [row for packet in map(unpack, waiting) if (row := packet.row(run))]
         if rows:
-            return dict(rows[0])
+            return {name: value for name, value in rows[0].items() if name != CAUTIONS_COLUMN}
     return {}
 
 

@@ -18,6 +18,7 @@ from typing import Any, Self
 import numpy as np
 
 from ...agents.language.records import Answer, Records, recorded_in
+from ...core.cautions import Caution, collect_cautions
 from ...core.errors import InputError, SettingWarning
 from ...core.side_effects import SideEffectError
 from ...core.user_line import warn_at_user_line
@@ -51,6 +52,7 @@ from .manifest import get_original_defaults, get_stored_files, restore_manifest,
 from .other_programs import is_left_over
 from .sessions import list_sessions_with_their_runs, now
 from .shards import read_run_numbers_and_statuses, write_shards
+from .stored_cautions import serialise_plan_cautions
 
 __all__ = ["StorageError", "Store"]
 
@@ -79,6 +81,8 @@ class Store:
         Number of finished runs by status.
     files : StoredFiles
         The user's files that the runs read.
+    cautions : list of Caution
+        The cautions that concern all runs of this session. They are written when the store closes.
     """
 
     def __init__(
@@ -94,6 +98,7 @@ class Store:
         self.folder = folder
         self._layout = plan.layout
         self._changed: set[str] = set()  # the names of the user's values that runs change
+        self.cautions: list[Caution] = []
         has_differed = False
         with self._writing():
             folder.mkdir(parents=True, exist_ok=True)
@@ -132,8 +137,11 @@ class Store:
                 # earlier versions refuse a study with further keys
                 self._manifest["study"] = {name: study[name] for name in study if name not in _BESIDE_STUDY}
                 self._manifest |= {f"study_{name}": study.get(name) for name in _BESIDE_STUDY}
-            if plan.remarks.wording:
-                self._manifest["wording"] = dict(plan.remarks.wording)
+            if plan.origin.wording:
+                self._manifest["wording"] = dict(plan.origin.wording)
+            # a resumed plan no longer knows which of its values the user has typed
+            if "cautions" not in self._manifest:
+                self._manifest["cautions"] = serialise_plan_cautions(plan)
             if isinstance(plan.part, Part):
                 self._manifest["part"] = str(plan.part)
             self._manifest.pop("needed", None)
@@ -157,7 +165,7 @@ class Store:
             if not self.done[self._layout.wanted].all():  # otherwise, all values have the recorded meanings
                 for frame, columns in self._layout.described.items():
                     self._manifest["plan"]["columns"][frame].update(columns)
-            self._session = {
+            self._session: dict[str, Any] = {
                 "started": now("microseconds"),
                 "finished": None,
                 "found": int(self.done.sum()),
@@ -248,6 +256,8 @@ class Store:
                     self._roll()
                 self._journal.close()
                 self._session["finished"] = now("microseconds")
+                if self.cautions:
+                    self._session["cautions"] = [caution.to_json() for caution in self.cautions]
                 self._manifest["sessions"] = list_sessions_with_their_runs(
                     self._manifest, np.flatnonzero(self.done)
                 )
@@ -293,7 +303,9 @@ class Store:
         if is_finished and self._changed and has_new_runs:
             with self._writing():
                 write_manifest(self.folder, self._manifest)  # it tells the repeats which files the runs write
-            if warn_of_carried_state(self.folder, self.plan, self._changed, self._time_limit):
+            with collect_cautions(self.cautions):
+                is_carried = warn_of_carried_state(self.folder, self.plan, self._changed, self._time_limit)
+            if is_carried:
                 self._manifest["carried"] = sorted(self._changed)
 
     def _pack_answers(self) -> None:

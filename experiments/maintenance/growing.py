@@ -79,6 +79,8 @@ def grow(folder: Path, plan: Plan) -> bool:
         "plan": {**manifest["plan"], **described},
         "sessions": sessions,
     }
+    if not np.array_equal(places, np.arange(len(plan.design))):
+        larger.pop("cautions", None)  # the store writes those of the new points
     old = shard_numbers(folder)
     named = replace(
         plan.layout,

@@ -10,28 +10,44 @@ from logging import getLogger
 from pathlib import Path
 from typing import Any
 
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...models.catalogue import models
 from ..designs.levels import restore_level
 from ..designs.plan import Plan
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
-from .corrections import ANY, CORRECTIONS, FILES, MESA, has_lost_control_seats
+from .corrections import ANY, CORRECTIONS, FILES, MESA, Correction, has_lost_control_seats
 from .mixtures import collections_in, may_show_symptom, scenarios_of
 
-__all__ = ["warn_of_missing_corrections"]
+__all__ = ["describe_missing_corrections", "warn_of_missing_corrections"]
 
 _LOG = getLogger(__name__)
-_CHECKED: set[tuple[Path, str]] = set()
+_FINDINGS: dict[tuple[Path, str], str] = {}
 
 
 def warn_of_missing_corrections(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     """Warn through the logger "accord" if the runs lack a correction. A process checks each folder only once."""
+    is_new = (folder.resolve(), repr(manifest["identity"])) not in _FINDINGS
+    if is_new and (finding := describe_missing_corrections(folder, manifest, layout)):
+        _LOG.warning(Caution(f"{folder} {finding}", CautionKind.OUTDATED_RUNS))
+
+
+def describe_missing_corrections(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> str:
+    """Return which corrections the runs lack, as the predicate of a sentence about their folder; empty if none."""
     missing = {name: fix for name, fix in CORRECTIONS.items() if name not in manifest.get("corrections", ())}
+    if not missing:
+        return ""
+
     key = folder.resolve(), repr(manifest["identity"])
-    if not missing or key in _CHECKED:
-        return
-    _CHECKED.add(key)
+    if key not in _FINDINGS:
+        _FINDINGS[key] = _examine_folder(folder, manifest, layout, missing)
+    return _FINDINGS[key]
+
+
+def _examine_folder(
+    folder: Path, manifest: Mapping[str, Any], layout: Layout, missing: Mapping[str, Correction]
+) -> str:
     frames = ("", *manifest["identity"]["record"])
     kinds = [layout.model]
     if layout.model in models and _has_file(manifest["identity"]["factors"]):
@@ -57,12 +73,12 @@ def warn_of_missing_corrections(folder: Path, manifest: Mapping[str, Any], layou
         findings.append(f"without your code or files, accord cannot rule out {', '.join(possible)}")
     if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
         findings.append("accord cannot detect all errors of its first commit")
-    if findings:
-        _LOG.warning(
-            "%s %s results that accord has corrected since (%s); docs/upgrading.md has the details; repeat the sweep "
-            "in another folder, and use accord compare",
-            *(folder, "has" if certain else "may have", "; ".join(findings)),
-        )
+    if not findings:
+        return ""
+    return (
+        f"{'has' if certain else 'may have'} results that accord has corrected since ({'; '.join(findings)}); "
+        "docs/upgrading.md has the details; repeat the sweep in another folder, and use accord compare"
+    )
 
 
 def _has_file(content: Any) -> bool:

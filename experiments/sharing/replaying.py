@@ -9,7 +9,7 @@ from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.values import is_same
 from ..executors.block import one_line, status_of
-from ..executors.packet import Outcome, Packet, RunStatus, unpack
+from ..executors.packet import CAUTIONS_COLUMN, Outcome, Packet, RunStatus, unpack
 from ..frames.unanswered import status_by_ending
 from ..maintenance.meanings import PARTIES
 from ..user_code.model_types import has_network
@@ -98,7 +98,7 @@ def _row(model: AgreementModel) -> dict[str, Any]:
     except Exception as error:  # a sweep cannot store this result either
         return _describe_failure(error)
     row = unpack(packet.payload).row(0)
-    ignored = ("run", "seconds", "traceback", *STATE_COLUMNS.values())
+    ignored = ("run", "seconds", "traceback", CAUTIONS_COLUMN, *STATE_COLUMNS.values())
     return {name: value for name, value in row.items() if name not in ignored}
 
 

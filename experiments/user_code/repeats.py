@@ -24,7 +24,7 @@ from ..designs.levels import make_repr_stable
 from ..designs.plan import Plan
 from ..executors.block import isolate_repeat
 from ..executors.interrupting import interrupted_after
-from ..executors.packet import Packet
+from ..executors.packet import CAUTIONS_COLUMN, Packet
 from ..executors.rounds import rounds
 from ..folders.layout import Layout
 from ..folders.manifest import has_means, read_manifest_and_layout
@@ -179,7 +179,10 @@ def _compare(
         tables = tables_of([packet.payload for packet in packets], layout, [*stored])
         return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
 
-    first, ignored = results(), {"seconds", "traceback", *STATE_COLUMNS.values(), *layout.design.levels}
+    first, ignored = (
+        results(),
+        {"seconds", "traceback", CAUTIONS_COLUMN, *STATE_COLUMNS.values(), *layout.design.levels},
+    )
     if "mesa-seeds" not in manifest.get("corrections", ()):  # the column had another meaning
         ignored.add("model_seed")
     added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()

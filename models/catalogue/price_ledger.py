@@ -371,8 +371,8 @@ class PriceLedger(LedgerModel):
         if self.clock and not self.prices:
             return (NO_DEAL.format(self.scenario.tactic),)
         of_agents = () if self.stage is None else self.stage.cautions
-        notes = describe_noisy_ending(self.scenario, self._history)
-        return (*of_agents, *self._describe_dropped_lies(), *notes)
+        of_ending = describe_noisy_ending(self.scenario, self._history)
+        return (*of_agents, *self._describe_dropped_lies(), *of_ending)
 
     def _describe_dropped_lies(self) -> list[str]:
         if not self._history.are_lies_dropped:

@@ -1,10 +1,12 @@
 """Batches: run a scenario for many seeds, together if this changes no result, and otherwise one by one."""
 
 from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
 from functools import wraps
 from typing import TYPE_CHECKING
 
 from ...agents.language.speaker import find_language_model_parts
+from ...core.cautions import collect_cautions
 from ...core.copies import is_immutable
 from ...core.parameters import is_of_accord
 from ..records import Record
@@ -70,8 +72,13 @@ def run_one_by_one(
     records = []
     with defer_restoring_generators():
         for first in range(0, len(seeds), size):
-            group = [model(scenario, rng=seed, record=record) for seed in seeds[first : first + size]]
-            group = [member.run() for member in group]
-            records += [member.recorded() for member in group]
+            # only the user's code causes such cautions, and its groups have one run
+            with collect_cautions([]) as cautions:
+                group = [model(scenario, rng=seed, record=record) for seed in seeds[first : first + size]]
+                group = [member.run() for member in group]
+                finished = [member.recorded() for member in group]
+            if cautions:
+                finished = [replace(run, cautions=(*run.cautions, *cautions)) for run in finished]
+            records += finished
             del group  # a large run must leave the memory before the next one is built
     return records

@@ -326,15 +326,15 @@ class PartyScenario(Scenario):
         """Also warn if the id of a node is the name of another node, or if the ids decide the traitors' places."""
         return [*super().cautions(), *self._describe_ambiguous_nodes(), *self._describe_placement_ties()]
 
-    def _describe_placement_ties(self, parameter: str = "placement") -> list[str]:
+    def _describe_placement_ties(self) -> list[str]:
         places = self.__dict__.get("traitors") or self.__dict__.get("biased")
         if not places or not breaks_ties_by_id(self.__dict__.get("placement")):
             return []
 
         network = self.__dict__.get("network")
         if network is not None and network.is_random:
-            return describe_ties(parameter, places, draw_degrees(Same(self.topology)))
-        return describe_ties(parameter, places, [self._cast()[0].out_degrees])
+            return describe_ties(places, draw_degrees(Same(self.topology)))
+        return describe_ties(places, [self._cast()[0].out_degrees])
 
     # Notes ----------------------------------------------------------------------------------------
 

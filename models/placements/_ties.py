@@ -35,13 +35,13 @@ def draw_degrees(topology: Same) -> list[NDArray[np.integer]]:
     return degrees
 
 
-def describe_ties(parameter: str, places: int, draws: Sequence[NDArray[np.integer]]) -> list[str]:
+def describe_ties(places: int, draws: Sequence[NDArray[np.integer]]) -> list[str]:
     """Return a sentence if ties decide most of the places, given the degrees in each draw of the network."""
     tied = sum(_count_tied_places(degrees, places) for degrees in draws)
     if 2 * tied <= places * len(draws):
         return []
     return [
-        f"{parameter}: the numbering of the nodes decides most of the places, because highest-degree takes the first "
+        "placement: the numbering of the nodes decides most of the places, because highest-degree takes the first "
         "of the nodes with equal degrees; use highest-degree(ties=random)"
     ]
 

@@ -6,8 +6,8 @@ from logging import getLogger
 
 import numpy as np
 
+from ...core.cautions import Caution, CautionKind
 from ...core.compiled import QUIET, is_enabled
-from ...core.notes import Note
 from ..dissemination.history import History
 from ..records import Detail
 from .scenario import PriceLedgerScenario
@@ -53,8 +53,8 @@ def _describe_slow_setting(scenario: PriceLedgerScenario, record: Collection[Det
     return "the recording of trajectories" if Detail.TRAJECTORIES in record else ""
 
 
-def describe_noisy_ending(scenario: PriceLedgerScenario, history: History) -> list[Note]:
-    """Return a note if the default of `max_steps` has ended a run whose opinions only fluctuate."""
+def describe_noisy_ending(scenario: PriceLedgerScenario, history: History) -> list[Caution]:
+    """Return a caution if the default of `max_steps` has ended a run whose opinions only fluctuate."""
     is_cut = history.ending is None and history.clock == scenario.max_steps
     if not (is_cut and scenario.mechanism.converges) or "max_steps" in scenario.model_fields_set:
         return []
@@ -66,8 +66,10 @@ def describe_noisy_ending(scenario: PriceLedgerScenario, history: History) -> li
     if is_shrinking or is_steady:
         return []
     return [
-        Note(
+        Caution(
             f"max_steps: the opinions kept fluctuating, so the run used all {history.clock:,} rounds; if the error "
-            "levels off early, a limit such as max_steps=200 saves time"
+            "levels off early, a limit such as max_steps=200 saves time",
+            CautionKind.CUT_RUNS,
+            subject="max_steps",
         )
     ]

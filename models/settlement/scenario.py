@@ -228,7 +228,6 @@ class SettlementScenario(DealingScenario, FittedScenario):
     def cautions(self) -> list[str]:
         """Also warn if a control run has lying servers, and if the price range or the tick size does not suit."""
         sentences, faulty = super().cautions(), self.voting.traitors
-        sentences += self.voting._describe_placement_ties("server_placement")
         if faulty and self.faulty_servers is None and self.server_conduct.lies and not self.conduct.lies:
             sentences.append(
                 f"servers still lie with conduct=honest, because traitors={self.traitors} also makes {faulty} of "

@@ -88,7 +88,7 @@ def test_runs_that_fail_end_with_one_and_the_rest_is_kept(
     assert called(*arguments) == 1
     told = capsys.readouterr()
     assert "1 failed" in told.out
-    assert "accord: the first unsuccessful run is run 0: " in told.err
+    assert "; the first unsuccessful run is run 0: " in told.err
     assert "connected='giant'" in told.err
 
 

@@ -32,7 +32,6 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.results_page import ResultsPage
 from accord.analysis.browser.site import SITE
 from accord.analysis.figures import figures
-from accord.analysis.reports.report import BUG
 from accord.core.errors import InputError
 from accord.experiments.sharing.bundling import bundle
 from accord.models.catalogue import models
@@ -194,7 +193,7 @@ def test_all_files_of_a_report_are_in_its_folder(report: Path) -> None:
 def test_a_report_shows_the_names_and_finds_its_files(report: Path) -> None:
     html = MarkdownIt("commonmark").enable("table").render(report.read_text("utf-8"))
     check_html(html)
-    assert BUG not in html
+    assert "because of a bug" not in html
     assert PRICE in unescape(html)
     files = [unquote(each) for each in re.findall(r'(?:src|href)="((?:figures|tables)/[^"]*)"', html)]
     assert all((report.parent / each).is_file() for each in files)

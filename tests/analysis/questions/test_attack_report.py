@@ -42,16 +42,16 @@ def test_the_line_never_goes_back(found: Attack) -> None:
 
 
 def test_the_answer_has_the_cells_of_the_table(found: Attack) -> None:
-    text, *caveats = answer(found)
+    text, *cautions = answer(found)
     assert found.table["conduct"][0] in text
     assert all(number(mean) in text for mean in found.table["mean"][:3])
-    assert caveats[0] == "A better attack can exist."
+    assert cautions[0] == "A better attack can exist."
     assert "clearly worse" not in text
     # traitors that want small values gain nothing from this strategy
     assert "nothing clearly worse" in answer(replace(found, smallest=True))[0]
 
 
-def test_a_proof_is_a_caveat_only_if_it_fails_or_covers_the_response(found: Attack) -> None:
+def test_a_proof_is_a_caution_only_if_it_fails_or_covers_the_response(found: Attack) -> None:
     assert "n is 3" in theory(replace(found, unproven="n is 3"))
     proven = replace(found, proven=("validity",))
     assert theory(proven) not in answer(proven)
@@ -84,7 +84,7 @@ def test_a_strategy_that_stalls_runs_is_named_although_none_violates_the_propert
     assert found.table["conduct"][0].startswith("random")
     assert found.tallies[0]["inconclusive"] == 2
     assert found.strategies.set_index("conduct")["value_inconclusive"]["random"].max() == 1
-    assert any(caveat.startswith("Search: Of 6 runs") for caveat in answer(found))
+    assert any(caution.startswith("Search: Of 6 runs") for caution in answer(found))
 
 
 def _stalled_by_random(_: Response, runs: pd.DataFrame) -> Outcome:

@@ -33,11 +33,11 @@ def test_a_long_list_of_parameters_is_counted(analysed: Sensitivity) -> None:
     assert text.count("and 7 others") == 2
 
 
-def test_noise_is_a_caveat(analysed: Sensitivity, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_noise_is_a_note(analysed: Sensitivity, monkeypatch: pytest.MonkeyPatch) -> None:
     assert "one run" in analysed.noise_in_words
     monkeypatch.setattr(type(analysed.result), "replicates", 5)
-    (caveat,) = replace(analysed, noise=Noise(0.3, 0.1)).report.first_screen.caveats
-    assert all(part in caveat for part in ("30 %", "10 %", "more replicates"))
+    (note,) = replace(analysed, noise=Noise(0.3, 0.1)).report.first_screen.notes
+    assert all(part in note for part in ("30 %", "10 %", "more replicates"))
     assert "more replicates" not in replace(analysed, noise=Noise(0.1, 0.02)).noise_in_words
 
 

@@ -169,7 +169,7 @@ def test_settings_without_a_partner_are_counted() -> None:
 def test_a_baseline_with_one_level_of_another_factor_names_it() -> None:
     result = accord.sweep(Known, {"c": [0, 1], "a": [0, 1]}, where="c == 1 or a == 0")
     assert result.summary("y", against={"c": 0}).attrs["against"] == {"c": 0, "a": 0}
-    assert "only one level of a" in result.summary("y", against={"c": 0}).attrs["remark"]
+    assert "only one level of a" in result.summary("y", against={"c": 0}).attrs["note"]
 
 
 def test_ranges_and_bounds_stay_visible_in_lines_answers_and_estimates() -> None:

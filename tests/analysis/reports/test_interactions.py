@@ -69,7 +69,7 @@ def test_a_mean_of_steps_names_its_violations():
     assert "In 1 of 3 runs with a value, agreement_step is" in str(result.summary("agreement_step"))
 
 
-def test_runs_added_after_a_differing_repeat_have_a_caveat(
+def test_runs_added_after_a_differing_repeat_have_a_caution(
     tmp_path, monkeypatch, blank_figures, no_suggestions
 ):
     monkeypatch.chdir(tmp_path)
@@ -92,7 +92,7 @@ class NoisyReader(Town):
         super().step()
 
 
-def test_a_later_round_of_until_keeps_the_caveat_of_a_differing_repeat(tmp_path, monkeypatch):
+def test_a_later_round_of_until_keeps_the_caution_of_a_differing_repeat(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("data").mkdir()
     Path("data/price").write_text("1")

@@ -10,7 +10,7 @@ import pytest
 from accord import Result, Study, sweep
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
-from accord.analysis.reports.report import BUG, fitting, write_report
+from accord.analysis.reports.report import fitting, write_report
 from accord.experiments import Answer, cell
 from accord.experiments.studies import studies
 
@@ -71,7 +71,7 @@ def test_a_failed_check_is_on_the_first_screen(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": "petersen"})
     found.runs["mean_error"] = 0.5
     report = write_report(found, study(measures=("tolerance", "conservation")), tmp_path)
-    assert "`conservation` contradicts the theory in 1 row" in report.first_screen.caveats[0]
+    assert "`conservation` contradicts the theory in 1 row" in report.first_screen.cautions[0]
     assert "## Checks against theory" not in report.read_text(encoding="utf-8")
 
 
@@ -89,7 +89,7 @@ def test_an_answer_is_shown_only_if_it_holds(names: tuple[str, ...], tmp_path: P
         write_report(found, asked, tmp_path / "b", {"traitors": 1}),
     ):
         assert "100 % and" not in report.read_text(encoding="utf-8")
-        assert report.first_screen.caveats[0] == "The study's answer does not fit these runs."
+        assert report.first_screen.cautions[0] == "The study's answer does not fit these runs."
 
 
 def test_writes_every_table_and_figure(report: Path) -> None:
@@ -216,7 +216,7 @@ def test_failed_runs_are_told(tmp_path: Path) -> None:
     assert "**4 runs did not finish.**" in text
     assert "with the status failed, first in run 0: InputError" in text
     assert text.count("*Not available: figure") == 3
-    assert BUG not in text
+    assert "because of a bug" not in text
 
 
 @pytest.mark.usefixtures("blank_figures")

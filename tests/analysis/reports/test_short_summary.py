@@ -22,7 +22,7 @@ def test_it_has_all_levels_and_marks_lower_bounds() -> None:
 def test_one_replicate_promises_no_intervals(replicates: int, tmp_path: Path) -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 3]}, replicates=replicates)
     remarks, report = short_summary(result)[1], result.report(tmp_path).read_text()
-    for text in (remarks, report, result.summary().attrs.get("remark", "")):
+    for text in (remarks, report, result.summary().attrs.get("note", "")):
         assert ("only one run" in text and "--replicates 20" in text) == (replicates == 1)
     for text in (remarks, report):
         assert ("95 %" in text) == (replicates > 1)

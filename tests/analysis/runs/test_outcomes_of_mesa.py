@@ -20,7 +20,7 @@ class Outbreak(mesa.Model):
 def test_the_default_plot_skips_a_reporter_that_always_ends_at_the_same_value():
     result = sweep(Outbreak, contact=[1, 3], max_steps=1, replicates=3, seed=1)
     assert result.plot().figure.axes[0].get_ylabel() == "Size"
-    assert "remark" not in result.summary().attrs
+    assert "note" not in result.summary().attrs
 
 
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
@@ -32,6 +32,6 @@ def test_replicates_with_one_seed_make_no_change_significant(tmp_path):
 
     assert "higher (+2.13)" in report
     assert "A star marks" not in report
-    for text in (report, result.summary().attrs["remark"], result._repr_html_()):
+    for text in (report, str(result.summary()), result._repr_html_()):
         assert "share the seed 42" in text
         assert "one replicate is enough" not in text

@@ -83,4 +83,4 @@ def test_a_printed_summary_hides_no_column_and_has_its_remark(result, monkeypatc
     assert {*table.columns} <= {*str(table).split()}
     assert "..." not in str(table)
     single = accord.sweep("market", FACTORS, record=()).summary()
-    assert str(single).endswith(single.attrs["remark"])
+    assert str(single).endswith(single.attrs["note"])

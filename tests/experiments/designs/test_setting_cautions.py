@@ -122,7 +122,7 @@ def test_a_condition_that_misses_a_level_by_its_form() -> None:
 def test_a_control_of_the_worst_placement_gets_a_note(caplog: pytest.LogCaptureFixture) -> None:
     factors = {"traitors": 1, "conduct": "extreme", "max_steps": 1}
     sweep("averaging", factors, control={"conduct": "honest"})
-    assert not caplog.text
+    assert [record.caution.kind for record in caplog.records] == ["cut-runs"]
     sweep("averaging", {**factors, "placement": "worst(draws=2)"}, control={"conduct": "honest"})
     assert "a control run can have other traitors" in caplog.text
 
@@ -150,4 +150,4 @@ def test_such_a_folder_resumes_and_replays_and_its_report_has_the_warning(tmp_pa
     report = write_report(
         result, Study(name="liar", question="", model="negotiation", factors=LIAR), tmp_path
     )
-    assert f"\n**Warning.** {sentence}." in report.read_text().split("\n## ")[1]
+    assert f"\n**Caution:** {sentence}." in report.read_text().split("\n## ")[1]

@@ -61,7 +61,7 @@ def test_another_sweep_is_renamed_unchanged_with_its_report(caplog: pytest.LogCa
     (OUT / "report.md").write_text("on the old runs")
     before = contents(OUT)
     assert small(seed=2, overwrite=True).runs["seed"].tolist() == [2]
-    assert caplog.messages == [
+    assert [record.message for record in caplog.records if not hasattr(record, "caution")] == [
         "out contains another sweep: seed was 1 and is now 2; accord has renamed the folder to out.old-1, and starts "
         "afresh"
     ]

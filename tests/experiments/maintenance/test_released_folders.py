@@ -446,7 +446,7 @@ def test_a_folder_without_a_headline_shows_the_next_one_and_does_not_change(tmp_
     before = {file: file.read_bytes() for file in folder.iterdir()}
     table = Result.open(folder).summary()
     assert [*table.columns[3::3]] == ["deal_share", "honest_gain", "traitor_gain"]
-    assert "lack the result `realised_efficiency`" in table.attrs["remark"]
+    assert "lack the result `realised_efficiency`" in table.attrs["note"]
     assert {file: file.read_bytes() for file in folder.iterdir()} == before
 
 

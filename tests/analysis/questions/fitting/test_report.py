@@ -56,7 +56,7 @@ def test_a_misfit_shows_the_data_first_and_keeps_its_diagnosis(compared: Fit, tm
     first = write_fit(replace(alone, warnings=warnings))[0].first_screen
     assert first.answer == ["The model does not reproduce the data."]
     assert first.table["observed"].tolist() == pytest.approx([0.2])
-    assert first.caveats == ["Too few groups. There are 3. Add some."]
+    assert first.cautions == ["Too few groups. There are 3. Add some."]
 
 
 def test_the_released_summary_has_the_values_of_the_most_probable_setting(compared: Fit) -> None:

@@ -1,0 +1,119 @@
+"""The cautions of a result. The sweep, summaries, plots, notebooks, commands, the browser and reports use this list.
+
+The folder keeps the cautions that arose in the plan and during the runs. All others follow from the frame of runs, so
+the folders of earlier versions have them, too.
+"""
+
+from collections.abc import Collection, Iterator
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from ...core.cautions import Caution, CautionKind
+from ...core.errors import escape_control_characters
+from ...experiments.designs.run_cautions import merge_run_cautions
+from ...experiments.designs.shared_seeds import SEED_COLUMNS, list_seed_cautions
+from ...experiments.folders.sessions import describe_differing_repeat
+from ...experiments.folders.shards import read_run_numbers_and_statuses, read_table
+from ...experiments.folders.stored_cautions import read_plan_cautions, read_session_cautions
+from ...experiments.frames.outcomes import is_cut, is_ok
+from ...experiments.maintenance.outdated import describe_missing_corrections
+from ...experiments.result import Result
+from ...experiments.user_code.stored_files import without_folders
+from .stored_scenarios import list_setting_cautions
+
+__all__ = ["describe_cautions_of", "format_caution", "list_cautions", "list_cut_cautions"]
+
+_OF_ALL_RESULTS = (CautionKind.NO_LIES, CautionKind.SHARED_SEEDS)
+
+
+def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution]:
+    """Return the cautions of a result or a selection, each once: those about its settings, and then about its runs.
+
+    With `saves_memory`, the frame of runs is read only if some have failed, and the other cautions that need it are
+    left out.
+    """
+    if saves_memory:
+        folder = result._require_folder()
+        numbers, statuses = read_run_numbers_and_statuses(folder, result._layout)
+        is_finished = np.array([status == "ok" for status in statuses], dtype=bool)
+        table = read_table(folder, "runs", result._layout, None, SEED_COLUMNS)
+        seeds = table.to_pydict() if table.num_columns > 1 else {}
+    else:
+        numbers = result.runs["run"].to_numpy()
+        is_finished = is_ok(result.runs).to_numpy()
+        seeds = result.runs.filter(SEED_COLUMNS).to_dict("list")
+
+    design = result._layout.design
+    cautions = [
+        *_list_plan_cautions(result, numbers),
+        *_generate_folder_cautions(result, numbers),
+        *merge_run_cautions(result._run_cautions, numbers[is_finished], design, result.replicates),
+        *list_seed_cautions(seeds, result.replicates, design),
+    ]
+    if not is_finished.all():
+        cautions.append(result._describe_failures())
+    if not saves_memory:
+        cautions += list_cut_cautions(result.runs, _find_explained_cuts(result))
+    return list(dict.fromkeys(map(_make_shareable, cautions)))
+
+
+def format_caution(caution: str) -> str:
+    """Return a caution as a line below a table or above a figure.
+
+    >>> format_caution("shouts has no effect; leave it out")
+    'Caution: shouts has no effect; leave it out.'
+    """
+    return f"Caution: {caution.removesuffix('.')}."
+
+
+def describe_cautions_of(result: Result, names: Collection[str]) -> list[str]:
+    """Return the sentences that belong in the caption of a figure or table with these results."""
+    sentences = []
+    for caution in result.cautions:
+        if caution.kind in _OF_ALL_RESULTS or set(caution.results) & set(names):
+            sentences.append(format_caution(caution))
+    return sentences
+
+
+def list_cut_cautions(runs: pd.DataFrame, explained: Collection[int] = ()) -> list[Caution]:
+    """Return a caution if a limit has stopped runs, unless all of them are `explained` by cautions of their own."""
+    cut = is_cut(runs)
+    if not cut.any() or (explained and runs["run"][cut].isin(explained).all()):
+        return []
+    text = (
+        f"{cut.sum():,} of {len(runs):,} runs reached a limit of steps or events; if they were only slow, raise "
+        "max_steps"
+    )
+    return [Caution(text, CautionKind.CUT_RUNS, subject="max_steps")]
+
+
+def _list_plan_cautions(result: Result, runs: NDArray[np.int64]) -> list[Caution]:
+    if "cautions" not in result.manifest:  # before version 0.7
+        return list_setting_cautions(result.runs)
+    is_selection = result._whole is not None
+    return read_plan_cautions(result.manifest, runs // result.replicates if is_selection else None)
+
+
+def _generate_folder_cautions(result: Result, runs: NDArray[np.int64]) -> Iterator[Caution]:
+    """Yield the cautions about the calls and the versions that computed the runs."""
+    if finding := describe_missing_corrections(result.folder, result.manifest, result._layout):
+        yield Caution(f"this folder {finding}", CautionKind.OUTDATED_RUNS)
+    if finding := describe_differing_repeat(result.manifest):
+        yield Caution(finding, CautionKind.DIFFERING_REPEAT)
+    yield from read_session_cautions(result.manifest, runs)
+
+
+def _find_explained_cuts(result: Result) -> set[int]:
+    """Return the runs whose model has said why they reached the limit."""
+    explained: set[int] = set()
+    for caution, runs in result._run_cautions.items():
+        if caution.kind == CautionKind.CUT_RUNS:
+            explained |= runs
+    return explained
+
+
+def _make_shareable(caution: Caution) -> Caution:
+    """Remove the user's folders from a caution, and any characters with which a stored one could control a terminal."""
+    return caution.reword(escape_control_characters(without_folders(caution)))

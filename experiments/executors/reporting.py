@@ -1,0 +1,54 @@
+"""What a sweep tells the user after its last run: the cautions of its result."""
+
+from copy import copy
+
+from ...core.cautions import Caution, CautionKind
+from ...core.user_line import warn_at_user_line
+from ..designs.plan_notes import SWEEP_LOG
+from ..folders.stored_cautions import read_plan_cautions
+from ..result import Result
+
+__all__ = ["report_cautions"]
+
+_MAX_RUNS_IN_MEMORY = 20_000
+
+# Programs that turn warnings into errors must keep working, so all other kinds go to the logger.
+_PYTHON_WARNINGS = (
+    CautionKind.IDLE_SETTING,
+    CautionKind.DECISIVE_SETTING,
+    CautionKind.NO_LIES,
+    CautionKind.RUN,
+    CautionKind.SHARED_SEEDS,
+    CautionKind.SHARED_STATE,
+)
+
+
+def report_cautions(result: Result) -> None:
+    """Issue the cautions of a finished sweep, apart from those that the user has seen before its runs."""
+    of_plan = read_plan_cautions(result.manifest)
+    reported_kinds = {CautionKind.OUTDATED_RUNS}  # when the folder was opened
+    if result.manifest["sessions"][-1].get("repeat_differed"):
+        reported_kinds.add(CautionKind.DIFFERING_REPEAT)
+
+    # the copy takes the frame of runs with it when it is freed
+    is_large = sum(result.manifest["counts"].values()) > _MAX_RUNS_IN_MEMORY
+    for caution in copy(result)._list_cautions(saves_memory=is_large):
+        if caution in of_plan or caution.kind in reported_kinds:
+            continue
+        if caution.kind in _PYTHON_WARNINGS:
+            warn_at_user_line(caution.to_warning())
+        else:
+            SWEEP_LOG.warning("%s", _add_how_to_retry(caution, result), extra={"caution": caution})
+    result._are_failures_reported = True
+
+
+def _add_how_to_retry(caution: Caution, result: Result) -> str:
+    if caution.kind != CautionKind.FAILED_RUNS or not result._earlier_failures:
+        return caution
+
+    statuses = sorted(set(result.counts) - {"ok", "missing"})
+    retry = statuses[0] if len(statuses) == 1 else statuses
+    return (
+        f"{caution}; an earlier call computed {result._earlier_failures:,} of these runs, and "
+        f"accord.resume({str(result.folder)!r}, retry={retry!r}) repeats them"
+    )
