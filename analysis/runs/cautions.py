@@ -70,11 +70,11 @@ def format_caution(caution: str) -> str:
 
 def describe_cautions_of(result: Result, names: Collection[str]) -> list[str]:
     """Return the sentences that belong in the caption of a figure or table with these results."""
-    sentences = []
-    for caution in result.cautions:
-        if caution.kind in _OF_ALL_RESULTS or set(caution.results) & set(names):
-            sentences.append(format_caution(caution))
-    return sentences
+    return [
+        format_caution(caution)
+        for caution in result.cautions
+        if caution.kind in _OF_ALL_RESULTS or set(caution.results) & set(names)
+    ]
 
 
 def list_cut_cautions(runs: pd.DataFrame, explained: Collection[int] = ()) -> list[Caution]:

@@ -57,7 +57,7 @@ def write_fit(found: Fit) -> tuple[Report, str]:
         if place != winner:  # the first screen has those of the winner
             lines += [escaped(" ".join([fitted.conclusion, *fitted.notes])), ""]
             lines += [
-                line for warning in fitted.warnings for line in (f"**Warning.** {escaped(warning)}", "")
+                line for warning in fitted.warnings for line in (f"**Caution:** {escaped(warning)}", "")
             ]
         for figure, table, caption, name in parts[place]:
             lines += [] if figure is drawn else figure
