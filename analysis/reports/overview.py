@@ -202,7 +202,7 @@ def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator
             continue
         some, levels = without_pooling(result, x)
         try:
-            grid: Any = draw(some, outcome, x=x)
+            grid: Any = draw(some, outcome, x=x, shows_cautions=False)
         except InputError:  # for example, a column that has only missing values
             continue
         words = f"{outcome} {kind}" if kind else outcome

@@ -68,9 +68,13 @@ def draw(
     figure: str = "",
     ax: "Axes | None" = None,
     width: float | None = None,
+    shows_cautions: bool = True,
     **options: Any,
 ) -> "FacetGrid | Figure | Axes":
-    """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters."""
+    """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters.
+
+    A report switches `shows_cautions` off, because it lists them above its figures.
+    """
     check_place(ax, width)
     y, *more = column_names([] if y is None else [y]) or [""]
     if more and ax is not None:
@@ -133,7 +137,8 @@ def draw(
     places = [name for name in dict.fromkeys([roles.x, roles.by, *roles.panels]) if name not in ("", STEP)]
     places = factors if roles.is_sample else places or ["model"]
     estimates = {name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)}
-    caption = [*describe_cautions_of(original, estimates), note]
+    caption = describe_cautions_of(original, estimates) if shows_cautions else []
+    caption.append(note)
     if baseline:
         caption.append(f"Paired differences to {baseline}.")
     with style():

@@ -74,11 +74,9 @@ def test_python_and_notebooks_say_that_all_runs_failed(walk: Any, tmp_path: Path
     html = sweep(Broken, {}, out=tmp_path)._repr_html_()
     assert (
         "No run was successful.</b></p><p>Caution: 1 of 1 run failed; "
-        "the first unsuccessful run is run 0: RuntimeError: a &lt;wall&gt;"
-        in html
+        "the first unsuccessful run is run 0: RuntimeError: a &lt;wall&gt;" in html
     )
-    assert "1 of 1 run failed; "
-        "the first unsuccessful run is run 0: RuntimeError" in caplog.text
+    assert "1 of 1 run failed; the first unsuccessful run is run 0: RuntimeError" in caplog.text
     assert "retry" not in caplog.text
     sweep(Broken, {}, out=tmp_path)
     assert "retry='failed') repeats them" in caplog.text
