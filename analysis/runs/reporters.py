@@ -7,6 +7,7 @@ import pandas as pd
 
 from ...core.errors import InputError
 from ...experiments.folders.manifest import has_means
+from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...models.records import choose_unused_column_names
 from .quantities import quantities
@@ -32,7 +33,7 @@ def reporters(result: Result) -> dict[str, str]:
         # Only the runs that were added later have means. Other columns of this name are reporters of the model.
         has_grown = len(result.manifest["sessions"]) > 1
         means = {name for name in means if has_grown and result.runs[name].hasnans}
-    taken = {*runs.keys() - means, *columns.get("steps", ()), *quantities}
+    taken = {*runs.keys() - means, *columns.get("steps", ()), *quantities.keys() - UNRESERVED}
     return {name: column for column, name in choose_unused_column_names(own, taken, "_reported").items()}
 
 

@@ -293,6 +293,8 @@ def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     if quantity.is_duration:
         return Outcome(values, False, {"unfinished": (values.isna() & ok) | is_cut(runs)}, (0, None))
     gaps = {"missing": values.isna() & ok, **undecided}
+    if quantity.is_distance:
+        return Outcome(values, False, gaps, (0, None))
     is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
     known = values.mask(np.any([*gaps.values()], axis=0))
     return Outcome(known, is_share, gaps, (0, 1), None if is_share else (values, 1)).declare_share()

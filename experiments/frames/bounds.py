@@ -23,6 +23,10 @@ def find_bounds(frame: "pd.DataFrame", name: str, column: Column | None) -> tupl
     >>> [find_bounds(frame, name, None) for name in frame]
     [(0, 1), (None, None), (0, None)]
     """
+    quantity = find_quantity(frame, name)
+    if quantity is not None and not quantity.is_fraction:
+        return 0, None
+
     values = frame[name].dropna()
     if column is None or column.meaning == name:
         can_be_share = values.dtype.kind == "f" and name != "seconds"
@@ -50,7 +54,7 @@ def declare_shares(runs: "pd.DataFrame", columns: Mapping[str, Column]) -> None:
 def has_declared_share(runs: "pd.DataFrame", name: str) -> bool:
     """Return whether a column of the runs is a share that the model declares, or that accord has derived."""
     if quantity := find_quantity(runs, name):
-        return not quantity.is_duration
+        return quantity.is_fraction
     return name in runs.attrs.get("shares", ()) or is_declared_share(name, find_declaration(runs, name))
 
 

@@ -8,6 +8,7 @@ from ..folders.manifest import has_means
 from ..user_code.loading import find_known_model
 from .derived import add_derived_columns, list_derived_quantities
 from .outcomes import fill_idle_runs
+from .quantities import UNRESERVED
 from .rivals import fill_played_rivals
 
 if TYPE_CHECKING:
@@ -23,6 +24,8 @@ def complete_runs_frame(runs: "pd.DataFrame", manifest: Mapping[str, Any], layou
 
     model_class = find_known_model(layout.model)
     headlines = manifest["plan"].get("headlines", ()) if model_class is None else model_class.headlines
+    reported = UNRESERVED.intersection(layout.columns.get("parties", ()))
+    headlines = [name for name in headlines if name not in reported]
     runs = add_derived_columns(runs, list_derived_quantities(layout.columns["runs"], headlines))
 
     if needs_legacy_witnesses_column(layout) and "affected" in runs and "witnesses" not in runs:

@@ -13,7 +13,7 @@ from ...core.generator_states import STATE_COLUMNS
 from ...core.user_line import warn_at_user_line
 from ...models.scenario import Scenario
 from ..user_code.loading import find_known_model
-from .quantities import COMBINED, Quantity, combine_properties
+from .quantities import COMBINED, UNRESERVED, Quantity, combine_properties
 from .trade_names import add_needed_trade_names
 from .truth_values import convert_truth_values
 
@@ -149,7 +149,7 @@ def outcome_ends(runs: "pd.DataFrame", outcome: str) -> "tuple[pd.Series[Any], p
         reached, gaps = decide_quantity(runs, quantity)
         lower = reached.mask(gaps["untested"]) if "untested" in gaps else reached
         upper = lower.mask(gaps["inconclusive"], 1) if "inconclusive" in gaps else lower
-        is_share = quantity.is_share or lower.dropna().isin([0, 1]).all()
+        is_share = quantity.is_share or (quantity.is_fraction and lower.dropna().isin([0, 1]).all())
         return (lower.astype("boolean"), upper.astype("boolean")) if is_share else (lower, upper)
 
     values = outcome_values(with_failed_negotiations(runs), outcome)
@@ -286,11 +286,14 @@ def find_quantity(runs: "pd.DataFrame", name: str) -> Quantity | None:
     quantity = combine_properties(name, judged) if is_property(runs, judged) else COMBINED.get(name)
     if quantity is None or not {*quantity.needs} <= {*runs.columns}:
         return None
-    if "model" in runs.columns and not any(":" in str(model) for model in runs["model"].unique()):
+    is_built_in = "model" in runs.columns and not any(":" in str(model) for model in runs["model"].unique())
+    if is_built_in and name not in UNRESERVED:
         return quantity
 
-    # a user's model can have a column with this name and another meaning
+    # a user's model or agent can have a column with this name and another meaning
     known = runs[runs[name].notna()]
+    if name in UNRESERVED and known.empty and is_ok(runs).any():
+        return None
     return quantity if (quantity.of(known) == known[name]).all() else None
 
 

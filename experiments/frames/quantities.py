@@ -1,15 +1,23 @@
 """Quantities that combine several columns of a run. Those that are headline results become columns of the runs."""
 
+import shlex
 from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series
 
-__all__ = ["COMBINED", "JUDGED", "Quantity", "combine_properties", "is_blocked", "is_solved"]
+__all__ = ["COMBINED", "JUDGED", "UNRESERVED", "Quantity", "combine_properties", "is_blocked", "is_solved"]
 
 JUDGED = ("agreement", "validity", "integrity", "termination")
 """The properties of an agreement problem. A run solved its problem if all of them held."""
+
+UNRESERVED = frozenset({"served_share", "succeeded", "final_error"})
+"""The quantities that give way to a user's reporter with the same name."""
+
+_DEFAULT_TOLERANCE = 1e-6  # of the opinion models; runs have the column only if the user has set it
 
 
 class Quantity(NamedTuple):
@@ -25,7 +33,7 @@ class Quantity(NamedTuple):
         Function that returns the value of each run in a frame.
     is_share
         Whether the values are true or false. Summaries then show the share of runs, and otherwise the mean. That
-        is a fraction from 0 to 1, unless the quantity is a duration.
+        is a fraction from 0 to 1, unless the quantity is a duration or a distance.
     properties
         The properties that hold if the quantity is true, the main one first. Their verdicts say which runs decided it.
     fails
@@ -38,6 +46,8 @@ class Quantity(NamedTuple):
         Whether the quantity is a time, which is missing if it has not ended.
     marks
         Further columns that identify the models for which the title is true.
+    is_distance
+        Whether the quantity is a distance, which is at least 0 and has no upper bound.
 
     See Also
     --------
@@ -54,6 +64,12 @@ class Quantity(NamedTuple):
     tested: "Callable[[DataFrame], Series[bool]] | None" = None
     is_duration: bool = False
     marks: tuple[str, ...] = ()
+    is_distance: bool = False
+
+    @property
+    def is_fraction(self) -> bool:
+        """Whether all values lie between 0 and 1."""
+        return not (self.is_duration or self.is_distance)
 
     def fits_columns(self, columns: Collection[str]) -> bool:
         """Return whether the quantity should be offered for runs with these columns."""
@@ -80,7 +96,56 @@ def combine_properties(title: str, *properties: str) -> Quantity:
     )
 
 
+def _has_succeeded(runs: "DataFrame") -> "Series[bool]":
+    """Mark the solved runs. A broadcast that no party delivers counts only within the proven bounds."""
+    return is_solved(runs) & ((runs["decided"] > 0) | runs["covered"])
+
+
+def _compute_served_share(runs: "DataFrame") -> "Series[float]":
+    """Return the share of commands that were answered, or 0 if the run violated a safety property."""
+    safety = [name for name in runs.columns if f"{name}_step" in runs.columns and name != "termination"]
+    is_unsafe = runs[safety].isin(["violated"]).any(axis=1)
+    share = (runs["answered"] / runs["asked"]).where(runs["asked"] > 0, 1.0)
+    return share.mask(is_unsafe, 0.0)
+
+
+def _compute_final_error(runs: "DataFrame") -> "Series[float]":
+    """Return the root mean square distance of the final honest opinions from their initial mean."""
+    has_means = {"initial_mean", "final_mean"} <= {*runs.columns}  # vectors store only the distance
+    shift = runs["final_mean"] - runs["initial_mean"] if has_means else runs["shift"]
+
+    placements = runs["traitor_nodes"]
+    counts = {names: _count_names(names) for names in placements.dropna().unique()}
+    honest = runs["nodes"].astype(float) - placements.map(counts).astype(float).fillna(0)
+    spread = runs["final_disagreement"].astype(float) / honest**0.5
+
+    error: Any = np.hypot(shift.astype(float), spread)
+    tolerance = runs["tolerance"].astype(float) if "tolerance" in runs.columns else _DEFAULT_TOLERANCE
+    rounded: Series[float] = error.mask(error <= tolerance, 0.0)
+    return rounded
+
+
+def _count_names(names: str) -> int:
+    """Return the number of parties in a list of names. `shlex` is slow, so it reads only the lists with quotes."""
+    has_quotes = "'" in names or '"' in names
+    return len(shlex.split(names) if has_quotes else names.split())
+
+
 COMBINED: dict[str, Quantity] = {
+    "served_share": Quantity(
+        "Commands served within the limit",
+        ("asked", "answered", "covered"),
+        _compute_served_share,
+        is_share=False,
+    ),
+    "succeeded": Quantity("Succeeded within the limit", (*JUDGED, "decided", "covered"), _has_succeeded),
+    "final_error": Quantity(
+        "Distance from the honest mean",
+        ("final_disagreement", "nodes", "traitor_nodes", "average"),
+        _compute_final_error,
+        is_share=False,
+        is_distance=True,
+    ),
     "tolerated": combine_properties("Agreed and stayed valid", "agreement", "validity"),
     "solved": Quantity("Solved", JUDGED, is_solved, properties=JUDGED, fails=is_blocked),
     "consistent": combine_properties(

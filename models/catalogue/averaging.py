@@ -47,6 +47,7 @@ from ..openings import Opening, openings
 from ..opinions.batch import Batch
 from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.equal_weights import EqualWeights
+from ..opinions.headlines import HEADLINES, choose_headlines
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, build_fixed_network_and_weights, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
@@ -307,7 +308,7 @@ class Averaging(AgreementModel[AveragingScenario]):
     """
 
     Scenario = AveragingScenario
-    headlines = ("tolerated", "steps")
+    headlines = HEADLINES
     has = (Feature.NETWORK, Feature.OPINIONS)
     theory = (Theory.SPECTRUM, Theory.ROBUSTNESS)
     properties = PROPERTIES
@@ -444,6 +445,11 @@ class Averaging(AgreementModel[AveragingScenario]):
             return super().parties()
         traitors = set(self.traitors.tolist())
         return self.stage.register(lambda node: Traitor if node in traitors else Negotiator)
+
+    @classmethod
+    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
+        """Return the headlines. Agreement and validity would hide that traitors dictate the result."""
+        return choose_headlines(cls.headlines, runs)
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties."""

@@ -79,7 +79,7 @@ class Disks(StoreModel[DisksScenario]):
 
     Scenario = DisksScenario
     party_nouns = ("server", "servers")
-    headlines = ("deceived", "all_answered", "latency")
+    headlines = ("served_share", "deceived", "all_answered", "latency_median")
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS, Theory.HASHES)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

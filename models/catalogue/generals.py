@@ -139,7 +139,7 @@ class Generals(MessageModel[GeneralsScenario]):
     """
 
     Scenario = GeneralsScenario
-    headlines = ("solved", "last_decision", "messages")
+    headlines = ("succeeded", "solved", "last_decision", "messages")
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

@@ -74,7 +74,7 @@ class Registers(StoreModel[RegistersScenario]):
 
     Scenario = RegistersScenario
     party_nouns = ("server", "servers")
-    headlines = ("any_wrong", "all_answered", "latency")
+    headlines = ("served_share", "any_wrong", "all_answered", "latency_median")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,

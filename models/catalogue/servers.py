@@ -54,7 +54,7 @@ class Servers(StoreModel[ServersScenario]):
 
     Scenario = ServersScenario
     party_nouns = ("server", "servers")
-    headlines = ("consistent", "all_answered", "latency")
+    headlines = ("served_share", "consistent", "all_answered", "latency_median")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,

@@ -26,6 +26,7 @@ from ..limits import PLACED, Sizes
 from ..networks.network import Network
 from ..openings.attribute import Attribute
 from ..opinions.batch import Batch
+from ..opinions.headlines import HEADLINES, choose_headlines
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
@@ -99,7 +100,7 @@ class Vectors(AgreementModel[VectorsScenario]):
     """
 
     Scenario = VectorsScenario
-    headlines = ("tolerated", "steps")
+    headlines = HEADLINES
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
@@ -216,6 +217,11 @@ class Vectors(AgreementModel[VectorsScenario]):
     def holding(self, node: int) -> str:
         """Return a party's opinion as a short text."""
         return ", ".join(f"{value:.6g}" for value in (self._batch.now(each)[node] for each in self._each))
+
+    @classmethod
+    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
+        """Return the headlines. Agreement and validity would hide that traitors dictate the result."""
+        return choose_headlines(cls.headlines, runs)
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties. A property holds if it holds in each coordinate."""

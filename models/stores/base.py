@@ -266,6 +266,13 @@ class StoreModel(MessageModel[_Scenario_co]):
 
     # Records --------------------------------------------------------------------------------------
 
+    @classmethod
+    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
+        """Return the headlines. The mean latency follows the median, because a slow start can dominate it."""
+        if "latency_median" in cls.headlines and "latency" not in cls.headlines:
+            return (*cls.headlines, "latency")
+        return cls.headlines
+
     def outcome(self) -> dict[str, Any]:
         simulation = self.simulation
         honest_accusations = sum(accuser in self.honest for _, accuser, _, _ in simulation.accusations)
