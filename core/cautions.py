@@ -24,6 +24,11 @@ class CautionKind(StrEnum):
     UNFAIR_COMPARISON = "unfair-comparison"  # settings differ in more than the results show
     OMITTED_DATA = "omitted-data"  # a part of the user's table was left out
     RUN = "run"  # anything else that a model noticed during a run, usually in the user's code
+    MILD_CONDUCT = "mild-conduct"  # the traitors have a default conduct that does little harm
+    NO_TRAITORS = "no-traitors"  # a sweep varies the tolerance f, but has no traitors
+    UNTESTED_VALIDITY = (
+        "untested-validity"  # runs succeeded outside the proven bounds, where any decision was valid
+    )
     FAILED_RUNS = "failed-runs"
     CUT_RUNS = "cut-runs"  # runs hit the step or event limit
     FEW_REPLICATES = "few-replicates"
@@ -47,6 +52,8 @@ class Caution(str):
         The parameter that causes the problem; empty if there is no single one.
     results : tuple of str
         The results whose means could mislead. A plot of one of them has the caution in its caption.
+    caption : str
+        A shorter text for captions; empty if they show the whole caution.
 
     Examples
     --------
@@ -58,14 +65,22 @@ class Caution(str):
     kind: str
     subject: str
     results: tuple[str, ...]
+    caption: str
 
     def __new__(
-        cls, text: str, kind: str = CautionKind.RUN, *, subject: str = "", results: Iterable[str] = ()
+        cls,
+        text: str,
+        kind: str = CautionKind.RUN,
+        *,
+        subject: str = "",
+        results: Iterable[str] = (),
+        caption: str = "",
     ) -> Self:
         caution = super().__new__(cls, text)
         caution.kind = str(kind)
         caution.subject = subject
         caution.results = tuple(results)
+        caution.caption = caption
         return caution
 
     @classmethod
@@ -81,15 +96,27 @@ class Caution(str):
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:
         """Return the caution that `to_json` has described."""
-        return cls(stored["text"], stored["kind"], subject=stored["subject"], results=stored["results"])
+        return cls(
+            stored["text"],
+            stored["kind"],
+            subject=stored["subject"],
+            results=stored["results"],
+            caption=stored.get("caption", ""),
+        )
 
     def to_json(self) -> dict[str, Any]:
         """Return the caution as plain values, for a results folder."""
-        return {"text": str(self), "kind": self.kind, "subject": self.subject, "results": list(self.results)}
+        stored = {
+            "text": str(self),
+            "kind": self.kind,
+            "subject": self.subject,
+            "results": list(self.results),
+        }
+        return {**stored, "caption": self.caption} if self.caption else stored
 
     def reword(self, text: str) -> "Caution":
         """Return a caution with the same attributes and another text."""
-        return Caution(text, self.kind, subject=self.subject, results=self.results)
+        return Caution(text, self.kind, subject=self.subject, results=self.results, caption=self.caption)
 
     def to_warning(self) -> SettingWarning:
         """Return the caution as a Python warning, whose first argument is this caution."""

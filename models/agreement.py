@@ -20,6 +20,7 @@ from typing_extensions import TypeVar  # with a default, which `typing` has only
 
 from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import find_language_model_parts
+from ..core.cautions import Caution
 from ..core.copies import copy_mutable_parameters
 from ..core.display import Displayed
 from ..core.errors import InputError, quote_value
@@ -319,6 +320,15 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
         """Return the headline results for a frame of runs; by default, `headlines`."""
         return cls.headlines
+
+    @classmethod
+    def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
+        """Return the cautions about the outcomes of a sweep; usually none.
+
+        `runs` is the frame of the runs that did not fail, and has at least one row. Its factor columns show which
+        parameters the user has set. The frame of an old folder can lack newer outcomes.
+        """
+        return []
 
     @classmethod
     def note_on(cls, record: Collection[str]) -> str:

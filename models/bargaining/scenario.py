@@ -354,11 +354,12 @@ class NegotiationScenario(DealingScenario):
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
         if isinstance(conduct, Misreport):
             lying = self._list_traitor_profiles()
+            fix = 'for broken deals, use conduct="breach", and for lies, domain="trade" with conduct="bluff(share=0.6)"'
             if isinstance(self.domain, Trade):
                 if not any(map(self.domain.limit, lying)):
-                    return "it multiplies the traitor's value or cost, which is 0; use conduct=bluff"
+                    return f"it multiplies the traitor's value or cost, which is 0; {fix}"
             elif not any(profile.reservation for profile in lying):
-                return "it multiplies the traitor's reservation value, which is 0 in this domain; use conduct=bluff"
+                return f"it multiplies the traitor's reservation value, which is 0 in this domain; {fix}"
 
         if type(self.procedure) is SingleText and conduct.quotes and not isinstance(conduct, Silent | Crash):
             return (

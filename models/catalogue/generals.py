@@ -36,6 +36,7 @@ from ..messages.base import CONNECTIVITY, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.judge import PROPERTIES, judge
+from ..messages.outcome_cautions import list_validity_cautions
 from ..messages.scenario import MessageScenario, declare_relay_field
 from ..networks.built import count_nodes_and_edges
 from ..openings import Opening, openings
@@ -258,6 +259,11 @@ class Generals(MessageModel[GeneralsScenario]):
         if is_silent or is_unseen:
             stage.lies.are_missing = False
         return stage.cautions
+
+    @classmethod
+    def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
+        """Add a caution about successes outside the proven bounds that did not test validity."""
+        return [*super().list_outcome_cautions(runs), *list_validity_cautions(runs, cls.Scenario)]
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a party can send, including its own."""

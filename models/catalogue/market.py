@@ -23,9 +23,11 @@ from numpy.typing import NDArray
 
 from ...agents.party.deal_stage import DealStage
 from ...agents.trader import Buyer, Seller
+from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
+from ..deals.default_conduct import list_mild_conduct_cautions
 from ..deals.frame import build_deal_columns
 from ..declarations import Theory
 from ..market import batch
@@ -410,6 +412,11 @@ class Market(DealingModel[MarketScenario]):
         from ..mesa_model.values import add_reporter_columns  # it imports pandas
 
         return add_reporter_columns(columns, [self.stage.read_reporters()])
+
+    @classmethod
+    def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
+        """Return a caution if the traitors have the mild default conduct."""
+        return list_mild_conduct_cautions(runs, cls.Scenario, 'conduct="bluff(share=0.5)"')
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

@@ -32,7 +32,7 @@ from ...agents.conducts._several import map_nodes_to_conducts
 from ...agents.negotiator import Bargainer
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
-from ...core.cautions import issue_caution
+from ...core.cautions import Caution, issue_caution
 from ...core.errors import InputError, quote_value
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, has_binding_capacity
@@ -48,6 +48,7 @@ from ..bargaining.setup import Luck, open_sessions
 from ..bargaining.stability import list_price_war_warnings
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
+from ..deals.default_conduct import list_mild_conduct_cautions
 from ..declarations import Theory
 from ..records import Detail, find_price_column
 from ..seeds import Purpose
@@ -335,6 +336,13 @@ class Negotiation(DealingModel[NegotiationScenario]):
         if frame == "offers":
             return build_offer_columns(self.tables, self.network.node_labels)
         return columns.build_negotiated_deal_columns(self, self.tables)
+
+    @classmethod
+    def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
+        """Return a caution if the traitors have the mild default conduct."""
+        return list_mild_conduct_cautions(
+            runs, cls.Scenario, 'domain="trade" with conduct="bluff(share=0.6)"'
+        )
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

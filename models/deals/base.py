@@ -22,7 +22,7 @@ from ...agents.conducts.named import Named
 from ...agents.conducts.ring import Ring
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
-from ...core.cautions import Caution
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AgreementModel
@@ -37,6 +37,7 @@ from ..placements.named import Named as NamedPlacement
 from ..records import TRAITOR_NODES, Column
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
+from .default_conduct import HARMED_RESULTS
 
 if TYPE_CHECKING:
     from ..catalogue.treaty import Treaty
@@ -134,7 +135,13 @@ class DealingScenario(PartyScenario):
                     and (reason := self.hinders(single))
                 ):
                     sentences.append(
-                        Caution.idle("conduct", f"conduct={single} has no effect, because {reason}")
+                        Caution(
+                            f"conduct={single} has no effect, because {reason}",
+                            CautionKind.IDLE_SETTING,
+                            subject="conduct",
+                            results=() if "conduct" in self.model_fields_set else HARMED_RESULTS,
+                            caption=f'conduct={single} has no effect here; try conduct="breach"',
+                        )
                     )
         if self.traitors and not self.conduct.lies and has_own_code(self.conduct):
             sentences.append(

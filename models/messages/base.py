@@ -30,6 +30,7 @@ from ...agents.messages.machine import Effect, Machine, State
 from ...agents.messages.protocols import Timing
 from ...agents.party.base import Party
 from ...agents.traitor import Traitor
+from ...core.cautions import Caution
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..networks.network import Network
@@ -46,6 +47,7 @@ from .guarantees import (
     untimely,
 )
 from .judge import Account
+from .outcome_cautions import list_tolerance_cautions
 from .scenario import USUAL_EVENTS, MessageScenario, find_limit_factor
 from .schedulers.earliest import Earliest
 from .setup import MessageSetup
@@ -285,6 +287,11 @@ class MessageModel(AgreementModel[_Scenario_co]):
         if self.simulation.cut:
             return "event-limit"
         return "step-limit" if self.schedule is None else "schedule-limit"
+
+    @classmethod
+    def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
+        """Return a caution if `f` varies, but no run has traitors."""
+        return list_tolerance_cautions(runs, cls.Scenario)
 
     @property
     def traitors(self) -> NDArray[np.intp]:
