@@ -1,6 +1,7 @@
 """The page that compares all models. The table shows which of the known parameters and columns each model has."""
 
 from collections.abc import Collection, Iterable
+from pathlib import Path
 from typing import Any
 
 from accord.agents import Buyer, Client, General, Negotiator, Seller, Server, Traitor
@@ -14,15 +15,7 @@ from .docstrings import table
 
 __all__ = ["write_comparison"]
 
-_INTRODUCTION = """# The models compared
-
-Start with the six core models, which are in bold. *Size*, *mechanism* and *duration* are parameters. *Faults* has the
-parameters that add faults, followed by the accepted [conducts](catalogue/conducts.md). *Your agents* has the base
-classes of [your own agents](agents.md), and the parameters that take them.
-
-*Success*, *time* and *cost* are results that `summary` and `plot` accept. If a model has no single goal, *success* is
-its main result. `make generate` writes this page.
-"""
+_PAGE = Path(__file__).parents[1] / "models-compared.md"
 _HEADER = "Model, Size, Mechanism, Duration, Faults, Lost messages, Your agents, Success, Time, Cost"
 _MECHANISMS = (
     *("mechanism", "procedure", "institution", "algorithm", "rule", "protocol", "controller", "exchange"),
@@ -48,10 +41,11 @@ _METHODS = {
 
 
 def write_comparison() -> str:
-    """Return the page as Markdown."""
+    """Return the page with a new table at its end. The text above the table is written by hand."""
+    introduction = _PAGE.read_text(encoding="utf-8").partition("\n| Model | Size |")[0]
     agents = _find_agents()
     rows = [_describe_model(name, agents[name]) for name in list_names("model")]
-    return f"{_INTRODUCTION}\n{table(_HEADER, rows)}\n"
+    return f"{introduction}\n{table(_HEADER, rows)}\n"
 
 
 def _find_agents() -> dict[str, dict[str, str]]:

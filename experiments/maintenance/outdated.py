@@ -46,7 +46,7 @@ def describe_missing_corrections(folder: Path, manifest: Mapping[str, Any], layo
 
 
 def _examine_folder(
-    folder: Path, manifest: Mapping[str, Any], layout: Layout, missing: Mapping[str, Correction]
+    folder: Path, manifest: Mapping[str, Any], layout: Layout, missing: Mapping[str, Correction[Any]]
 ) -> str:
     frames = ("", *manifest["identity"]["record"])
     kinds = [layout.model]
