@@ -22,6 +22,7 @@ from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares
+from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts
@@ -32,6 +33,7 @@ from ...models.shares import RIVALS, SHARE, has_traitor_share
 from ...models.verdict import Status
 from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
+from ..runs.cautions import find_explained_cuts, list_frame_cautions
 from ..runs.quantities import quantities
 from ..statistics.endings import outcome_of, title_of
 from ..statistics.summary import summarise
@@ -64,7 +66,7 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
 
     >>> from accord.models import Averaging
     >>> results_of(Averaging)[:3]
-    ['tolerated', 'steps', 'agreement']
+    ['tolerated', 'steps', 'final_error']
     """
     runs = pd.DataFrame() if runs is None else runs
     properties = [each.name for each in kind.properties]
@@ -161,14 +163,7 @@ class SmallSweep:
     @property
     def results(self) -> list[str]:
         """The results that the map can show, the most important one first."""
-        runs, places = self._frame()
-        settings: dict[str, Any] = dict(self._held)  # the headlines of a model can depend on its settings
-        for axis, (name, levels) in enumerate(self.levels.items()):
-            settings[name] = pd.Series(
-                {row: levels[cell[axis]] for cell, rows in places.items() for row in rows}
-            )
-        runs = runs.assign(**{name: values for name, values in settings.items() if name not in runs})
-
+        runs = self._build_frame_with_settings()
         results = results_of(self._plan.model, runs)
         if not issubclass(self._plan.model, MesaModel):
             return results
@@ -194,6 +189,11 @@ class SmallSweep:
             *self._plan_warnings,
             *merge_run_cautions(runs_by_caution, finished, plan.design, plan.replicates),
         ]
+        if cautions:
+            explained = find_explained_cuts(runs_by_caution)
+            runs = self._build_frame_with_settings().head(len(finished)).assign(run=finished)
+            found += list_frame_cautions(plan.model, runs, found, explained)
+
         shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
         if shared_seeds:
             fix = "remove the fixed seed from your code"
@@ -223,7 +223,10 @@ class SmallSweep:
             statuses = {name: judgement.status for name, judgement in verdict.items()}
             cell = tuple(int(places[name][point]) for name in self.levels)
             self._runs.setdefault(cell, []).append(Watched(address, statuses))
-            self._rows.append((cell, {**record.run, "max_steps": model.scenario.max_steps}))
+            row = {**record.run, "max_steps": model.scenario.max_steps}
+            if "final_error" in model.headlines and hasattr(model.scenario, "tolerance"):
+                row["tolerance"] = model.scenario.tolerance
+            self._rows.append((cell, row))
             self._cautions[run] = record.cautions
             self._finished += 1
             yield self._finished
@@ -245,7 +248,7 @@ class SmallSweep:
             return f"Share of runs in which {heading(shown).lower()} held"
         types = {str(name): str(each) for name, each in self._frame()[0].dtypes.items()}
         types |= {name: column.dtype for name, column in outcomes.items()}
-        title = title_of(shown, list(types))
+        title = title_of(shown, self._frame()[0] if shown in UNRESERVED else list(types))
         if shown in types:
             is_flag = types[shown] in ("bool", "boolean")
         else:
@@ -315,6 +318,16 @@ class SmallSweep:
                 item if len(known) else {**item, "visualMap": False, "itemStyle": {"color": NO_VALUE}}
             )
         return items
+
+    def _build_frame_with_settings(self) -> pd.DataFrame:
+        """Return the finished runs with their factors, on which headlines and cautions can depend."""
+        runs, places = self._frame()
+        settings: dict[str, Any] = dict(self._held)
+        for axis, (name, levels) in enumerate(self.levels.items()):
+            settings[name] = pd.Series(
+                {row: levels[cell[axis]] for cell, rows in places.items() for row in rows}
+            )
+        return runs.assign(**{name: values for name, values in settings.items() if name not in runs})
 
     def _frame(self) -> tuple[pd.DataFrame, dict[tuple[int, ...], list[int]]]:
         """Return the frame of the finished runs, and the rows of each cell."""

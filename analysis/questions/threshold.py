@@ -23,13 +23,14 @@ from ...experiments.designs.plan_cautions import list_plan_cautions, warn_of_set
 from ...experiments.executors.progress import open_progress_bar
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
+from ...models.declarations import Feature
 from ..runs.level_names import name_columns
 from ..subjects.guarantees import expected_share
 from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .response import check_response
 from .searches import Search, are_numbers, run_searches, searches_of
 from .tally import count_undecided
-from .threshold_answer import Threshold
+from .threshold_answer import OUTAGE_ADVICE, Threshold
 from .threshold_report import write_report
 
 __all__ = ["Threshold", "threshold"]
@@ -150,6 +151,7 @@ def threshold(
         folder,
         sum((each.tally for each in searches), Counter[str]()),
         setting_cautions=tuple(list_plan_cautions(plan)),
+        has_clients=Feature.STORE in plan.model.has,
     )
     if folder is not None:
         write_report(found, folder, by)
@@ -161,10 +163,12 @@ def threshold(
     # runs that did not decide the response can hide a crossing, so the caution of the answer explains this case
     if found.table["trend"].isin(["above", "below"]).all() and not count_undecided(found.tally):
         sides = " and ".join(found.table["trend"].unique())
+        may_be_dead = found.has_clients and sides == "above" and found.tally.get("cut")
+        advice = f". {OUTAGE_ADVICE}" if may_be_dead and response != "unanswered == 0" else ""
         raise InputError(
             f"the share of runs with {quote_value(response)} stays {sides} the "
             f"target {target:g} at all levels of {factor}; "
-            f"choose other levels, or another target{kept}"
+            f"choose other levels, or another target{kept}{advice}"
         )
     return found
 

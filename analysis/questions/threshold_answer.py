@@ -11,7 +11,11 @@ from ...experiments.folders.kept_path import KeptPath
 from ..runs.quantities import quantities
 from .tally import count_undecided, describe_tally
 
-__all__ = ["Threshold"]
+__all__ = ["OUTAGE_ADVICE", "Threshold"]
+
+OUTAGE_ADVICE = (
+    'A cluster that stops answering violates nothing. To find where it stops, use response="unanswered == 0".'
+)
 
 
 @escape_unprintable_text
@@ -42,6 +46,8 @@ class Threshold:
         The numbers of runs that did not end normally, as in `accord.analysis.questions.tally`.
     setting_cautions
         The cautions about the settings, of which the search warned before its first run.
+    has_clients
+        Whether the model serves the commands of clients. A dead cluster then runs until any limit.
     """
 
     table: pd.DataFrame
@@ -54,6 +60,7 @@ class Threshold:
     folder: KeptPath = KeptPath()  # noqa: RUF009  # a descriptor
     tally: Mapping[str, int] = field(default_factory=dict)
     setting_cautions: tuple[Caution, ...] = ()
+    has_clients: bool = False
 
     @property
     def runs(self) -> int:
@@ -63,14 +70,17 @@ class Threshold:
     @property
     def caution(self) -> str:
         """How many runs did not end normally, and what to do about them; empty if all did."""
-        sentences = [describe_tally(self.tally)]
+        may_be_dead = self.has_clients and count_undecided(self.tally) > 0
+        sentences = [describe_tally(self.tally, advice=not may_be_dead)]
         if count_undecided(self.tally):
             if empty := sorted(set(self.shares.loc[self.shares["runs"] == 0, self.factor])):
                 start = "In some settings, no" if len(self.table) > 1 else "No"
                 levels = ", ".join(f"{each:g}" for each in empty)
                 sentences.append(f"{start} run decided it at {self.factor} = {levels}.")
             is_column = self.response.isidentifier() and self.response not in quantities
-            if self.tally.get("inconclusive") and is_column:
+            if may_be_dead:
+                sentences.append(OUTAGE_ADVICE)
+            elif self.tally.get("inconclusive") and is_column:
                 sentences.append(
                     f"To count inconclusive runs as failures, use the response \"{self.response} == 'held'\"."
                 )

@@ -23,6 +23,7 @@ __all__ = ["Comparison"]
 
 _NARROW = 3  # largest number of columns with intervals, and of levels that a line names
 _COLUMNS = 6  # largest number of columns with means
+_ENOUGH_REPLICATES = 6  # with fewer, a change that is the same in every replicate cannot be significant
 _WAYS = {"higher": "higher", "lower": "lower", "same": "the same", "open": "undecided"}
 
 
@@ -35,9 +36,10 @@ class Comparison:
         self._has_converged = has_converged(runs, outcome)
         if self._has_converged:
             outcome = outcome._replace(values=outcome.values * 0 + 0.0)
-        self.name, self.title = name, title_of(name, [*runs.columns])
+        self.name, self.title = name, title_of(name, runs)
         self._pairs = pairs
         self._is_share = outcome.is_share
+        self._replicates = result.replicates
         self._has_replicates = result.replicates > 1 and not has_shared_seeds(result)
         self._cells = directions(result, outcome, pairs)
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
@@ -169,6 +171,8 @@ class Comparison:
                         notes.append("significant")
                     elif clear:
                         notes.append(f"{clear:,} significant")
+                    elif self._replicates < _ENOUGH_REPLICATES:
+                        notes.append(f"not significant with only {self._replicates} replicates")
                     else:
                         notes.append("not significant")
                 words += f" ({'; '.join(notes)})"

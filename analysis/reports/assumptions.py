@@ -14,6 +14,8 @@ from ...models.messages.guarantees import may_lie
 from ...models.messages.scenario import MessageScenario
 from ...models.networks.topologies.given import Given
 from ...models.placements.highest_degree import HighestDegree
+from ...models.placements.random import Random
+from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.frames import group_numbers
@@ -129,4 +131,7 @@ def _describe_choice(name: str, scenario: Scenario) -> str:
     if len(text) > _MAX_VALUE_LENGTH:
         text = f"{text[:_MAX_VALUE_LENGTH]}..."
     setting = code(f"{name}={text}")
+    if isinstance(value, Worst) and type(value.of) is Random:
+        draws = plural(value.draws, "random draw")
+        return f"{setting} (the worst of {draws}, which can miss the hubs; also try `highest-degree`)"
     return f"liars speak first ({setting})" if name == "head_start" and value else setting

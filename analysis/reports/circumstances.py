@@ -13,6 +13,7 @@ import pandas as pd
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ...experiments.user_code.stored_files import without_folders
+from ...models.declarations import Feature
 from ...models.networks.built import build_undirected_network
 from ...models.networks.topologies import Topology
 from ...models.scenario import Traitors
@@ -35,7 +36,7 @@ _DRAWS = 20  # largest number of networks that are built again for one entry of 
 
 
 def circumstances(result: Result) -> list[str]:
-    """Return a line with the sizes of the networks if a sweep compares some, and one with the modelling choices.
+    """Return lines on the sizes of compared networks, on runs outside proven bounds, and on the modelling choices.
 
     >>> from accord import sweep
     >>> for line in circumstances(sweep("averaging", {"network": ["ring(n=6)", "petersen"], "traitors": 1})):
@@ -43,7 +44,24 @@ def circumstances(result: Result) -> list[str]:
     Networks: `ring(n=6)` has 6 nodes and 6 links; `petersen` has 10 nodes and 15 links.
     Conduct of the traitors: `stubborn` (the default). Assumptions: `rule=linear`, `placement=random`.
     """
-    return [*network_lines(result), *describe_choices(result.runs)]
+    return [*network_lines(result), *_describe_coverage(result.runs), *describe_choices(result.runs)]
+
+
+def _describe_coverage(runs: pd.DataFrame) -> list[str]:
+    """Return a line that counts the runs outside the proven bounds of their protocol; empty if there are none."""
+    model = recorded_model(runs)
+    if (
+        model is None
+        or Feature.MESSAGES not in model.has
+        or not {"covered", "uncovered"} <= set(runs.columns)
+    ):
+        return []
+    outside = int(runs["covered"].eq(False).sum())
+    if not outside:
+        return []
+    return [
+        f"Outside the proven bounds: {outside:,} of {plural(len(runs), 'run')}; the column `uncovered` says why."
+    ]
 
 
 def describe_choices(runs: pd.DataFrame) -> list[str]:

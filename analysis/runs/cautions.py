@@ -4,7 +4,7 @@ The folder keeps the cautions that arose in the plan and during the runs. All ot
 the folders of earlier versions have them, too.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 
 import numpy as np
 import pandas as pd
@@ -21,9 +21,18 @@ from ...experiments.frames.outcomes import is_cut, is_ok
 from ...experiments.maintenance.outdated import describe_missing_corrections
 from ...experiments.result import Result
 from ...experiments.user_code.stored_files import without_folders
+from ...models.agreement import AgreementModel
+from ...models.declarations import Feature
+from .setting_columns import recorded_model
 from .stored_scenarios import list_setting_cautions
 
-__all__ = ["describe_cautions_of", "format_caution", "list_cautions", "list_cut_cautions"]
+__all__ = [
+    "describe_cautions_of",
+    "find_explained_cuts",
+    "format_caution",
+    "list_cautions",
+    "list_frame_cautions",
+]
 
 _OF_ALL_RESULTS = (CautionKind.NO_LIES, CautionKind.SHARED_SEEDS)
 
@@ -55,7 +64,9 @@ def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution
     if not is_finished.all():
         cautions.append(result._describe_failures())
     if not saves_memory:
-        cautions += list_cut_cautions(result.runs, _find_explained_cuts(result))
+        cautions += list_frame_cautions(
+            recorded_model(result.runs), result.runs, cautions, find_explained_cuts(result._run_cautions)
+        )
     return list(dict.fromkeys(map(_make_shareable, cautions)))
 
 
@@ -71,22 +82,57 @@ def format_caution(caution: str) -> str:
 def describe_cautions_of(result: Result, names: Collection[str]) -> list[str]:
     """Return the sentences that belong in the caption of a figure or table with these results."""
     return [
-        format_caution(caution)
+        format_caution(escape_control_characters(caution.caption) or caution)
         for caution in result.cautions
         if caution.kind in _OF_ALL_RESULTS or set(caution.results) & set(names)
     ]
 
 
-def list_cut_cautions(runs: pd.DataFrame, explained: Collection[int] = ()) -> list[Caution]:
-    """Return a caution if a limit has stopped runs, unless all of them are `explained` by cautions of their own."""
-    cut = is_cut(runs)
-    if not cut.any() or (explained and runs["run"][cut].isin(explained).all()):
-        return []
-    text = (
-        f"{cut.sum():,} of {len(runs):,} runs reached a limit of steps or events; if they were only slow, raise "
-        "max_steps"
+def list_frame_cautions(
+    model: type[AgreementModel] | None,
+    runs: pd.DataFrame,
+    earlier: Collection[str],
+    explained: Collection[int] = (),
+) -> list[Caution]:
+    """Return the model's cautions about the outcomes, and one if a limit has stopped runs.
+
+    A parameter that an `earlier` caution calls idle gets no second one. The `explained` runs have already said why they
+    reached the limit.
+    """
+    cautions = []
+    finished = runs[is_ok(runs)]
+    if model is not None and len(finished):
+        known = [Caution.of(sentence, CautionKind.RUN) for sentence in earlier]
+        idle = {caution.subject for caution in known if caution.kind == CautionKind.IDLE_SETTING} - {""}
+        cautions = [
+            caution for caution in model.list_outcome_cautions(finished) if caution.subject not in idle
+        ]
+
+    cut = runs[is_cut(runs)]
+    if len(cut) and not (explained and cut["run"].isin(explained).all()):
+        cautions.append(_describe_cut_runs(model, cut, len(runs)))
+    return cautions
+
+
+def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, total: int) -> Caution:
+    at_event_limit = cut.reindex(columns=["ended"])["ended"].isin(["event-limit"])
+    units = [] if at_event_limit.all() else ["steps"]
+    if at_event_limit.any():
+        units.append("events")
+    limits = [f"max_{unit}" for unit in units]
+    finding = f"{len(cut):,} of {total:,} runs reached a limit of {' or '.join(units)}"
+    fix = f"if they were only slow, raise {' and '.join(limits)}"
+    if model is None or Feature.STORE not in model.has:
+        return Caution(f"{finding}; {fix}", CautionKind.CUT_RUNS, subject=limits[0])
+
+    caption = f"unfinished commands count as not served; {fix}"  # a figure counts the runs itself
+    return Caution(
+        f"{finding}, and their {caption}",
+        CautionKind.CUT_RUNS,
+        subject=limits[0],
+        results=["served_share"],
+        caption=caption,
     )
-    return [Caution(text, CautionKind.CUT_RUNS, subject="max_steps")]
 
 
 def _list_plan_cautions(result: Result, runs: NDArray[np.int64]) -> list[Caution]:
@@ -105,10 +151,10 @@ def _generate_folder_cautions(result: Result, runs: NDArray[np.int64]) -> Iterat
     yield from read_session_cautions(result.manifest, runs)
 
 
-def _find_explained_cuts(result: Result) -> set[int]:
+def find_explained_cuts(runs_by_caution: Mapping[Caution, set[int]]) -> set[int]:
     """Return the runs whose model has said why they reached the limit."""
     explained: set[int] = set()
-    for caution, runs in result._run_cautions.items():
+    for caution, runs in runs_by_caution.items():
         if caution.kind == CautionKind.CUT_RUNS:
             explained |= runs
     return explained

@@ -21,7 +21,14 @@ _OF_OWN_PROTOCOL = ("any decision was permitted", 'initial="bits(p=1)" with plac
 
 
 def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
-    """Return a caution for each problem with successes that neither a proof nor a test of validity supports."""
+    """Return a caution for each problem with successes that neither a proof nor a test of validity supports.
+
+    A user who sets `allow_below_bound`, or lists the inputs, has asked for such runs.
+    """
+    if "allow_below_bound" in runs.columns:
+        return []
+    if "initial" in runs.columns:
+        runs = runs[~runs["initial"].astype(str).str.startswith("given")]
     if not {*_REQUIRED, "decided", "covered", "vacuous"} <= set(runs.columns):
         return []
     has_succeeded = runs[_REQUIRED].eq("held").all(axis=1) & runs["decided"].gt(0)
@@ -54,8 +61,11 @@ def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
 def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution if a sweep compares values of `f` without traitors.
 
-    An `f` that follows from other factors, such as the size of the network, is not compared.
+    An `f` that follows from other factors, such as the size of the network, is not compared. A sweep of
+    schedulers needs no traitors, because the scheduler is its adversary.
     """
+    if "scheduler" in runs.columns and runs["scheduler"].nunique() > 1:
+        return []
     if not {"f", "traitor_nodes"} <= set(runs.columns) or runs["traitor_nodes"].dropna().ne("").any():
         return []
     if "traitors" in runs.columns and runs["traitors"].any():  # an adaptive conduct may corrupt nobody

@@ -42,7 +42,7 @@ def test_more_traitors_are_advised_only_if_a_node_is_marked(mark: int, advice: s
 def test_the_default_liar_of_a_negotiation_gets_one_warning() -> None:
     assert warned("negotiation", LIAR, replicates=3) == [
         "conduct=misreport has no effect, because it multiplies the traitor's reservation value, which is 0 in this "
-        "domain; use conduct=bluff"
+        'domain; for broken deals, use conduct="breach", and for lies, domain="trade" with conduct="bluff(share=0.6)"'
     ]
 
 
