@@ -53,11 +53,7 @@ def listed(
     names = [*headlines(result).names, *properties(result), "steps"]
     if "value" in runs.columns:
         names.append("value")
-    texts = {
-        title_of(name, list(runs.columns)): _texts(result, shown, name)
-        for name in names
-        if name not in settings
-    }
+    texts = {title_of(name, runs): _texts(result, shown, name) for name in names if name not in settings}
     levels = {name: name_levels(result, name, shown[name]) for name in settings}
     rows = []
     for place, row in enumerate(shown.assign(**levels).to_dict("records")):

@@ -201,7 +201,7 @@ def outcomes(result: Result) -> dict[str, str]:
     shares = [f"{name} {status}" for name in properties(result) for status in ("held", "violated")]
     columns = [*result.columns["runs"]]
     numbers = {
-        name: heading(name) if column.dtype in _FLAGS else f"Mean {title_of(name, columns).lower()}"
+        name: heading(name) if column.dtype in _FLAGS else f"Mean {title_of(name, result.runs).lower()}"
         for name, column in result.columns["runs"].items()
         if column.dtype in (*_NUMBERS, *_FLAGS) and name not in (*NO_OUTCOMES, *result.factors)
     }

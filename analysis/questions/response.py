@@ -28,6 +28,7 @@ from ...experiments.frames.outcomes import (
     outcome_values,
 )
 from ...experiments.frames.padding import plan_change_padding, plan_share_padding
+from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.trade_names import TRADE_NAMES, add_needed_trade_names, depends_on_domain
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
@@ -46,6 +47,7 @@ __all__ = [
     "check_response",
     "check_statistic",
     "is_condition",
+    "list_derived_responses",
     "needed_record",
     "outcomes_of",
     "statistic_outcome",
@@ -196,11 +198,19 @@ class Response(NamedTuple):
 def outcomes_of(model: type[AgreementModel]) -> list[str]:
     """Return the columns of a model's runs that have a mean: numbers, truth values and properties."""
     properties = [each.name for each in model.properties]
-    return [
+    stored = [
         name
         for name, column in schema(model)["runs"].items()
         if (column.dtype != "str" or name in properties) and name not in (*NO_OUTCOMES, "seconds")
     ]
+    return [*stored, *list_derived_responses(model)]
+
+
+def list_derived_responses(model: type[AgreementModel]) -> list[str]:
+    """Return the headline results that are derived from a model's columns and have a value in every run."""
+    stored = schema(model)["runs"]
+    names = [name for name in model.headlines if name in UNRESERVED and name not in stored]
+    return [name for name in names if quantities[name].fits_columns(stored)]
 
 
 def step_outcomes_of(model: type[AgreementModel]) -> list[str]:
@@ -422,4 +432,5 @@ def check_response(plan: "Plan", response: str) -> None:
         dtypes |= dict.fromkeys(named, "Float64")
         runs = pd.DataFrame({name: pd.Series(dtype=each) for name, each in dtypes.items()})
         if not _is_named(runs, response):
-            _evaluate_condition(runs, response)
+            derived = dict.fromkeys(list_derived_responses(plan.model), np.nan)
+            _evaluate_condition(runs.assign(**derived), response)

@@ -40,6 +40,7 @@ from .response import (
     check_response,
     check_statistic,
     is_condition,
+    list_derived_responses,
     needed_record,
     statistic_outcome,
     statistic_values,
@@ -212,6 +213,7 @@ def _check_response(model: type[AgreementModel], design: Design, response: str) 
     declared = schema(model, design.levels)["runs"]
     properties = [each.name for each in model.properties]
     usable = [name for name, column in declared.items() if column.dtype != "str" or name in properties]
+    usable += list_derived_responses(model)
     if depends_on_domain(response, declared) or (response not in declared and issubclass(model, MesaModel)):
         runs = add_needed_trade_names(_first_run(model, design, response).runs, [response])
         usable = [name for name in runs.columns if pd.api.types.is_numeric_dtype(runs[name])]

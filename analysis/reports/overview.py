@@ -102,9 +102,15 @@ def overview(
     return first, [*lines, *(["## Figures", "", *further] if further else [])]
 
 
-def headline_figure(result: Result, folder: Path) -> list[str]:
-    """Return the lines of the figure of the first headline result, for a study without figures. Write its files."""
-    return [] if finished(result.runs).empty else next(_pictures(result, headlines(result).names, folder), [])
+def headline_figure(result: Result, folder: Path, cited: Sequence[str] = ()) -> list[str]:
+    """Return the lines of the figure of the first headline result, for a study without figures. Write its files.
+
+    The headline results that the study's answer has `cited` come first.
+    """
+    if finished(result.runs).empty:
+        return []
+    names = sorted(headlines(result).names, key=lambda name: name not in cited)
+    return next(_pictures(result, names, folder), [])
 
 
 def _generate_notes(result: Result, shown: Headlines) -> Iterator[str]:
@@ -207,7 +213,7 @@ def _pictures(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator
             continue
         words = f"{outcome} {kind}" if kind else outcome
         files.append(file_name(words.lower().replace(" ", "-").replace("_", "-"), files))
-        title = f"{title_of(outcome, [*result.runs.columns])} {kind}".strip()
+        title = f"{title_of(outcome, result.runs)} {kind}".strip()
         column = result.columns["steps" if kind else "runs"].get(outcome)
         meaning = f"Meaning: {escaped(column.meaning)}. " if column and column.meaning != outcome else ""
         caption = f"{meaning}{marks} Shown for {code(levels)}." if levels else meaning + marks

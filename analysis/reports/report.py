@@ -95,7 +95,7 @@ def write_report(
     if figure is not None:
         general += first.figure
     elif not (is_overview or study.figures):
-        figure = headline_figure(some, folder)
+        figure = headline_figure(some, folder, shown)
     named = dict(zip(study.measures, measured, strict=True))
     cautions = [
         f"The check `{name}` contradicts the theory in {plural(part.failures, 'row')} of its table."

@@ -246,7 +246,7 @@ def for_readers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd
     titles = {each: distinct(each, "factor") for each in columns.factors.values() if each in table.columns}
     for name, column in columns.results.items():
         # a result with the name of a count keeps its ending, so that readers do not take it for the count
-        title = distinct(title_of(column if name in counts else name, [*result.runs.columns]), "result")
+        title = distinct(title_of(column if name in counts else name, result.runs), "result")
         titles |= {
             f"{column}{end}": f"{title}{end}" for end in ("", *ENDS) if f"{column}{end}" in table.columns
         }

@@ -5,6 +5,7 @@ Plots, summaries, reports, notebooks and the browser all take them from here.
 
 from typing import NamedTuple
 
+from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from .outcomes import numbers, properties
@@ -47,7 +48,7 @@ def headlines(result: Result) -> Headlines:
         if name not in stored
         and not (name in quantities and all(each in stored for each in quantities[name].needs))
     ]
-    names = [name for name in declared if name not in lacking]
+    names = [name for name in declared if name not in lacking and not _is_taken_by_reporter(result, name)]
     if not names:
         own = numbers(result)
         if "model_seed" in stored and "traitor_nodes" in stored:
@@ -65,6 +66,15 @@ def headlines(result: Result) -> Headlines:
         else ""
     )
     return Headlines(tuple(filled or names), note)
+
+
+def _is_taken_by_reporter(result: Result, name: str) -> bool:
+    """Return whether a user's reporter has the name of a quantity that the runs would otherwise have."""
+    stored = result.columns["runs"]
+    if name not in UNRESERVED or not quantities[name].fits_columns(stored):
+        return False
+    column = stored.get(name) or result.columns.get("parties", {}).get(name)
+    return column is not None and column.meaning == name
 
 
 def _of_society(result: Result, numbers: list[str]) -> list[str]:

@@ -42,6 +42,7 @@ from ...experiments.frames.outcomes import (
     with_failed_negotiations,
 )
 from ...experiments.frames.padding import Padding, plan_share_padding
+from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ..labels import heading, plural
@@ -195,12 +196,19 @@ def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
     return has_tolerance and bool(0 < outcome.values.abs().max() < CONVERGED)
 
 
-def title_of(name: str, columns: Sequence[str] = ()) -> str:
+def title_of(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> str:
     """Return the name of a result for readers. `columns` tell a quantity from a user's column of the same name.
+
+    With the frame of runs as `columns`, the values also count, which identifies a reporter in a built-in model.
 
     >>> title_of("tolerated"), title_of("honest_gain")
     ('Agreed and stayed valid', 'Honest gain')
     """
+    if isinstance(columns, pd.DataFrame):
+        if name in UNRESERVED and name in columns and find_quantity(columns, name) is None:
+            return heading(name)
+        columns = [*columns.columns]
+
     if name == "round" and {"outcome_count", "proposer_share"} & {
         *columns
     }:  # it counts from 0, and pages from 1

@@ -92,7 +92,7 @@ def by_setting(
     if outcome.is_share:
         counts = zip(table["runs"] - gap(table, _NAME, "untested"), table["runs"], strict=True)
         numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
-    label = title_of(name, list(runs.columns))
+    label = title_of(name, runs)
     if outcome.is_share:
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)

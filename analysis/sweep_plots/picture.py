@@ -212,7 +212,7 @@ def _estimates(
     else:
         change = pairs.difference(outcome_of(result.runs, name))
         estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
-    title = title_of(name, [*result.runs.columns])
+    title = title_of(name, result.runs)
     # a difference of lower bounds is no lower bound
     note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
     note = note.replace("are lower bounds", "are uncertain in both directions")

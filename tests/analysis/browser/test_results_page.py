@@ -58,7 +58,7 @@ def test_a_sweep_has_a_map_and_the_runs_behind_a_cell(rendered: Rendered, folder
     every = rendered(ResultsPage("?results"))()
     assert not alerts(every)
     (drawing,) = (each for each in every if hasattr(each, "option"))
-    assert drawing.name == "Agreed and stayed valid"
+    assert drawing.name == "Mean distance from the honest mean"
     assert len(json.loads(drawing.option)["series"][0]["data"]) == 4
     assert "accord-table" not in texts(every)
     chosen = rendered(ResultsPage("?results&cell=1&cell=petersen"))()

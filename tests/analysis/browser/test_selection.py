@@ -40,7 +40,7 @@ def test_selections_survive_writing_and_reading() -> None:
 
 def test_the_factors_with_most_levels_make_the_map(result: Result) -> None:
     fitted = Selection().fitted(result)
-    assert (fitted.rows, fitted.columns, fitted.shown) == ("network", "traitors", "tolerated")
+    assert (fitted.rows, fitted.columns, fitted.shown) == ("network", "traitors", "final_error")
     assert fitted.axes == ("network", "traitors")
     assert Selection(columns="max_steps").fitted(result).rows == "traitors"
 
