@@ -1,8 +1,11 @@
 """Every model with a network and traitors accepts the same networks, shares, crashes and placements."""
 
+import re
+
 import accord
 import numpy as np
 import pytest
+from accord.analysis.runs.headlines import headlines
 from accord.models import models
 from accord.models.seeds import Purpose
 
@@ -156,3 +159,46 @@ def test_the_warning_of_a_long_run_knows_the_limit_of_a_relay():
     assert scenario.cautions() == []
     assert "max_steps=1000 allows" in scenario.but(network="complete(n=4)").cautions()[0]
     assert "max_steps=3000 allows" in scenario.but(pause=4000).cautions()[0]
+
+
+LAW_SETTINGS = {
+    "averaging": {"network": "complete(n=12)"},
+    "vectors": {"network": "complete(n=12)", "max_steps": 100},
+    "generals": {"network": "complete(n=7)"},
+    "negotiation": {"network": "ring(n=12)"},
+    **{name: {"commands": 2, "max_steps": 100} for name in ("servers", "registers", "disks")},
+    **{name: {"max_steps": 50} for name in ("exchange", "swarm", "optimisation")},
+}
+LOWER_IS_BETTER = {"final_error", "distance", "excess_cost", "any_unsafe"}
+# Traitors hardly change the inequality of an exchange, and a disk needs only one honest server.
+UNHARMED_BY_TRAITORS = {"exchange", "disks"}
+
+
+def sweep_faults(name, **faults):
+    settings = LAW_SETTINGS.get(name, {}) | faults
+    return accord.sweep(name, settings, replicates=10, seed=1, workers=1, record=())
+
+
+def is_worse(faulty, healthy):
+    """Check that the first headline has no gaps, and return whether it is worse by two standard errors."""
+    headline = headlines(faulty).names[0]
+    before, after = (result.runs[headline].astype(float) for result in (healthy, faulty))
+    assert np.isfinite([before, after]).all()
+    harm = after - before if headline in LOWER_IS_BETTER else before - after
+    return harm.mean() > 2 * harm.sem()
+
+
+@pytest.mark.parametrize(
+    "name", [name for name in models if "traitors" in models[name].Scenario.model_fields]
+)
+@pytest.mark.filterwarnings("ignore:conduct=misreport has no effect")
+def test_heavy_faults_worsen_the_first_headline(name):
+    healthy = sweep_faults(name, traitors=0)
+    if "channel" in models[name].Scenario.model_fields:
+        assert is_worse(sweep_faults(name, channel="loss(p=1)"), healthy)
+
+    share = 1 / 2 if name == "treaty" else 2 / 3  # two of its four parties must be honest
+    faulty = sweep_faults(name, traitor_share=share)
+    if not is_worse(faulty, healthy) and name not in UNHARMED_BY_TRAITORS:
+        conduct = re.findall('conduct="(.*?)"', " ".join(faulty.cautions))[0]
+        assert is_worse(sweep_faults(name, traitor_share=share, conduct=conduct), healthy)
