@@ -142,7 +142,9 @@ def test_excluded_points_have_no_cell() -> None:
 
 
 def test_the_map_is_plain_data_with_counts_and_intervals(result: Result) -> None:
-    drawn = cells(result, rows="network", columns="traitors", cell=("ring(n=5)", "0"), kept=BOTH).option
+    drawn = cells(
+        result, rows="network", columns="traitors", cell=("ring(n=5)", "0"), kept=BOTH, shown="tolerated"
+    ).option
     assert json.loads(json.dumps(drawn, allow_nan=False)) == drawn
     assert drawn["xAxis"]["data"] == ["0", "1"]
     assert drawn["yAxis"]["data"] == ["Petersen", "Ring"]
