@@ -151,7 +151,7 @@ def threshold(
         folder,
         sum((each.tally for each in searches), Counter[str]()),
         setting_cautions=tuple(list_plan_cautions(plan)),
-        has_clients=Feature.STORE in plan.model.has,
+        has_clients=Feature.STORE in (plan.model.has or ()),
     )
     if folder is not None:
         write_report(found, folder, by)

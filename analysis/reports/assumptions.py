@@ -66,8 +66,15 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
     left_out.update(*unknown.values())
     names = dict.fromkeys([*_CHOICES.get(get_public_name(model), ()), *_CHOICES_OF_ALL_MODELS])
     unvaried = [name for name in names if name not in left_out]
-    choices = ", ".join(_describe_choices(unvaried, scenarios, unknown))
-    sentences = [f"Assumptions: {choices}."] if choices else []
+    choices = [*_describe_choices(unvaried, scenarios, unknown)]
+    if "placement" in left_out:  # the name of this level promises more than it does
+        searching = {
+            point: scenario
+            for point, scenario in scenarios.items()
+            if isinstance(vars(scenario).get("placement"), Worst)
+        }
+        choices += _describe_choices(["placement"], searching, unknown)
+    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
     return [*sentences, *describe_dependent_defaults(scenarios, levels, unknown)]
 
 

@@ -122,7 +122,7 @@ def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, to
     limits = [f"max_{unit}" for unit in units]
     finding = f"{len(cut):,} of {total:,} runs reached a limit of {' or '.join(units)}"
     fix = f"if they were only slow, raise {' and '.join(limits)}"
-    if model is None or Feature.STORE not in model.has:
+    if model is None or Feature.STORE not in (model.has or ()):
         return Caution(f"{finding}; {fix}", CautionKind.CUT_RUNS, subject=limits[0])
 
     caption = f"unfinished commands count as not served; {fix}"  # a figure counts the runs itself

@@ -93,7 +93,8 @@ def by_setting(
         counts = zip(table["runs"] - gap(table, _NAME, "untested"), table["runs"], strict=True)
         numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
     label = title_of(name, runs)
-    if outcome.is_share:
+    quantity = find_quantity(runs, name)
+    if outcome.is_share and (quantity is None or quantity.is_share):  # a fraction can be 0 or 1 in all runs
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     note = f"{counts_in_words(table, _NAME)} {describe_violation_steps(runs, name)}".strip()

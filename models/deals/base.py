@@ -134,13 +134,14 @@ class DealingScenario(PartyScenario):
                     and is_of_accord(type(single))
                     and (reason := self.hinders(single))
                 ):
+                    advice = "" if "conduct" in self.model_fields_set else '; try conduct="breach"'
                     sentences.append(
                         Caution(
                             f"conduct={single} has no effect, because {reason}",
                             CautionKind.IDLE_SETTING,
                             subject="conduct",
-                            results=() if "conduct" in self.model_fields_set else HARMED_RESULTS,
-                            caption=f'conduct={single} has no effect here; try conduct="breach"',
+                            results=HARMED_RESULTS,
+                            caption=f"conduct={single} has no effect here{advice}",
                         )
                     )
         if self.traitors and not self.conduct.lies and has_own_code(self.conduct):

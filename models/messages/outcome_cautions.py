@@ -23,10 +23,8 @@ _OF_OWN_PROTOCOL = ("any decision was permitted", 'initial="bits(p=1)" with plac
 def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution for each problem with successes that neither a proof nor a test of validity supports.
 
-    A user who sets `allow_below_bound`, or lists the inputs, has asked for such runs.
+    A user who lists the inputs has asked for such runs.
     """
-    if "allow_below_bound" in runs.columns:
-        return []
     if "initial" in runs.columns:
         runs = runs[~runs["initial"].astype(str).str.startswith("given")]
     if not {*_REQUIRED, "decided", "covered", "vacuous"} <= set(runs.columns):

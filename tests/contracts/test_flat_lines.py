@@ -95,6 +95,8 @@ def test_the_hub_is_worse_than_the_worst_of_some_draws():
     settings = {"network": "star(n=30)", "traitors": 1}
     worst = sweep("price-ledger", settings | {"placement": "worst(draws=2)"})
     assert re.search("worst of 2 random draws.*highest-degree", worst.summary().attrs["circumstances"][-1])
+    both = sweep("price-ledger", settings | {"placement": ["worst(draws=2)", "random"]})
+    assert "worst of 2 random draws" in both.summary().attrs["circumstances"][-1]
     hub = sweep("price-ledger", settings | {"placement": "highest-degree"})
     assert hub.runs["true_share"].mean() < worst.runs["true_share"].mean()
 
