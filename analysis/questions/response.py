@@ -27,7 +27,7 @@ from ...experiments.frames.outcomes import (
     marks,
     outcome_values,
 )
-from ...experiments.frames.padding import plan_change_padding, plan_share_padding
+from ...experiments.frames.padding import CHANGE, SHARE
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.trade_names import TRADE_NAMES, add_needed_trade_names, depends_on_domain
 from ...models.agreement import AgreementModel
@@ -179,8 +179,7 @@ class Response(NamedTuple):
             low, high = share_interval(known.sum(), len(known))
             return float(low), float(high)
         if self.is_padded:
-            shares = pd.Series(known)
-            return compute_padded_interval(shares, plan_share_padding(shares))
+            return compute_padded_interval(pd.Series(known), SHARE)
         least, most = mean_interval(known)
         return (0.0 if least < 0 and self.is_whole and known.min() >= 0 else least), most
 
@@ -191,8 +190,7 @@ class Response(NamedTuple):
         changes = pd.Series(values - baseline)
         if not (self.is_share or self.is_padded):
             return mean_interval(changes.dropna())
-        has_marked_run = plan_share_padding(pd.Series(values), pd.Series(baseline)).is_needed
-        return compute_padded_interval(changes, plan_change_padding(has_marked_run, changes))
+        return compute_padded_interval(changes, CHANGE)
 
 
 def outcomes_of(model: type[AgreementModel]) -> list[str]:

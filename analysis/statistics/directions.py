@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import stdtr
 
-from ...experiments.frames.padding import Padding
+from ...experiments.frames.padding import Padding, describe_samples
 from ...experiments.result import Result
 from ..runs.frames import group_numbers
 from ..runs.outcomes import has_shared_seeds
@@ -106,10 +106,7 @@ def _test_changes(
     table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
     # the end of each range that is nearer to 0 must differ from it
     rises = least.where(settings.map(ways["higher"]), -most).replace([np.inf, -np.inf], np.nan)
-    padding = change.padding
-    if padding is not None:  # a deterministic change has neither an interval nor padding
-        padding = padding._replace(is_needed=padding.is_needed & settings.map(has_interval))
-    chances = _compute_p_values(rises, settings, padding, is_yes_or_no=outcome.is_share)
+    chances = _compute_p_values(rises, settings, change.padding, has_interval, is_yes_or_no=outcome.is_share)
     chances = chances.where(ways["higher"] | ways["lower"], 1)
     chances = chances[ways["open"] & ~ways["same"]].sort_values()
     table["is_clear"] = (chances * np.arange(len(chances), 0, -1)).cummax() < 0.05  # Holm's correction
@@ -117,7 +114,12 @@ def _test_changes(
 
 
 def _compute_p_values(
-    rises: "pd.Series[float]", settings: "pd.Series[int]", padding: Padding | None, *, is_yes_or_no: bool
+    rises: "pd.Series[float]",
+    settings: "pd.Series[int]",
+    padding: Padding | None,
+    has_interval: "pd.Series[bool]",
+    *,
+    is_yes_or_no: bool,
 ) -> "pd.Series[float]":
     """Return the two-sided p-value of each setting's rise.
 
@@ -128,8 +130,8 @@ def _compute_p_values(
     falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
     by_signs = np.where(is_equal | is_yes_or_no, compute_sign_test(moves, falls), 0)
 
-    if padding is not None:
-        padded, padded_settings = padding.add_extremes(rises, settings)
-        groups = padded.groupby(pd.Series(padded_settings))
-    by_sizes = 2 * stdtr(groups.count() - 1, -groups.mean() / groups.sem())
+    samples = describe_samples(rises, settings, None)
+    if padding is not None:  # a deterministic change has neither an interval nor padding
+        samples = describe_samples(rises, settings, padding).where(has_interval, samples, axis=0)
+    by_sizes = 2 * stdtr(samples["count"] - 1, -samples["mean"] / samples["sem"])
     return pd.Series(np.maximum(by_signs, by_sizes), moves.index).fillna(1)

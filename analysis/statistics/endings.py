@@ -41,7 +41,7 @@ from ...experiments.frames.outcomes import (
     issues,
     with_failed_negotiations,
 )
-from ...experiments.frames.padding import Padding, plan_share_padding
+from ...experiments.frames.padding import SHARE, Padding
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.frames.trade_names import add_needed_trade_names
@@ -102,7 +102,7 @@ class Outcome(NamedTuple):
 
     def declare_share(self) -> "Outcome":
         """Return the outcome with the padding of a share, which its intervals then use."""
-        return self._replace(padding=plan_share_padding(*self.ends()))
+        return self._replace(padding=SHARE)
 
     def ends(self) -> "tuple[pd.Series[float], pd.Series[float]]":
         """Return the values twice: with the inconclusive runs as failures, and with them as successes."""

@@ -22,9 +22,16 @@ from scipy.special import stdtrit
 
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.precision import share_limits
-from ...experiments.frames.padding import Padding
+from ...experiments.frames.padding import Padding, compute_padding_weights, is_within
 
-__all__ = ["compute_padded_interval", "mean_interval", "mean_intervals", "share_interval", "stratified"]
+__all__ = [
+    "compute_padded_interval",
+    "compute_padded_intervals",
+    "mean_interval",
+    "mean_intervals",
+    "share_interval",
+    "stratified",
+]
 
 Floats = NDArray[np.float64]
 
@@ -54,34 +61,77 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
 
 def compute_padded_interval(values: "pd.Series[float]", padding: Padding) -> tuple[float, float]:
     """Return the 95 % interval of one sample of shares, or of their differences. Missing values are ignored."""
-    padded, _ = padding.add_extremes(values, np.zeros(len(values)))
-    low, high = mean_interval(padded.dropna())
-    if values.dropna().between(*padding.extremes).all():
-        low, high = np.clip([low, high], *padding.extremes).tolist()
+    known = values.dropna().to_numpy(dtype=float)
+    groups = np.zeros(len(known), dtype=np.intp)
+    weights = compute_padding_weights(known, groups, 1)
+    ends = np.concatenate(compute_padded_intervals(groups, known, np.ones(len(known)), padding, weights))
+    if is_within(values, padding):
+        ends = np.clip(ends, *padding)
+    return float(ends[0]), float(ends[1])
+
+
+def compute_padded_intervals(
+    groups: NDArray[np.integer[Any]],
+    totals: Floats,
+    counts: Floats,
+    padding: Padding,
+    weights: Floats,
+    confidence: float = 0.95,
+) -> tuple[Floats, Floats]:
+    """Return the ends of each group's padded interval. `weights` has the weight of an added value in each group.
+
+    The first three arguments describe the observations, as in `mean_intervals`.
+    """
+    size = len(weights)
+    observations = np.bincount(groups, minlength=size)
+    padded = np.flatnonzero((weights > 0) & (observations > 1))
+    added_groups = padded.repeat(2)
+    # an added replicate has as many runs as an average one
+    added_counts = np.bincount(groups, counts, size)[added_groups] / observations[added_groups]
+    _, low, high = mean_intervals(
+        np.append(groups, added_groups),
+        np.append(totals, np.tile(padding, len(padded)) * added_counts),
+        np.append(counts, added_counts),
+        size,
+        confidence,
+        weights=np.append(np.ones(len(groups)), weights[added_groups]),
+    )
     return low, high
 
 
 def mean_intervals(
-    groups: NDArray[np.integer[Any]], totals: Floats, counts: Floats, size: int, confidence: float = 0.95
+    groups: NDArray[np.integer[Any]],
+    totals: Floats,
+    counts: Floats,
+    size: int,
+    confidence: float = 0.95,
+    *,
+    weights: Floats | None = None,
 ) -> tuple[Floats, Floats, Floats]:
     """Return the mean of each of `size` groups, and the ends of its interval, as in `mean_interval`.
 
-    `groups`, `totals` and `counts` have one entry for each observation.
+    All arrays have one entry for each observation. An observation with the weight 0.5 counts as half of one.
 
     >>> means, low, _ = mean_intervals(np.array([0, 0, 1]), np.array([1.0, 3.0, 5.0]), np.ones(3), 3)
     >>> means.tolist(), low.round(1).tolist()
     ([2.0, 5.0, nan], [-10.7, nan, nan])
     """
     _check(confidence)
-    n, whole = np.bincount(groups, minlength=size), np.bincount(groups, counts, size)
+    if weights is None:
+        weights = np.ones(len(groups))
+    n = np.bincount(groups, weights, size)
+    whole = np.bincount(groups, weights * counts, size)
     with np.errstate(all="ignore"):
-        means, own = np.bincount(groups, totals, size) / whole, totals / counts
+        means = np.bincount(groups, weights * totals, size) / whole
+        own = totals / counts
         least, most = np.full(size, np.inf), np.full(size, -np.inf)
         np.minimum.at(least, groups, own)
         np.maximum.at(most, groups, own)
         scale = np.maximum(np.abs(least), np.abs(most))
         # in units of the greatest value, because the squares can be too large or too small for floats
-        squares = np.bincount(groups, ((totals - means[groups] * counts) / scale[groups]) ** 2, size)
+        squares = np.bincount(
+            groups, weights * ((totals - means[groups] * counts) / scale[groups]) ** 2, size
+        )
         half = stdtrit(n - 1, (1 + confidence) / 2) * scale * np.sqrt(squares * n / (n - 1)) / whole
         half = np.where((n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale), half, np.nan)
         return means, means - half, means + half

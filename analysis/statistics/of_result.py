@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import is_of_accord
-from ...experiments.frames.padding import plan_change_padding
+from ...experiments.frames.padding import CHANGE
 from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
@@ -82,14 +82,8 @@ class Pairs(NamedTuple):
         gaps["missing"] = gaps.get("missing", False) | (least.isna() & ~counted)
         low, high = outcome.bounds
         bounds = (None, None) if low is None or high is None else (low - high, high - low)
-        change = Outcome(minus(outcome.values, outcome.values), False, gaps, bounds, (least, most))
-
-        padding = outcome.declare_share().padding if outcome.is_share else outcome.padding
-        if padding is None:
-            return change
-        is_needed = padding.is_needed.to_numpy()
-        has_marked_run = is_needed[self.treated] | is_needed[self.partners]
-        return change._replace(padding=plan_change_padding(has_marked_run, least, most))
+        padding = CHANGE if outcome.is_share or outcome.padding else None
+        return Outcome(minus(outcome.values, outcome.values), False, gaps, bounds, (least, most), padding)
 
 
 def list_varied_factors(result: Result) -> list[str]:

@@ -10,13 +10,13 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, quote_value
 from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import has_lists, is_count, is_unfinished
-from ...experiments.frames.padding import Padding
+from ...experiments.frames.padding import Padding, compute_padding_weights
 from ...experiments.frames.summary_names import summary_names
 from ..labels import level_labels, number, panel_title, plural
 from ..runs.frames import as_floats, finished, group_numbers, require
 from ..runs.setting_columns import Row, recorded_model, settings
 from .endings import GAPS, Outcome, is_cut, outcome_of
-from .intervals import mean_intervals, share_interval
+from .intervals import compute_padded_intervals, mean_intervals, share_interval
 
 __all__ = [
     "factors",
@@ -153,9 +153,8 @@ def summarise(
             return _share_intervals(*observed, is_random, confidence)
         if outcome.padding is None:
             return mean_intervals(*observed, len(total), confidence)
-        marked = np.bincount(place, weights=_of(ended, outcome.padding.is_needed), minlength=len(groups))
-        padding = outcome.padding._replace(is_needed=pd.Series(marked[counts > 0] > 0))
-        return _compute_padded_intervals(*observed, padding, is_random, confidence)
+        weights = compute_padding_weights(values, places, len(total))
+        return _estimate_padded_means(*observed, outcome.padding, weights, is_random, confidence)
 
     for result, outcome in results.items():
         name, (lower, upper) = names.results[result], outcome.ends()
@@ -218,23 +217,19 @@ def _share_intervals(
     return share, *(np.where(several, end, np.nan) for end in ends)
 
 
-def _compute_padded_intervals(
+def _estimate_padded_means(
     groups: Places,
     totals: NDArray[Any],
     counts: NDArray[Any],
     padding: Padding,
+    weights: NDArray[np.float64],
     is_random: NDArray[np.bool_],
     confidence: float,
 ) -> tuple[NDArray[Any], ...]:
-    """Return the mean of each group and its padded interval. The first four arguments describe observations."""
+    """Return the mean of each group and its padded interval. The first three arguments describe observations."""
     size = len(is_random)
     means, plain_low, _ = mean_intervals(groups, totals, counts, size, confidence)
-    values, padded_groups = padding.add_extremes(pd.Series(totals / counts), groups)
-
-    # an added replicate has as many runs as an average one
-    usual_counts = np.bincount(groups, counts, size) / np.bincount(groups, minlength=size).clip(min=1)
-    weights = np.concatenate([counts, usual_counts[padded_groups[len(groups) :]]])
-    _, low, high = mean_intervals(padded_groups, values.to_numpy() * weights, weights, size, confidence)
+    low, high = compute_padded_intervals(groups, totals, counts, padding, weights, confidence)
 
     # the padding shifts the interval, which at a low confidence level could leave out the mean
     ends = np.minimum(low, means), np.maximum(high, means)

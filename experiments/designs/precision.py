@@ -30,7 +30,7 @@ from ...models.records import Column
 from ..frames.bounds import find_bounds, find_declaration, has_declared_share
 from ..frames.derived import list_derived_quantities
 from ..frames.outcomes import gaps_of, is_cut, outcome_ends
-from ..frames.padding import plan_share_padding
+from ..frames.padding import SHARE, Padding, describe_samples
 from ..frames.trade_names import depends_on_domain
 
 if TYPE_CHECKING:
@@ -125,9 +125,8 @@ class Precision:
         if ends[0].dtype.kind == "b" or not has_declared_share(runs, outcome):
             return [intervals(end, points, size, len(self.rounds)) for end in ends]
 
-        padding = plan_share_padding(*ends)
         bounds = find_bounds(runs, outcome, find_declaration(runs, outcome))
-        limits = [intervals(*padding.add_extremes(end, points), size, len(self.rounds)) for end in ends]
+        limits = [intervals(end, points, size, len(self.rounds), SHARE) for end in ends]
         return [(np.clip(low, *bounds), np.clip(high, *bounds)) for low, high in limits]
 
     def wide(
@@ -178,25 +177,26 @@ class Precision:
 
 
 def intervals(
-    values: "pd.Series[Any]", points: NDArray[np.int64], size: int, rounds: int = 1
+    values: "pd.Series[Any]",
+    points: NDArray[np.int64],
+    size: int,
+    rounds: int = 1,
+    padding: Padding | None = None,
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return the lower and upper limits of the mean at each point.
 
     `values` and `points` have one entry for each run. Booleans have exact intervals for their share, and missing values
     are ignored. There are `size` points. One with fewer than two values has the limits -inf and inf, and one with
-    equal numbers has NaN. `rounds` is the number of rounds after which the intervals are computed.
+    equal numbers has NaN, unless it is padded. `rounds` is the number of rounds after which intervals are computed.
     """
     error = _ERROR / rounds
-    groups = values.astype("float64").groupby(points)
-    counts, means, deviations = (
-        each.reindex(range(size)).to_numpy(dtype=np.float64)
-        for each in (groups.count(), groups.mean(), groups.std())
-    )
-    n, mean = np.nan_to_num(counts), np.nan_to_num(means)
+    samples = describe_samples(values, points, padding).reindex(range(size))
+    n = np.nan_to_num(samples["count"].to_numpy(dtype=float))
+    mean = np.nan_to_num(samples["mean"].to_numpy(dtype=float))
     if values.dtype in ("bool", "boolean"):
         return share_limits(np.rint(mean * n), n, error)
-    deviations = np.where(deviations > _ROUNDING * np.abs(mean), deviations, np.nan)
-    spread = deviations / np.sqrt(np.maximum(n, 1))
+    spread = samples["sem"].to_numpy(dtype=float)
+    spread = np.where(spread * np.sqrt(n) > _ROUNDING * np.abs(mean), spread, np.nan)
     half = np.where(n > 1, stdtrit(np.maximum(n - 1, 1), 1 - error / 2) * spread, np.inf)
     return np.asarray(mean - half), np.asarray(mean + half)
 

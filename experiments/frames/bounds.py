@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 from ...models.records import Column
 from ..user_code.loading import find_known_model
 from .outcomes import find_quantity, is_count
+from .padding import is_within
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -33,7 +34,7 @@ def find_bounds(frame: "pd.DataFrame", name: str, column: Column | None) -> tupl
     else:
         can_be_share = is_declared_share(name, column)
 
-    if values.dtype.kind == "b" or (can_be_share and values.between(0, 1).all()):
+    if values.dtype.kind == "b" or (can_be_share and is_within(values, (0, 1))):
         return 0, 1
     return (0 if is_count(frame, name) else None), None
 

@@ -1,17 +1,17 @@
 """Padding: the two imaginary replicates with which the interval of a share allows for a rare collapse.
 
 A share such as `true_share` is often 1 in most runs and 0 in a few. Ten replicates may well contain no such collapse,
-and their t interval is then far too narrow. A replicate that is exactly 0 or 1 is the sign of such a distribution, so
-the interval of its sample is computed with one added 0 and one added 1. The mean itself never includes them.
+and their t interval is then far too narrow. Runs that are exactly 0 or 1 are the sign of such a distribution. The
+sample therefore gains a 0 and a 1, each with the weight q², where q is the fraction of its values that are whole
+numbers. With q = 0, the interval is Student's. The mean itself never includes the added values.
 
-Paired differences get an added -1 and an added 1, since a run on either side could collapse. They do so if one of
-their runs is exactly 0 or 1, or if a difference is exactly 0, which is the sign of a treatment that acts only rarely.
+Paired differences gain a -1 and a 1 by the same rule, since a run on either side could collapse.
 
-Summaries, plots, tests of significance, comparisons and `until` all use this rule. The benchmark `coverage` measures
-how often its intervals miss the mean.
+Summaries, plots, tests of significance, comparisons, `until` and `attack` all use this rule. It is not a published
+method. The benchmark `coverage` measures how often its intervals miss the mean, and how often they find an effect.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -19,60 +19,60 @@ from numpy.typing import ArrayLike, NDArray
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["Padding", "plan_change_padding", "plan_share_padding"]
+__all__ = ["CHANGE", "SHARE", "Padding", "compute_padding_weights", "describe_samples", "is_within"]
+
+Padding = tuple[float, float]  # the two added values
+
+SHARE: Final[Padding] = (0, 1)
+CHANGE: Final[Padding] = (-1, 1)  # also for differences of differences
 
 _ROUNDING = 1e-12  # a ratio of two equal sums can differ from 1 by this much
 
 
-class Padding(NamedTuple):
-    """The two `extremes` that a sample gains if one of its runs is marked in `is_needed`."""
+def compute_padding_weights(
+    values: NDArray[np.float64], groups: NDArray[np.integer[Any]], size: int
+) -> NDArray[np.float64]:
+    """Return the weight of an added value in each of `size` groups. Missing values are ignored.
 
-    is_needed: "pd.Series[bool]"
-    extremes: tuple[float, float]
+    Give the values of single runs or pairs, because a mean of several is rarely a whole number.
 
-    def add_extremes(
-        self, values: "pd.Series[Any]", groups: ArrayLike
-    ) -> "tuple[pd.Series[float], NDArray[np.int64]]":
-        """Return the values and their groups, followed by the two extremes for each group that needs them.
-
-        Both arguments have the order of `is_needed`. A group with a single value gets none, as it has no interval.
-
-        >>> import pandas as pd
-        >>> shares = pd.Series([0.9, 1.0, 0.4, 0.7, 1.0])
-        >>> values, groups = plan_share_padding(shares).add_extremes(shares, [0, 0, 1, 1, 2])
-        >>> values.tolist()[5:], groups.tolist()[5:]
-        ([0.0, 1.0], [0, 0])
-        """
-        import pandas as pd
-
-        group_of_run = np.asarray(groups, dtype=np.int64)
-        numbers = values.to_numpy(dtype=float, na_value=np.nan)
-        is_known = ~np.isnan(numbers)
-        sizes = np.bincount(group_of_run[is_known])
-        marked = np.unique(group_of_run[is_known & self.is_needed.to_numpy()])
-        padded = marked[sizes[marked] > 1]
-
-        all_values = np.concatenate([numbers, np.tile(self.extremes, len(padded))])
-        return pd.Series(all_values), np.concatenate([group_of_run, padded.repeat(2)])
-
-
-def plan_share_padding(*ends: "pd.Series[Any]") -> Padding:
-    """Return the padding for the share of each run. With inconclusive runs, give both ends of their ranges."""
-    return Padding(_mark_value(ends, 0) | _mark_value(ends, 1), (0, 1))
-
-
-def plan_change_padding(has_marked_run: ArrayLike, *ends: "pd.Series[Any]") -> Padding:
-    """Return the padding for paired differences of shares, or for differences between these.
-
-    `has_marked_run` marks the pairs in which either side needs padding by itself.
+    >>> compute_padding_weights(np.array([0.9, 1.0, 0.4, 0.7]), np.array([0, 0, 1, 1]), 2).tolist()
+    [0.25, 0.0]
     """
-    return Padding(_mark_value(ends, 0) | np.asarray(has_marked_run, dtype=bool), (-1, 1))
+    is_known = np.isfinite(values)
+    known = values[is_known]
+    is_whole = np.abs(known - np.rint(known)) <= _ROUNDING
+    counts = np.bincount(groups[is_known], minlength=size)
+    fractions = np.bincount(groups[is_known], is_whole, size) / counts.clip(min=1)
+    return np.where(counts > 1, fractions**2, 0.0)  # a single value has no interval
 
 
-def _mark_value(ends: "tuple[pd.Series[Any], ...]", value: float) -> "pd.Series[bool]":
-    """Mark the runs in which one of the ends has a value."""
+def describe_samples(values: "pd.Series[Any]", groups: ArrayLike, padding: Padding | None) -> "pd.DataFrame":
+    """Return the `mean`, its standard error `sem`, and the `count` of each group's sample, including any padding.
+
+    The values are independent, and `groups` has the number of each one's group. The column `is_padded` marks the groups
+    whose added values have a weight.
+    """
     import pandas as pd
 
-    numbers = np.array([end.to_numpy(dtype=float, na_value=np.nan) for end in ends])
-    is_equal = np.abs(numbers - value) <= _ROUNDING
-    return pd.Series(is_equal.any(axis=0), index=ends[0].index)
+    numbers = values.to_numpy(dtype=float, na_value=np.nan)
+    labels, places = np.unique(np.asarray(groups, dtype=np.int64), return_inverse=True)
+    plain = pd.Series(numbers).groupby(places).agg(["mean", "sem", "count", "var"]).set_axis(labels)
+    variance = plain.pop("var")
+    if padding is None:
+        return plain.assign(is_padded=False)
+
+    weights = compute_padding_weights(numbers, places, len(labels))
+    count = plain["count"] + 2 * weights
+    mean = (plain["count"] * plain["mean"] + weights * sum(padding)) / count
+    squares = (plain["count"] - 1) * variance + plain["count"] * (plain["mean"] - mean) ** 2
+    for added in padding:
+        squares += weights * (added - mean) ** 2
+    error = np.sqrt(squares / (count - 1) / count)
+    return pd.DataFrame({"mean": mean, "sem": error, "count": count, "is_padded": weights > 0})
+
+
+def is_within(values: "pd.Series[Any]", bounds: tuple[float, float]) -> bool:
+    """Return whether all known values lie between two bounds, apart from rounding errors."""
+    low, high = bounds
+    return bool(values.dropna().between(low - _ROUNDING, high + _ROUNDING).all())

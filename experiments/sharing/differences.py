@@ -11,7 +11,7 @@ from ...models.mesa_model.values import is_same
 from ..executors.packet import RunStatus
 from ..frames.bounds import has_declared_share
 from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values, with_failed_negotiations
-from ..frames.padding import Padding, plan_change_padding, plan_share_padding
+from ..frames.padding import CHANGE, SHARE, describe_samples, is_within
 from .run_pairs import Places
 
 if TYPE_CHECKING:
@@ -86,13 +86,6 @@ def _quantity(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
     return column.to_numpy(dtype=float, na_value=np.nan)
 
 
-def _describe_samples(values: "pd.Series[float]", points: Places, padding: Padding | None) -> "pd.DataFrame":
-    """Return the `mean`, its standard error `sem`, and the `count` of the padded sample at each setting."""
-    if padding is not None:
-        values, points = padding.add_extremes(values, points)
-    return values.groupby(points).agg(["mean", "sem", "count"])
-
-
 def mean_differences(
     runs: Sequence["pd.DataFrame"],
     name: str,
@@ -112,14 +105,12 @@ def mean_differences(
     points = [point[place] for point, place in zip(points, places, strict=True)]
     is_yes_or_no = not any(frame[name].dtype.kind in "iuf" for frame in runs if name in frame)
     is_share = is_yes_or_no or all(has_declared_share(frame, name) for frame in runs)
-    paddings = [plan_share_padding(side) for side in values]
 
     if paired:
         frame = pd.DataFrame({"mean_a": values[0], "mean_b": values[1], "difference": values[1] - values[0]})
         known = frame.notna().all(axis=1)
         table = frame[known].groupby(points[0][known]).mean()
-        padding = plan_change_padding(paddings[0].is_needed | paddings[1].is_needed, frame["difference"])
-        changes = _describe_samples(frame["difference"], points[0], padding if is_share else None).loc[
+        changes = describe_samples(frame["difference"], points[0], CHANGE if is_share else None).loc[
             table.index
         ]
         centre = changes["mean"]
@@ -128,8 +119,8 @@ def mean_differences(
     else:
         mean_a, mean_b = (side.groupby(point).mean() for side, point in zip(values, points, strict=True))
         table = pd.DataFrame({"mean_a": mean_a, "mean_b": mean_b, "difference": mean_b - mean_a})
-        one = _describe_samples(values[0], points[0], paddings[0] if is_share else None)
-        other = _describe_samples(values[1], points[1], paddings[1] if is_share else None)
+        one = describe_samples(values[0], points[0], SHARE if is_share else None)
+        other = describe_samples(values[1], points[1], SHARE if is_share else None)
         centre = other["mean"] - one["mean"]
         squares = one["sem"] ** 2, other["sem"] ** 2
         error = (squares[0] + squares[1]) ** 0.5
@@ -138,7 +129,7 @@ def mean_differences(
 
     error = error.where(error > _ROUNDING * table["difference"].abs())
     ends = np.asarray(t.interval(0.95, freedom, centre, error))
-    if is_share and pd.concat(values).dropna().between(0, 1).all():
+    if is_share and is_within(pd.concat(values), (0, 1)):
         ends = np.clip(ends, -1, 1)
     table["low"], table["high"] = ends
     counts = {
