@@ -4,7 +4,7 @@ import json
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial, wraps
-from logging import LogRecord, getLogger
+from logging import WARNING, LogRecord
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
 from warnings import catch_warnings
@@ -13,7 +13,8 @@ import numpy as np
 
 from ...core.cautions import CautionKind
 from ...core.errors import SettingWarning
-from ...experiments.executors.running import check_options, run_plan
+from ...experiments.designs.plan_notes import SWEEP_LOG
+from ...experiments.executors.running import check_options
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.links import refuse_symbolic_links
 from ...experiments.folders.manifest import MANIFEST
@@ -24,7 +25,7 @@ from ...experiments.folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ...experiments.folders.writing import write_file_atomically
 from ...experiments.user_code.stored_files import line_end_variants
 
-__all__ = ["claim", "notes_once", "overwritable", "recorded", "resumable", "round_seed"]
+__all__ = ["claim", "notes_once", "overwritable", "recorded", "resumable", "round_seed", "without_notes"]
 
 recorded = read_search_file  # its name in a released version
 
@@ -73,13 +74,23 @@ def notes_once() -> Iterator[None]:
         seen.add(note)
         return len(seen) > before
 
-    log = getLogger(run_plan.__module__)
-    log.addFilter(is_new)
+    SWEEP_LOG.addFilter(is_new)
     try:
         with catch_warnings(action="ignore", category=SettingWarning):
             yield
     finally:
-        log.removeFilter(is_new)
+        SWEEP_LOG.removeFilter(is_new)
+
+
+@contextmanager
+def without_notes() -> Iterator[None]:
+    """Hide the notes of sweeps in this block, because the ordinary runs give those that concern the user."""
+    level = SWEEP_LOG.level
+    SWEEP_LOG.setLevel(WARNING + 1)
+    try:
+        yield
+    finally:
+        SWEEP_LOG.setLevel(level)
 
 
 @contextmanager

@@ -10,6 +10,7 @@ from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
 from typing import Any
+from warnings import catch_warnings
 
 import numpy as np
 import pandas as pd
@@ -34,8 +35,10 @@ from ...experiments.user_code.loading import load_model
 from ...models.agreement import AgreementModel
 from ...models.files.safe_names import file_name
 from ...models.mesa_model import MesaModel
+from ..statistics.endings import Outcome
 from .indices import METHODS, Method, Morris, estimated, noise
 from .ranges import Range, ranges_of
+from .repeated_sweeps import without_notes
 from .response import (
     check_response,
     check_statistic,
@@ -48,6 +51,7 @@ from .response import (
     with_steps,
 )
 from .sensitivity_report import Sensitivity
+from .single_draw import warn_of_single_draw
 from .tally import count_undecided, describe_tally, marks_of, tally_of
 
 __all__ = ["ResponseError", "sensitivity"]
@@ -97,7 +101,8 @@ def sensitivity(
         Number of samples, by default 512 for Sobol and PAWN, and 20 for Morris. For d parameters, Sobol needs d + 2
         points for each sample, Morris d + 1, and PAWN one. Equal points are run only once.
     replicates
-        Number of runs at each point. Replicate k uses the same random numbers at every point.
+        Number of runs at each point. Replicate k uses the same random numbers at every point. A random model
+        needs about ten, and gets a warning with one.
     seed
         Seed of the samples and of the runs.
     workers, overwrite, time_limit
@@ -158,8 +163,9 @@ def sensitivity(
     design = replace(
         round_sample(kind, first | distinct, drawn), named=select_factors_with_named_levels(factors)
     )
+    plan = build_plan(kind, design, replicates, seed, record)
     result = run_plan(
-        build_plan(kind, design, replicates, seed, record),
+        plan,
         workers=workers,
         out=Path("results") / file_name("-".join([get_public_name(kind), method, *record]))
         if out is None
@@ -169,13 +175,24 @@ def sensitivity(
         progress=None,
     )
     of_points, tally = _responses(result, response)
+
+    def run_trial(places: list[int], count: int) -> NDArray[np.float64]:
+        levels = {factor: [column[place] for place in places] for factor, column in distinct.items()}
+        with without_notes(), catch_warnings(action="ignore"):
+            other = build_plan(kind, round_sample(kind, first | levels, drawn), count, plan.seed ^ 1, record)
+            trial = run_plan(other, workers=1, out=None, time_limit=time_limit, progress=False)
+        return _read_outcome(trial, response).values.to_numpy().reshape(-1, count)
+
+    cautions = warn_of_single_draw(plan, of_points, run_trial)
     responses = of_points[numbers]
     if chosen.needs_values:
         points = np.column_stack(
             [each.nearest(points[:, place]) for place, each in enumerate(varying.values())]
         )
     found = estimated(chosen, points, responses, rng)
-    answer = Sensitivity(response, method, int(samples), ranges, found, noise(responses), result, tally)
+    answer = Sensitivity(
+        response, method, int(samples), ranges, found, noise(responses), result, tally, cautions
+    )
     answer.write()
     return answer
 
@@ -232,16 +249,19 @@ def _first_run(model: type[AgreementModel], design: Design, response: str) -> Re
     return result
 
 
+def _read_outcome(result: Result, response: str) -> Outcome:
+    if is_condition(response) and response not in result.runs.columns:
+        return success_of(with_steps(result, response), response)
+    return statistic_outcome(result, response)
+
+
 def _responses(result: Result, response: str) -> tuple[NDArray[np.float64], Counter[str]]:
     """Return the response of each run, (points, replicates), and the tally of the runs.
 
     A run that did not decide the response gets the mean of its point, which therefore stays as it is.
     """
     runs = result.runs
-    if is_condition(response) and response not in runs.columns:
-        outcome = success_of(with_steps(result, response), response)
-    else:
-        outcome = statistic_outcome(result, response)
+    outcome = _read_outcome(result, response)
     values, marks = outcome.values.to_numpy(), marks_of(runs, outcome)
     tally = tally_of(marks)
     missing = np.flatnonzero(~np.isfinite(values) & ~(marks["untested"] | marks["inconclusive"]))

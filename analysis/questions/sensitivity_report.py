@@ -22,6 +22,7 @@ from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
 from ..reports.references import cited
 from ..reports.tables import plain
+from ..runs.cautions import format_caution
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import COLUMN, axes, colour_of, marker_of, style
 from .indices import METHODS, Index, Method, Noise
@@ -33,7 +34,7 @@ __all__ = ["Sensitivity"]
 
 _SIGNS = str.maketrans({"<": " below ", ">": " above ", "!": " not ", "=": " is "})  # for the names of files
 _NAMED = 4  # an answer names at most so many parameters in a list
-_NOISY = 0.05  # a greater share of noise in the means visibly increases the indices
+_NOISY = 0.05  # a greater share of noise in the means visibly changes the indices
 
 
 @escape_unprintable_text
@@ -59,6 +60,8 @@ class Sensitivity:
         All runs.
     tally
         The numbers of runs that did not end normally, as in `accord.analysis.questions.tally`.
+    cautions
+        The caution about a single replicate, if chance can affect the response.
     """
 
     response: str
@@ -69,6 +72,7 @@ class Sensitivity:
     noise: Noise
     result: Result
     tally: Mapping[str, int] = field(default_factory=dict)
+    cautions: Sequence[str] = ()
 
     @cached_property
     def table(self) -> pd.DataFrame:
@@ -90,10 +94,12 @@ class Sensitivity:
         words = re.sub(r"[^-.\w]+", "-", self.response.translate(_SIGNS))
         first = FirstScreen(
             f"Which parameter matters for {code(self.response)}?",
-            [self._ranking()],
+            [self._qualify_ranking()],
             table=self.table.drop(columns="runs"),
             title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
-            cautions=[*filter(None, [*self._list_sweep_cautions(), describe_tally(self.tally)])],
+            cautions=[
+                *filter(None, [*self.cautions, *self._list_sweep_cautions(), describe_tally(self.tally)])
+            ],
             notes=[self.noise_in_words],
             circumstances=circumstances(self.result.without_absolute_paths()),
         )
@@ -110,12 +116,16 @@ class Sensitivity:
     @property
     def answer(self) -> str:
         """The answer in words. It says how many runs did not end normally."""
-        return f"{self._ranking()} {describe_tally(self.tally)}".rstrip()
+        return f"{self._qualify_ranking()} {describe_tally(self.tally)}".rstrip()
 
     def _list_sweep_cautions(self) -> list[str]:
         """Return the cautions of the sweep, apart from those that the tally repeats."""
         counted = (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)
         return [caution for caution in self.result.cautions if caution.kind not in counted]
+
+    def _qualify_ranking(self) -> str:
+        limit = " This rests on one replicate; a random model needs about ten." if self.cautions else ""
+        return self._ranking() + limit
 
     def _ranking(self) -> str:
         main, rows = self._method.main, self.table.to_dict("records")
@@ -135,19 +145,16 @@ class Sensitivity:
     def noise_in_words(self) -> str:
         """How much of the variance is noise, in words."""
         if self.result.replicates == 1:
-            return "Each point has one run. If the model is random, this increases the indices, so use replicates."
+            return "Each point has one run."
         text = (
             f"Random numbers cause {share(self.noise.of_runs)} of the variance of the runs, and "
             f"{share(self.noise.of_means)} of that of the means."
         )
         if self.noise.of_means > _NOISY:
-            text += " This increases the indices, so use more replicates."
-        doubt = (
-            " Undecided runs make the noise and the intervals too small."
-            if count_undecided(self.tally)
-            else ""
-        )
-        return text + doubt
+            text += " This can move the indices in either direction, so use more replicates."
+        if count_undecided(self.tally):
+            text += " Undecided runs make the noise and the intervals too small."
+        return text
 
     def plot(self, *, ax: Axes | None = None) -> Axes:
         """Draw the indices with their 95 % confidence intervals, and return the axes."""
@@ -178,8 +185,8 @@ class Sensitivity:
         return ax
 
     def __str__(self) -> str:
-        """Return the table as text, with the interval after each index."""
-        return plain(self.table.drop(columns="runs"))
+        """Return the table as text, with the interval after each index, and any cautions below it."""
+        return "\n".join([plain(self.table.drop(columns="runs")), *map(format_caution, self.cautions)])
 
     def write(self) -> None:
         """Write the report, the table and the figure to the folder of the runs."""

@@ -58,7 +58,8 @@ def test_both_advised_conducts_do_harm(name, settings, headline, kind):
     (caution,) = result.cautions
     assert caution.kind == kind
     assert describe_cautions_of(result, [headline]) == [f"Caution: {caution.caption}."]
-    assert not describe_cautions_of(sweep(name, settings | {"conduct": "misreport"}), [headline])
+    chosen = describe_cautions_of(sweep(name, settings | {"conduct": "misreport"}), [headline])
+    assert chosen == (["Caution: conduct=misreport has no effect here."] if kind == "idle-setting" else [])
     for advice in caution.split(", and for"):
         advised = sweep(name, settings | read_advice(advice))
         assert advised.runs[headline].mean() < result.runs[headline].mean() - 0.2

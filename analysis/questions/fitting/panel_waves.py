@@ -1,9 +1,7 @@
 """The waves of runs for a panel. Each point has one run, and a few more with shifted initial opinions."""
 
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from logging import WARNING, getLogger
 from typing import Any
 
 import numpy as np
@@ -16,7 +14,7 @@ from ....experiments.user_code.model_types import has_network
 from ....models.networks.topologies.given import Given as GivenNetwork
 from ....models.openings.given import Given
 from ....models.parties.scenario import PartyScenario
-from ..repeated_sweeps import round_seed
+from ..repeated_sweeps import round_seed, without_notes
 from .measurement import Measurement
 from .panel_likelihood import PanelLikelihood
 from .settings import Setting
@@ -57,7 +55,7 @@ class PanelWaves(Waves):
         design = setting.design(
             self.model, places[: 1 + bool(setting.free)], [c.parameters for c in self.conditions]
         )
-        with _without_notes():
+        with without_notes():
             result = run_plan(
                 Plan.of(self.model, design, 3, self.seed, self.record),
                 workers=1,
@@ -94,7 +92,7 @@ class PanelWaves(Waves):
         if not any(name.startswith("network") for name in setting.free):
             ranges, conditions = self._without_dropped(setting, ranges, conditions)
         design = replace(setting, ranges=ranges).design(self.model, wave.places, conditions)
-        with _without_notes():
+        with without_notes():
             result, _ = self._run(
                 Plan.of(self.model, design, 1, round_seed(self.seed, number), self.record), number
             )
@@ -155,18 +153,6 @@ class PanelWaves(Waves):
             )
         found = PanelLikelihood(places, joined, table["answer"].to_numpy(dtype=float), columns, self.error)
         return [found], found.measurement
-
-
-@contextmanager
-def _without_notes() -> Iterator[None]:
-    """Hide the notes of sweeps in this block, because the ordinary runs give those that concern the user."""
-    log = getLogger(run_plan.__module__)
-    level = log.level
-    log.setLevel(WARNING + 1)
-    try:
-        yield
-    finally:
-        log.setLevel(level)
 
 
 def _shift_initial_opinions(

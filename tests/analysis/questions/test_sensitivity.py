@@ -124,6 +124,7 @@ def test_failed_runs_say_why(tmp_path: Path) -> None:
 
 
 @pytest.mark.usefixtures("blank_figures")
+@pytest.mark.filterwarnings("ignore:the response is random")
 def test_morris_reaches_every_category(tmp_path: Path) -> None:
     rules = ["linear", "max", "min", "median", "w-msr"]
     found = sensitivity(
@@ -139,6 +140,7 @@ def test_a_missing_package_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("blank_figures")
+@pytest.mark.filterwarnings("ignore:the response is random")
 def test_the_response_can_be_a_value_at_a_step(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     factors = {"network": ["ring(n=9)", "complete(n=9)"], "max_steps": [3, 6]}
@@ -162,6 +164,7 @@ def test_the_response_of_a_property_is_its_share_among_the_runs_that_decided_it(
 
 
 @pytest.mark.usefixtures("blank_figures")
+@pytest.mark.filterwarnings("ignore:the response is random")
 def test_cut_durations_are_lower_bounds(tmp_path: Path) -> None:
     found = sensitivity(
         "averaging", {"network": "path(n=4)", "max_steps": [2, 500]}, "steps", method="morris", out=tmp_path

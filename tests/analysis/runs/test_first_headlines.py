@@ -104,7 +104,9 @@ class Reporting(accord.Negotiator):
 
 
 def test_a_reporter_keeps_its_name_and_its_values() -> None:
-    result = accord.sweep("averaging", network="ring(n=5)", rule=Reporting, traitors=[0, 1], max_steps=3)
+    result = accord.sweep(
+        "averaging", network="ring(n=5)", rule=Reporting, traitors=[0, 1], conduct="extreme", max_steps=3
+    )
     assert result.summary("final_error")["final_error"].tolist() == [-9, -9]
     assert "final error" in result.plot("final_error").ax.get_ylabel().lower()
     assert headlines(result).names[0] == "tolerated"
