@@ -14,6 +14,7 @@ import mesa
 import pandas as pd
 
 from ..core.errors import InputError, quote_value
+from ..experiments.frames.interval_choice import use_interval
 from ..experiments.result import Result
 
 if TYPE_CHECKING:
@@ -71,7 +72,8 @@ def plot(
         given_names = [] if chosen is None else column_names([chosen])
         by_step = str(options.get("x")) == "step"
         names = [find_meant_column(drawn, name, by_step=by_step) for name in given_names]
-        return draw(drawn, names, ax=ax, width=width, **options)
+        with use_interval(options.pop("interval", "auto")):
+            return draw(drawn, names, ax=ax, width=width, **options)
     if isinstance(drawn, mesa.Model):
         panel = options.pop("panel", None)
         if columns or options:

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
-from accord.commands.options import check_writable
+from accord.commands.options import Interval, check_writable
 from accord.commands.outcome_lines import show_result
 from accord.core.errors import shorten_text
 from accord.core.shell import format_shell_command
@@ -124,6 +124,7 @@ def compare(
             metavar="FILE.csv", help="Write all differences to this file, with one row for each setting."
         ),
     ] = None,
+    interval: Interval = "auto",
 ) -> None:
     """Show which runs, columns and means of two folders differ.
 
@@ -146,7 +147,7 @@ def compare(
 
     if out is not None:
         check_writable(out)
-    table = compare_(first, second)
+    table = compare_(first, second, interval=interval)
     results = [
         [Result.open(folder / name) for name in (sweeps_in(folder) if is_question(folder) else ["."])]
         for folder in (first, second)

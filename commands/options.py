@@ -16,6 +16,7 @@ __all__ = [
     "Control",
     "Design",
     "DryRun",
+    "Interval",
     "Model",
     "ModelName",
     "MoreSettings",
@@ -145,6 +146,13 @@ Until = Annotated[
         metavar="OUTCOME=WIDTH",
         help="Add replicates until the 95 % interval of this outcome's mean is at most this wide at each point, "
         "such as steps=2. --replicates is the number in the first round. You can repeat this option.",
+    ),
+]
+Interval = Annotated[
+    str,
+    typer.Option(
+        metavar="auto|t",
+        help="With auto, intervals of shares are padded to allow for a rare collapse. Use t for plain t intervals.",
     ),
 ]
 Most = Annotated[

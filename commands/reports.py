@@ -8,6 +8,7 @@ import typer
 from accord.analysis.reports.catalogue_entries import catalogue
 from accord.commands.libraries import import_libraries
 from accord.commands.options import (
+    Interval,
     Model,
     MoreSettings,
     Settings,
@@ -63,6 +64,7 @@ def plot(
         Path | None,
         typer.Option(metavar="FOLDER", help="Folder for the report. Default: the folder of results."),
     ] = None,
+    interval: Interval = "auto",
     workers: Workers = 1,
     model: Model = None,
 ) -> None:
@@ -83,6 +85,7 @@ def plot(
     from accord.analysis.reports import shown
     from accord.analysis.runs.renamed_columns import find_meant_column
     from accord.experiments import Result
+    from accord.experiments.frames.interval_choice import use_interval
 
     result = Result.open(folder, model)
     study = shown.study_of(result)
@@ -99,16 +102,17 @@ def plot(
             asked += entries
     if measure:
         study = study.but(answer=None)  # it needs the tables of the study
-    write_report(
-        result,
-        study,
-        out or folder,
-        workers,
-        levels_of(levels, None),
-        asked,
-        [*dict.fromkeys(columns)],
-        levels_of(against, None) or None,
-    )
+    with use_interval(interval):
+        write_report(
+            result,
+            study,
+            out or folder,
+            workers,
+            levels_of(levels, None),
+            asked,
+            [*dict.fromkeys(columns)],
+            levels_of(against, None) or None,
+        )
     if not study.measures and not study.figures:
         from accord.analysis.reports.report import fitting
 

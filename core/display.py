@@ -125,6 +125,7 @@ class Summarised(Displayed):
         figure: str = "",
         ax: "Axes | None" = None,
         width: float | None = None,
+        interval: str = "auto",
         **options: Any,
     ) -> Any:
         """Draw the means of a result with their 95 % intervals against the factors. The numbers are those of `summary`.
@@ -153,6 +154,8 @@ class Summarised(Displayed):
             Your own Axes, for a picture with one panel.
         width
             Exact width of the figure in inches, such as 3.4.
+        interval
+            "t" for intervals without padding, as in `summary`.
         **options
             Options of `seaborn.relplot` or `seaborn.catplot`, such as `aspect`, `palette`, `order` or `col_wrap`. With
             options that change the marks, such as ``kind="box"``, seaborn draws the values of the replicates.
@@ -171,7 +174,16 @@ class Summarised(Displayed):
         """
         columns = (y, *more) if more else (y,)
         return _analysis("plotting").plot(
-            self, *columns, x=x, by=by, against=against, figure=figure, ax=ax, width=width, **options
+            self,
+            *columns,
+            x=x,
+            by=by,
+            against=against,
+            figure=figure,
+            ax=ax,
+            width=width,
+            interval=interval,
+            **options,
         )
 
     def summary(
@@ -179,6 +191,7 @@ class Summarised(Displayed):
         *columns: str | Sequence[str],
         against: Mapping[str, Any] | None = None,
         versus: Mapping[str, Any] | None = None,
+        interval: str = "auto",
     ) -> "pd.DataFrame":
         """Return the means of some results with their 95 % intervals, in one row for each setting.
 
@@ -194,6 +207,10 @@ class Summarised(Displayed):
         versus
             The level of another factor, such as ``{"network": "ring"}``. The table then has paired differences of
             differences: each change from `against`, minus the same change at this level.
+        interval
+            With "auto", the intervals of shares such as `efficiency` are padded to allow for a rare collapse. With
+            "t", they are plain t intervals. In both cases, they end at the bounds of the result, and yes/no results
+            have the intervals of Clopper and Pearson.
 
         Returns
         -------
@@ -223,7 +240,7 @@ class Summarised(Displayed):
         periods=5, shouts=200, escrow=True, placement=random.
         """
         table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(
-            self, columns, against, versus
+            self, columns, against, versus, interval
         )
         return table
 
@@ -268,12 +285,13 @@ class Summarised(Displayed):
         versus: Mapping[str, Any] | None = None,
         caption: str | None = None,
         label: str | None = None,
+        interval: str = "auto",
     ) -> str:
         """Return the table of `summary` in LaTeX, with one column for each result. It needs the package booktabs.
 
         Parameters
         ----------
-        *columns, against, versus
+        *columns, against, versus, interval
             See `summary`.
         caption
             The start of the caption, as plain text. The sentences that explain the numbers follow it.
@@ -286,12 +304,16 @@ class Summarised(Displayed):
             For the same reasons as `summary`, or if LaTeX cannot read the label.
         """
         text: str = _analysis("reports.short_summary").latex_of(
-            self, columns, against, versus, caption=caption, label=label
+            self, columns, against, versus, caption=caption, label=label, interval=interval
         )
         return text
 
     def report(
-        self, folder: "Path | str | None" = None, *, against: Mapping[str, Any] | None = None
+        self,
+        folder: "Path | str | None" = None,
+        *,
+        against: Mapping[str, Any] | None = None,
+        interval: str = "auto",
     ) -> "Path":
         """Write the report with its tables and figures, as `accord plot` does, and return the path of `report.md`.
 
@@ -305,6 +327,8 @@ class Summarised(Displayed):
         against
             The baseline of the answer, such as ``{"traitors": 0}``. By default, this is the control, or else the first
             level of the first factor.
+        interval
+            "t" for tables, figures and tests of significance without padding, as in `summary`.
         """
-        path: Path = _analysis("reports.shown").report_of(self, folder, against)
+        path: Path = _analysis("reports.shown").report_of(self, folder, against, interval)
         return path

@@ -26,6 +26,7 @@ from ...agents.conducts.honest import Honest
 from ...core.errors import InputError
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
+from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
@@ -309,15 +310,20 @@ def _tabulate_strategies(known: Sequence[_Tried], tried: Sequence[_Tried]) -> pd
 
 def _tabulate_check(response: Response, final: Sequence[_Tried]) -> pd.DataFrame:
     """Return the table of the three strategies in the check, and of the difference between the first two."""
+    with watch_padding() as padding:
+        intervals = [response.interval(tried.values) for tried in final]
+        change_interval = response.compute_change_interval(final[0].values, final[1].values)
+
     rows = []
-    for name, each in zip(
-        ("worst strategy", "worst of the catalogue", "honest traitors"), final, strict=True
-    ):
-        low, high = response.interval(each.values)
-        levels = {factor: level_to_label(level) for factor, level in each.strategy.items()}
-        rows.append({"traitors": name, **levels, "mean": each.mean, "mean_low": low, "mean_high": high})
+    names = ("worst strategy", "worst of the catalogue", "honest traitors")
+    for name, tried, (low, high) in zip(names, final, intervals, strict=True):
+        levels = {factor: level_to_label(level) for factor, level in tried.strategy.items()}
+        rows.append({"traitors": name, **levels, "mean": tried.mean, "mean_low": low, "mean_high": high})
     changes = final[0].values - final[1].values
-    low, high = response.compute_change_interval(final[0].values, final[1].values)
+    low, high = change_interval
     mean = _Tried({}, changes, Counter()).mean
     rows.append({"traitors": "difference", "mean": mean, "mean_low": low, "mean_high": high})
-    return pd.DataFrame(rows)
+    table = pd.DataFrame(rows)
+    if padding.note:
+        table.attrs["padding"] = padding.note
+    return table

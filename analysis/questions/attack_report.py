@@ -60,6 +60,8 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     what = f"Share that {describe_event(found)}" if found.response.is_share else f"Mean of {name}"
     title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. "
     title += "The paired difference compares the first two rows."
+    if "padding" in table.attrs:
+        title += f" {table.attrs['padding']}"
     first = FirstScreen(
         question, [text], figure, table.assign(**gaps), title, [*found.setting_cautions, *cautions]
     )

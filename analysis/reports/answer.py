@@ -6,6 +6,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ..labels import heading, number, plural, share, span
 from ..runs.frames import group_numbers
@@ -41,7 +42,9 @@ class Comparison:
         self._is_share = outcome.is_share
         self._replicates = result.replicates
         self._has_replicates = result.replicates > 1 and not has_shared_seeds(result)
-        self._cells = directions(result, outcome, pairs)
+        with watch_padding() as padding:
+            self._cells = directions(result, outcome, pairs)
+        self._padding = padding
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())
         self._drawn = drawn_factors(result)
@@ -122,6 +125,8 @@ class Comparison:
         change = "" if self._pairs is None else f"change from {self._baseline()}"
         brackets = "; its ".join(filter(None, [change, interval]))
         title += f" ({brackets})." if brackets else "."
+        if interval:
+            title = self._padding.extend_caption(title)
         if any(text.endswith("*") for text in texts.values()):
             title += (
                 " A star marks a significant change, which needs more evidence if there are more settings."

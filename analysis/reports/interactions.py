@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from ...core.errors import InputError
+from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..runs.frames import group_numbers
@@ -32,7 +33,8 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
     first, second = _choose_pairs(result, baseline)
     outcomes = {name: outcome_of(result.runs, name) for name in names}
     try:
-        table = summarise_changes(result, outcomes, first, second)
+        with watch_padding() as padding:
+            table = summarise_changes(result, outcomes, first, second)
     except InputError:  # the design does not cross the two factors
         return []
     write_csv(name_text_columns(result, table), folder / _FILE)
@@ -46,6 +48,7 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
         question,
         describe_versus(table),
         _BRACKETS if result.replicates > 1 else "",
+        padding.note,
         left_out(shown),
     ]
     text = f"{escaped(' '.join(filter(None, sentences)))} [{_FILE}]({_FILE}) has all rows."

@@ -13,7 +13,6 @@ from typing import Any
 from matplotlib import pyplot as plt
 
 from ...core.errors import InputError
-from ...experiments.frames.bounds import has_declared_share
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..labels import axis_label, heading
@@ -46,10 +45,6 @@ _CLEAR = (
     "correction for the settings of its result. A change that is the same in every replicate needs at least six "
     "replicates. A change that is not significant can still be real. Square brackets count the runs of a mean that "
     "leaves some out."
-)
-_PADDED = (
-    "To allow for a rare collapse, the t interval of a share includes one added 0 and one added 1 if a replicate is "
-    "exactly 0 or 1. Its changes then get an added −1 and 1, so a small change needs many replicates to be significant."
 )
 _EXPLAINED = (
     "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance. "
@@ -168,8 +163,8 @@ def _means(result: Result, names: Sequence[str], folder: Path) -> list[str]:
     text = latex_table(result, table, names) + "\n"
     (folder / "tables" / "means.tex").write_text(text, encoding="utf-8", newline="\n")
     brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
-    if any(has_declared_share(result.runs, name) for name in names):
-        brackets += f" {_PADDED}"
+    if "padding" in table.attrs:
+        brackets += f" {table.attrs['padding']}"
     table = for_readers(result, table, names)
     cut = escaped(f"{left_out(table)} ".lstrip())
     declared, runs = result.columns["runs"], finished(result.runs)

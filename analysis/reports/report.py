@@ -15,6 +15,7 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...experiments.folders.links import check_destination
+from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.provenance import fingerprint_accord_code
@@ -130,6 +131,8 @@ def write_report(
         own_words=words,
         circumstances=circumstances(some),
     )
+    if not allows_padding():
+        first = replace(first, notes=[*first.notes, "Means have plain t intervals, without padding."])
     # the main table stays among the tables, even if it is a check
     checks = [part for part in measured[1:] if part.failures == 0]
     tables = [part for part in measured if not any(part is check for check in checks)]
@@ -177,7 +180,9 @@ def _main_table(study: Study, measured: list[Section]) -> FirstScreen:
     """Return a first screen with the table of the first measure that could be computed."""
     for name, part in zip(study.measures, measured, strict=True):
         if part.digest is not None:
-            return FirstScreen("", ["See the table."], (), part.digest, measures[name].title)
+            has_intervals = any(str(column).endswith("_low") for column in part.digest.columns)
+            notes = [part.padding_note] if part.padding_note and has_intervals else []
+            return FirstScreen("", ["See the table."], (), part.digest, measures[name].title, notes=notes)
     return FirstScreen("", ["No table could be computed; the reasons follow."])
 
 
@@ -219,10 +224,8 @@ def _tables(measured: list[Section]) -> list[str]:
         "## Tables",
         "",
         "Brackets contain 95 % confidence intervals: Student's t intervals for means, and Clopper and Pearson's "
-        "intervals for shares of runs. If a replicate of another share is exactly 0 or 1, its t interval includes one "
-        "added 0 and one added 1, to allow for a rare collapse. Each replicate is one observation. There is no "
-        "interval if there is only one replicate, if all replicates are equal, or if all values of a plain mean are "
-        "equal. Columns without values are left out.",
+        "intervals for shares of runs. Each replicate is one observation. A single replicate has no interval, and "
+        "nor does a model without randomness. Columns without values are left out.",
         "",
         *(line for part in measured for line in part.lines),
     ]

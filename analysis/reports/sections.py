@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ...core.errors import InputError
+from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
@@ -39,6 +40,7 @@ class Section(NamedTuple):
     failed. `answer` has the own words of a user's measure. `failures` is the number of rows that contradict theory, or
     None if the section is no such check. `is_drawn` marks a figure that could be drawn, and `hides_levels` one that
     omits or combines levels. If the section failed, `refusal` has the reason, or `has_bug` is true.
+    `padding_note` is empty unless the table has padded intervals.
     """
 
     lines: list[str]
@@ -50,6 +52,7 @@ class Section(NamedTuple):
     hides_levels: bool = False
     refusal: str = ""
     has_bug: bool = False
+    padding_note: str = ""
 
 
 def sections(result: Result, study: Study, folder: Path, workers: int) -> tuple[list[Section], list[Section]]:
@@ -74,11 +77,13 @@ def _write_measure(
     try:
         measure = measures[name]
         names = list_names(result)
-        table = measure.of(result, named=False)
+        with watch_padding() as padding:
+            table = measure.of(result, named=False)
         shown = table if legible is None else legible(table)
         answer = measure.answer(_escaped_texts(name_text_columns(result, shown))) if measure.has_words else ""
         failures = None if measure.check is None else int(measure.check(table).sum())
-        caption, figure = measure.caption, []
+        caption = padding.extend_caption(measure.caption)
+        figure = []
         if by_factor.suits(
             result, shown
         ):  # the report of a sample shows what each factor changes, and not each point
@@ -95,7 +100,7 @@ def _write_measure(
     except Exception as error:  # the report still shows the other measures
         return _describe_failure(f"{title[0]}\n\n", error)
     lines = table_lines(digest, caption, folder, name, complete=name_text_columns(result, table))
-    return Section([*title, *lines, *figure], table, digest, answer, failures)
+    return Section([*title, *lines, *figure], table, digest, answer, failures, padding_note=padding.note)
 
 
 def _legible(result: Result) -> Callable[[pd.DataFrame], pd.DataFrame] | None:
@@ -139,9 +144,12 @@ def _write_figure(result: Result, name: str, folder: Path) -> Section:
     """Draw and save a figure."""
     try:
         figure = figures[name]
-        page = figure.page(result)
+        with watch_padding() as padding:
+            page = figure.page(result)
         hides_levels = bool(page.get_suptitle())  # the only text above the panels names these levels
-        lines = figure_lines(page, heading(name), figure.caption, folder / "figures" / name)
+        lines = figure_lines(
+            page, heading(name), padding.extend_caption(figure.caption), folder / "figures" / name
+        )
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other figures

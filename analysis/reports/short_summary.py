@@ -10,6 +10,7 @@ import pandas as pd
 
 from ...core.errors import InputError, quote_value
 from ...core.printing import escape_unprintable_text
+from ...experiments.frames.interval_choice import use_interval
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
 from ..labels import heading, headings, number
@@ -108,10 +109,12 @@ def printable_summary(
     columns: Sequence[str | Sequence[str]],
     against: Mapping[str, Any] | None,
     versus: Mapping[str, Any] | None = None,
+    interval: str = "auto",
 ) -> pd.DataFrame:
     """Return the table that `Result.summary` documents. It keeps the levels of the runs, but prints their labels."""
     columns = [find_meant_column(result, name) for name in column_names(columns)]
-    table = summary_of(result, columns, against, versus)
+    with use_interval(interval):
+        table = summary_of(result, columns, against, versus)
     names = column_names(columns) or headlines(result).names
     table = name_factors(result, table, names)
     labels = _labels(result, table, names)
@@ -137,6 +140,7 @@ def latex_of(
     *,
     caption: str | None = None,
     label: str | None = None,
+    interval: str = "auto",
 ) -> str:
     """Return the table that `Result.latex` documents."""
     if not isinstance(caption, str | None):
@@ -148,7 +152,8 @@ def latex_of(
 
     columns = [find_meant_column(result, name) for name in column_names(columns)]
     result, names = result.without_absolute_paths(), column_names(columns)
-    table = summary_of(result, names, against, versus)
+    with use_interval(interval):
+        table = summary_of(result, names, against, versus)
     return latex_table(result, table, names or headlines(result).names, title=caption or "", label=label)
 
 
@@ -171,6 +176,8 @@ def latex_table(
             if levels
             else " Means with unfinished durations are lower bounds."
         )
+    if "padding" in table.attrs:
+        caption += f" {table.attrs['padding']}"
     violations = (describe_violation_steps(result.runs, name) for name in names)
     caption = " ".join(
         [caption, *filter(None, violations), *describe_cautions_of(result, names), *circumstances(result)]
@@ -269,6 +276,7 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     texts.attrs["is_excerpt"] = True
     notes = [
         one_replicate(result).replace("`", "") or "Means with 95 % intervals.",
+        table.attrs.get("padding"),
         left_out(table, noun="settings"),
         *FirstScreen("", (), table=texts).explain_symbols(),
         shown.note,

@@ -6,6 +6,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
+from ...experiments.frames.interval_choice import use_interval
 from ...experiments.result import Result
 from ...experiments.studies import studies
 from ...experiments.study import Study, is_folder_name
@@ -33,16 +34,20 @@ def study_of(result: Result) -> Study:
 
 
 def report_of(
-    result: Result, folder: Path | str | None = None, against: Mapping[str, Any] | None = None
+    result: Result,
+    folder: Path | str | None = None,
+    against: Mapping[str, Any] | None = None,
+    interval: str = "auto",
 ) -> Report:
     """Write the report that `Result.report` documents, and return its path."""
     if folder is None and result.is_temporary:
         name = _name(result)
         folders = (Path("results") / (name if number == 1 else f"{name}-{number}") for number in count(1))
         folder = next(each for each in folders if not each.exists())
-    return write_report(
-        result, study_of(result), result.folder if folder is None else folder, against=against
-    )
+    with use_interval(interval):
+        return write_report(
+            result, study_of(result), result.folder if folder is None else folder, against=against
+        )
 
 
 def _name(result: Result) -> str:

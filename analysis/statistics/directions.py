@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import stdtr
 
+from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.frames.padding import Padding, describe_samples
 from ...experiments.result import Result
 from ..runs.frames import group_numbers
@@ -131,7 +132,7 @@ def _compute_p_values(
     by_signs = np.where(is_equal | is_yes_or_no, compute_sign_test(moves, falls), 0)
 
     samples = describe_samples(rises, settings, None)
-    if padding is not None:  # a deterministic change has neither an interval nor padding
+    if padding and allows_padding():  # a deterministic change has neither an interval nor padding
         samples = describe_samples(rises, settings, padding).where(has_interval, samples, axis=0)
     by_sizes = 2 * stdtr(samples["count"] - 1, -samples["mean"] / samples["sem"])
     return pd.Series(np.maximum(by_signs, by_sizes), moves.index).fillna(1)

@@ -22,6 +22,7 @@ from scipy.special import stdtrit
 
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.precision import share_limits
+from ...experiments.frames.interval_choice import record_padding
 from ...experiments.frames.padding import Padding, compute_padding_weights, is_within
 
 __all__ = [
@@ -65,6 +66,8 @@ def compute_padded_interval(values: "pd.Series[float]", padding: Padding) -> tup
     groups = np.zeros(len(known), dtype=np.intp)
     weights = compute_padding_weights(known, groups, 1)
     ends = np.concatenate(compute_padded_intervals(groups, known, np.ones(len(known)), padding, weights))
+    if weights.any():
+        record_padding()
     if is_within(values, padding):
         ends = np.clip(ends, *padding)
     return float(ends[0]), float(ends[1])

@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import is_of_accord
+from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.frames.padding import CHANGE
 from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
@@ -134,12 +135,14 @@ def summary_of(
     except UnknownNameError as error:
         raise with_reporter_advice(error, result, *names) from None
     if against is None:
-        table = summarise(runs, list_varied_factors(result) or ["model"], outcomes=outcomes)
+        with watch_padding() as padding:
+            table = summarise(runs, list_varied_factors(result) or ["model"], outcomes=outcomes)
         _add_coverage(table, runs, list_varied_factors(result) or ["model"])
     else:
         pairs = pairs_against(result, against)
         second = None if versus is None else pairs_against(result, versus, "versus")
-        table = summarise_changes(result, outcomes, pairs, second)
+        with watch_padding() as padding:
+            table = summarise_changes(result, outcomes, pairs, second)
         table.attrs["against"] = _list_baseline_levels(result, pairs, against)
         further = pairs.factors[len(against) :]
         if versus is not None and second is not None:
@@ -152,7 +155,9 @@ def summary_of(
             )
 
     notes += [describe_violation_steps(runs, name) for name in names]
-    notes.append(one_replicate(result))
+    notes += [one_replicate(result), padding.note]
+    if padding.note:
+        table.attrs["padding"] = padding.note
     if any(notes):
         table.attrs["note"] = " ".join(filter(None, notes))
     return table

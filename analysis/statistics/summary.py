@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
 from ...experiments.frames.bounds import has_declared_share
+from ...experiments.frames.interval_choice import allows_padding, record_padding
 from ...experiments.frames.outcomes import has_lists, is_count, is_unfinished
 from ...experiments.frames.padding import Padding, compute_padding_weights
 from ...experiments.frames.summary_names import summary_names
@@ -151,7 +152,7 @@ def summarise(
         observed: tuple[Places, Any, Any] = groups[counts > 0], sums[counts > 0], counts[counts > 0]
         if outcome.is_share:
             return _share_intervals(*observed, is_random, confidence)
-        if outcome.padding is None:
+        if outcome.padding is None or not allows_padding():
             return mean_intervals(*observed, len(total), confidence)
         weights = compute_padding_weights(values, places, len(total))
         return _estimate_padded_means(*observed, outcome.padding, weights, is_random, confidence)
@@ -168,6 +169,8 @@ def summarise(
         limits = np.clip([low, high], *(ranges or {}).get(result, outcome.bounds))
         if outcome.padding is not None:
             limits = np.clip(limits, *outcome.bounds)
+            # a mean can exceed its bound by a rounding error
+            limits = np.array([np.minimum(limits[0], table[name]), np.maximum(limits[1], table[name])])
         table[f"{name}_low"], table[f"{name}_high"] = limits
         for gap in GAPS:
             if gap in outcome.gaps:
@@ -234,6 +237,8 @@ def _estimate_padded_means(
     # the padding shifts the interval, which at a low confidence level could leave out the mean
     ends = np.minimum(low, means), np.maximum(high, means)
     is_certain = np.isnan(plain_low) & ~is_random
+    if np.any((weights > 0) & ~is_certain & ~np.isnan(low)):
+        record_padding()
     return means, *np.where(is_certain, np.nan, ends)
 
 

@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names, add_trade_names
 from ...experiments.result import Result
@@ -136,11 +137,16 @@ def draw(
         )
     places = [name for name in dict.fromkeys([roles.x, roles.by, *roles.panels]) if name not in ("", STEP)]
     places = factors if roles.is_sample else places or ["model"]
-    estimates = {name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)}
+    with watch_padding() as padding:
+        estimates = {
+            name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)
+        }
     caption = describe_cautions_of(original, estimates) if shows_cautions else []
     caption.append(note)
     if baseline:
         caption.append(f"Paired differences to {baseline}.")
+    if "errorbar" not in options and options.get("kind", "line") in ("line", "point", "bar"):
+        caption.append(padding.note)
     with style():
         return _draw_picture(
             shown, roles, estimates, caption, ax=ax, width=width, options=options, has_zero=bool(baseline)

@@ -66,7 +66,8 @@ def seaborn_marks(
 
     def interval(values: Any) -> tuple[float, float]:
         low, high = intervals.loc[values.index[0]]
-        return (float(low), float(high)) if np.isfinite(low) else (float(np.mean(values)),) * 2
+        mean = float(np.mean(values))  # it can exceed a bound by a rounding error
+        return (min(float(low), mean), max(float(high), mean)) if np.isfinite(low) else (mean, mean)
 
     given = dict(options)
     kind = given.pop("kind", "line" if along is None or along.is_numeric else "point")

@@ -19,6 +19,7 @@ from ..designs.levels import level_to_label
 from ..folders.identities import common, get_seed_argument
 from ..folders.manifest import get_stored_files
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
+from ..frames.interval_choice import record_padding, use_interval, watch_padding
 from ..maintenance.verifying import check_question
 from ..result import Result
 from ..user_code.loading import find_known_model
@@ -62,7 +63,9 @@ _COLUMNS = (
 _COUNTS = tuple(f"{gap}_{side}" for gap in ("untested", "inconclusive", "unfinished") for side in "ab")
 
 
-def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.DataFrame":
+def compare(
+    first: Result | Path | str, second: Result | Path | str, *, interval: str = "auto"
+) -> "pd.DataFrame":
     """Return the differences between two results of the same model. The table is empty if they are equal.
 
     Two runs match if they have the same settings, replicate and seed. Parameters that are not factors have their
@@ -78,6 +81,8 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
         The two results, or their folders. To compare parts of results, use `Result.select`. Both can also be
         folders of an attack, a fit or a threshold. Their sweeps are then compared in pairs. The table begins with the
         column `subfolder`, and its rows with the name "search.json" are entries in which the questions differ.
+    interval
+        "t" for intervals without padding, as in `Result.summary`.
 
     Returns
     -------
@@ -97,8 +102,8 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
           property or finish a duration. `untested_b` and so on are those of the second. A mean with unfinished
           durations is a lower bound. These columns exist only if they are not all 0.
         - `difference` is `mean_b` minus `mean_a`. `low` and `high` are the ends of its 95 % confidence interval, which
-          is Student's t interval for paired values. There is no interval if there is only one replicate, or if all
-          replicates have the same difference.
+          is Student's t interval for paired values. That of a share can be padded, and a note then says so. There is
+          no interval for a single replicate, or for equal differences without padding.
 
         If the seeds differ, no runs match. `runs` is then 0, the means are those of all runs, and the interval is that
         of Welch.
@@ -119,6 +124,14 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
     >>> compare(honest, honest).empty
     True
     """
+    with use_interval(interval), watch_padding() as padding:
+        table = _compare_results(first, second)
+    if padding.note:
+        getLogger(__name__).warning(padding.note)
+    return table
+
+
+def _compare_results(first: Result | Path | str, second: Result | Path | str) -> "pd.DataFrame":
     import pandas as pd
 
     folders = [each.folder if isinstance(each, Result) else Path(each) for each in (first, second)]
@@ -179,6 +192,8 @@ def compare(first: Result | Path | str, second: Result | Path | str) -> "pd.Data
     shown = [each for each in factors if each.partition(".")[0] not in apart]
     levels = pd.concat([with_defaults(each, shown) for each in results]).groupby(joint).first()
     table = pd.concat([each for each in tables if len(each)] or tables[:1])
+    if "is_padded" in table and table["is_padded"].any():
+        record_padding()
     counts = [each for each in _COUNTS if each in table and table[each].any()]
     table = table.reindex(columns=[*_COLUMNS, *counts])
     table[counts] = table[counts].fillna(0).astype(int)
@@ -250,7 +265,7 @@ def _compare_questions(folders: Sequence[Path]) -> "pd.DataFrame":
             each[name] for each, name in zip(results, names, strict=True) if name and len(each[name].runs)
         ]
         if len(pair) == 2:
-            tables.append(compare(*pair).assign(**{SUBFOLDER: " | ".join(dict.fromkeys(names))}))
+            tables.append(_compare_results(*pair).assign(**{SUBFOLDER: " | ".join(dict.fromkeys(names))}))
         elif pair:
             side = 0 if pair[0] is results[0].get(names[0]) else 1
             runs = pair[0].runs["run"]

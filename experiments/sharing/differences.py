@@ -10,6 +10,7 @@ from ...core.errors import InputError
 from ...models.mesa_model.values import is_same
 from ..executors.packet import RunStatus
 from ..frames.bounds import has_declared_share
+from ..frames.interval_choice import allows_padding
 from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values, with_failed_negotiations
 from ..frames.padding import CHANGE, SHARE, describe_samples, is_within
 from .run_pairs import Places
@@ -97,6 +98,7 @@ def mean_differences(
     """Return the means of a column at each setting, their difference and its confidence interval.
 
     `places` selects the runs of each frame. Missing values are ignored. Runs without a clear result are counted.
+    The column `is_padded` marks the padded intervals.
     """
     import pandas as pd
     from scipy.stats import t
@@ -105,22 +107,25 @@ def mean_differences(
     points = [point[place] for point, place in zip(points, places, strict=True)]
     is_yes_or_no = not any(frame[name].dtype.kind in "iuf" for frame in runs if name in frame)
     is_share = is_yes_or_no or all(has_declared_share(frame, name) for frame in runs)
+    can_pad = is_share and allows_padding()
 
     if paired:
         frame = pd.DataFrame({"mean_a": values[0], "mean_b": values[1], "difference": values[1] - values[0]})
         known = frame.notna().all(axis=1)
         table = frame[known].groupby(points[0][known]).mean()
-        changes = describe_samples(frame["difference"], points[0], CHANGE if is_share else None).loc[
+        changes = describe_samples(frame["difference"], points[0], CHANGE if can_pad else None).loc[
             table.index
         ]
+        is_padded = changes["is_padded"]
         centre = changes["mean"]
         error = changes["sem"]
         freedom = changes["count"] - 1
     else:
         mean_a, mean_b = (side.groupby(point).mean() for side, point in zip(values, points, strict=True))
         table = pd.DataFrame({"mean_a": mean_a, "mean_b": mean_b, "difference": mean_b - mean_a})
-        one = describe_samples(values[0], points[0], SHARE if is_share else None)
-        other = describe_samples(values[1], points[1], SHARE if is_share else None)
+        one = describe_samples(values[0], points[0], SHARE if can_pad else None)
+        other = describe_samples(values[1], points[1], SHARE if can_pad else None)
+        is_padded = one["is_padded"] | other["is_padded"]
         centre = other["mean"] - one["mean"]
         squares = one["sem"] ** 2, other["sem"] ** 2
         error = (squares[0] + squares[1]) ** 0.5
@@ -132,6 +137,7 @@ def mean_differences(
     if is_share and is_within(pd.concat(values), (0, 1)):
         ends = np.clip(ends, -1, 1)
     table["low"], table["high"] = ends
+    table["is_padded"] = is_padded & table["low"].notna()
     counts = {
         f"{gap}_{side}": pd.Series(marks.to_numpy()[place]).groupby(point).sum()
         for side, frame, point, place in zip("ab", runs, points, places, strict=True)

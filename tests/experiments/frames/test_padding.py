@@ -10,7 +10,11 @@ from accord.analysis.statistics.endings import outcome_of
 from accord.analysis.statistics.of_result import Pairs
 from accord.analysis.statistics.summary import summarise
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
+from accord.core.errors import InputError
 from accord.experiments import estimates
+from accord.experiments.designs.precision import intervals
+from accord.experiments.frames.interval_choice import PADDED
+from accord.experiments.frames.padding import SHARE
 from accord.experiments.sharing.differences import mean_differences
 from accord.models import PriceLedger
 from matplotlib.figure import Figure
@@ -29,6 +33,16 @@ def compute_t_interval(values, bounds=(0, 1), confidence=0.95):
     return pytest.approx(np.clip(ends, *bounds).tolist())
 
 
+def compute_graded_interval(values, added=(0, 1), bounds=(0, 1)):
+    weight = np.mean(np.isclose(values, np.rint(values))) ** 2
+    sample = np.array([*values, *added])
+    weights = np.array([1] * len(values) + [weight] * 2)
+    centre = np.average(sample, weights=weights)
+    freedom = weights.sum() - 1
+    error = np.sqrt(np.average((sample - centre) ** 2, weights=weights) / freedom)
+    return pytest.approx(np.clip(stats.t.interval(0.95, freedom, centre, error), *bounds).tolist())
+
+
 def make_runs(shares):
     numbers = range(len(shares))
     return pd.DataFrame(
@@ -42,22 +56,33 @@ def result():
 
 
 @pytest.mark.parametrize(
-    ("shares", "added"),
+    ("shares", "expected"),
     [
-        ([0.9, 0.7, 1.0, 0.8, 0.6], [0, 1]),
-        ([0.0, 0.1, 0.3, 0.1], [0, 1]),
-        ([1.0] * 10, [0, 1]),
-        ([1.0] * 9 + [0.0], [0, 1]),
-        ([0.9, 0.7, 0.99, 0.8, 0.6], []),
+        ([0.9, 0.7, 1.0, 0.8, 0.6], compute_graded_interval([0.9, 0.7, 1.0, 0.8, 0.6])),
+        ([0.0, 0.1, 0.3, 0.1], compute_graded_interval([0.0, 0.1, 0.3, 0.1])),
+        ([1.0] * 10, pytest.approx([0.7333, 1], abs=1e-4)),
+        ([1.0] * 30, pytest.approx([0.9050, 1], abs=1e-4)),
+        ([1.0] + [0.95] * 9, pytest.approx([0.9287, 0.9795], abs=1e-4)),
+        ([1.0] * 5 + [0.95] * 5, pytest.approx([0.8426, 1], abs=1e-4)),
+        ([1 + 2e-16] * 10, compute_t_interval([1] * 11 + [0])),
+        ([1.0] * 9 + [0.0], compute_t_interval([1] * 10 + [0, 0])),
+        ([0.9, 0.7, 0.99, 0.8, 0.6], compute_t_interval([0.9, 0.7, 0.99, 0.8, 0.6])),
     ],
 )
-def test_only_a_sample_that_touches_a_bound_is_padded(shares, added):
-    expected = compute_t_interval(shares + added)
+def test_padding_grows_with_the_fraction_of_runs_at_a_bound(shares, expected):
+    of_until = intervals(pd.Series([*shares, np.nan]), np.zeros(len(shares) + 1, dtype=int), 1, padding=SHARE)
+    assert np.ravel(of_until).clip(0, 1).tolist() == expected
     for option in ("means", "outcomes"):
         row = summarise(make_runs(shares), ["model"], **{option: ["true_share"]}).iloc[0]
         assert row["true_share"] == pytest.approx(np.mean(shares))
         assert row[ENDS].tolist() == expected
     assert list(Response.of(PriceLedger, "true_share").interval(shares)) == expected
+
+
+def test_the_weight_counts_the_single_runs_of_a_replicate():
+    runs = make_runs([1, 0.6] * 10).assign(replicate=np.arange(10).repeat(2))
+    table = summarise(runs, ["model"], outcomes=["true_share"])
+    assert table.loc[0, ENDS].tolist() == pytest.approx([0.6937, 0.8778], abs=1e-4)
 
 
 def test_a_single_run_and_a_deterministic_model_have_no_interval():
@@ -66,23 +91,29 @@ def test_a_single_run_and_a_deterministic_model_have_no_interval():
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "added"),
+    ("before", "after", "expected"),
     [
-        ([0.9, 0.8, 0.7, 0.9], [0.6, 0.7, 0.5, 0.4], []),
-        ([1.0, 0.8, 0.7, 0.9], [0.6, 0.7, 0.5, 0.4], [-1, 1]),
-        ([0.9, 0.8, 0.7, 0.9], [0.6, 0.0, 0.5, 0.4], [-1, 1]),
-        ([0.9, 0.8, 0.7, 0.9], [0.6, 0.8, 0.5, 0.4], [-1, 1]),
-        ([True, True, True, False], [True, False, True, False], [-1, 1]),
+        ([0.9, 0.8, 0.7, 0.9], [0.6, 0.7, 0.5, 0.4], compute_t_interval([-0.3, -0.1, -0.2, -0.5], (-1, 1))),
+        ([1.0, 0.8, 0.7, 0.9], [0.6, 0.0, 0.5, 0.4], compute_t_interval([-0.4, -0.8, -0.2, -0.5], (-1, 1))),
+        ([0.9] * 10, [0.9] * 2 + [0.7] * 8, pytest.approx([-0.2490, -0.0685], abs=1e-4)),
+        ([0.9] * 10, [0.9] * 10, pytest.approx([-0.2709, 0.2709], abs=1e-4)),
+        (
+            [True, True, True, False],
+            [True, False, True, False],
+            compute_t_interval([0, -1, 0, 0, -1, 1], (-1, 1)),
+        ),
     ],
 )
-def test_differences_are_padded_if_a_run_touches_a_bound_or_does_not_change(before, after, added):
-    expected = compute_t_interval([*np.subtract(after, before, dtype=float), *added], (-1, 1))
+def test_padding_grows_with_the_fraction_of_whole_differences(before, after, expected):
+    size = len(before)
     runs = make_runs(before + after)
-    pairs = Pairs([], [], np.arange(8) < 4, np.arange(4, 8), np.arange(4))
+    pairs = Pairs([], [], np.arange(2 * size) < size, np.arange(size, 2 * size), np.arange(size))
     change = pairs.difference(outcome_of(runs, "true_share"))
-    assert summarise(runs[4:], ["model"], outcomes={"true_share": change}).loc[0, ENDS].tolist() == expected
+    assert (
+        summarise(runs[size:], ["model"], outcomes={"true_share": change}).loc[0, ENDS].tolist() == expected
+    )
 
-    points = [np.zeros(8, dtype=int)] * 2
+    points = [np.zeros(2 * size, dtype=int)] * 2
     compared = mean_differences(
         [runs, runs], "true_share", points, [pairs.partners, pairs.treated], paired=True
     )
@@ -95,7 +126,7 @@ def test_differences_of_differences_are_padded(result):
     shares = result.runs.pivot(index="replicate", columns=["traitors", "mechanism"], values="true_share")
     changes = shares[9] - shares[0]
     table = result.summary("true_share", against={"traitors": 0}, versus={"mechanism": "signed-quorum"})
-    expected = compute_t_interval([*(changes["quorum"] - changes["signed-quorum"]), -1, 1], (-2, 2))
+    expected = compute_graded_interval(changes["quorum"] - changes["signed-quorum"], (-1, 1), (-2, 2))
     assert table[ENDS].iloc[-1].tolist() == expected
 
 
@@ -118,7 +149,7 @@ def test_plots_have_the_intervals_of_the_summary(result):
         assert np.array(bars) == pytest.approx(np.array(sorted(map(tuple, expected))))
 
 
-@pytest.mark.parametrize(("traitors", "is_clear"), [(6, False), (12, True)])
+@pytest.mark.parametrize(("traitors", "is_clear"), [(3, False), (6, True), (12, True)])
 def test_a_change_is_significant_if_its_interval_leaves_out_zero(traitors, is_clear):
     factors = {"traitors": [0, traitors], "mechanism": "quorum", "pairs": 1}
     result = accord.sweep("price-ledger", factors, replicates=10, seed=1)
@@ -126,6 +157,45 @@ def test_a_change_is_significant_if_its_interval_leaves_out_zero(traitors, is_cl
     assert stats.ttest_rel(shares[0], shares[traitors]).pvalue < 0.05
     row = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result)).iloc[-1]
     assert row["is_clear"] == (row["change_high"] < 0) == is_clear
+
+
+def test_plain_intervals_equal_those_of_scipy_and_only_padded_ones_have_a_note(caplog):
+    factors = {"traitors": [0, 3], "mechanism": "quorum", "pairs": 1}
+    some = accord.sweep("price-ledger", factors, replicates=10, seed=1)
+    shares = some.runs.pivot(index="replicate", columns="traitors", values="true_share")
+    plain = pytest.approx(list(stats.ttest_rel(shares[3], shares[0]).confidence_interval()))
+    padded = compute_graded_interval(shares[3] - shares[0], (-1, 1), (-1, 1))
+    assert some.summary("true_share", interval="t")[ENDS].iloc[-1].tolist() == compute_t_interval(shares[3])
+    assert PADDED not in repr(some.summary("steps"))
+
+    for interval, expected in (("t", plain), ("auto", padded)):
+        options = {"against": {"traitors": 0}, "interval": interval}
+        table = some.summary("true_share", **options)
+        assert table.loc[0, ENDS].tolist() == expected
+        ax = some.plot("true_share", kind="bar", ax=Figure().subplots(), **options)
+        assert list(ax.lines[0].get_ydata()) == expected
+        compared = accord.experiments.compare(
+            some.select(traitors=0), some.select(traitors=3), interval=interval
+        )
+        assert compared.set_index("column").loc["true_share", ["low", "high"]].tolist() == expected
+        for text in (repr(table), some.latex("true_share", **options), ax.get_title("left"), caplog.text):
+            assert (PADDED in " ".join(text.split())) == (interval == "auto")
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+@pytest.mark.parametrize("interval", ["auto", "t"])
+def test_a_report_has_the_chosen_intervals(result, tmp_path, interval):
+    text = result.report(tmp_path, interval=interval).read_text(encoding="utf-8")
+    assert (PADDED in text) == (interval == "auto")
+    assert ("plain t intervals" in text) == (interval == "t")
+    expected = result.summary("true_share", interval=interval)[ENDS].to_numpy()
+    written = pd.read_csv(tmp_path / "tables" / "means.csv")[ENDS].to_numpy()
+    assert written == pytest.approx(expected, nan_ok=True)
+
+
+def test_an_unknown_interval_is_refused(result):
+    with pytest.raises(InputError, match="use 'auto', or 't'"):
+        result.summary(interval="bootstrap")
 
 
 def test_until_narrows_the_padded_interval():
