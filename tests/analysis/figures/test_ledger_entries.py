@@ -1,5 +1,6 @@
 """The figure of true and false prices."""
 
+import pytest
 from accord import sweep
 from accord.agents import Mechanism
 from accord.analysis.figures.ledger_entries import ledger_entries
@@ -20,6 +21,14 @@ def test_each_row_shows_the_means_of_its_share(price_ledgers, flaws):
             page.axes[2 * row + 1].lines[0].get_ydata().round(9).tolist() == means[column].round(9).tolist()
         )
     assert flaws(page) == []
+
+
+def test_only_the_false_prices_of_merkle_proofs_have_no_band():
+    factors = {"network": "complete(n=7)", "mechanism": ["signed-quorum", "merkle"], "traitors": [0, 1]}
+    page = ledger_entries.page(sweep("price-ledger", factors | {"pairs": 1}, replicates=10, seed=1))
+
+    heights = [band.get_paths()[0].get_extents().height for ax in page.axes for band in ax.collections]
+    assert heights == pytest.approx([0.2667, 0.2667, 0.2667, 0], abs=1e-4)
 
 
 def test_a_single_network_with_other_mechanisms():
