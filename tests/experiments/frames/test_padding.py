@@ -13,7 +13,7 @@ from accord.analysis.sweep_plots.estimates import by_setting, over_time
 from accord.core.errors import InputError
 from accord.experiments import estimates
 from accord.experiments.designs.precision import intervals
-from accord.experiments.frames.interval_choice import PADDED
+from accord.experiments.frames.interval_choice import PADDED, use_interval
 from accord.experiments.frames.padding import SHARE
 from accord.experiments.sharing.differences import mean_differences
 from accord.models import PriceLedger
@@ -149,14 +149,19 @@ def test_plots_have_the_intervals_of_the_summary(result):
         assert np.array(bars) == pytest.approx(np.array(sorted(map(tuple, expected))))
 
 
-@pytest.mark.parametrize(("traitors", "is_clear"), [(3, False), (6, True), (12, True)])
-def test_a_change_is_significant_if_its_interval_leaves_out_zero(traitors, is_clear):
+@pytest.mark.parametrize(
+    ("traitors", "replicates", "is_clear"), [(3, 20, False), (6, 10, True), (12, 10, True)]
+)
+def test_a_change_is_significant_if_its_interval_leaves_out_zero(traitors, replicates, is_clear):
     factors = {"traitors": [0, traitors], "mechanism": "quorum", "pairs": 1}
-    result = accord.sweep("price-ledger", factors, replicates=10, seed=1)
+    result = accord.sweep("price-ledger", factors, replicates=replicates, seed=1)
     shares = result.runs.pivot(index="replicate", columns="traitors", values="true_share")
     assert stats.ttest_rel(shares[0], shares[traitors]).pvalue < 0.05
     row = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result)).iloc[-1]
     assert row["is_clear"] == (row["change_high"] < 0) == is_clear
+    with use_interval("t"):
+        plain = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result))
+    assert plain["is_clear"].iloc[-1]
 
 
 def test_plain_intervals_equal_those_of_scipy_and_only_padded_ones_have_a_note(caplog):
