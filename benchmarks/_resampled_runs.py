@@ -3,6 +3,9 @@
 Each pool is a sweep over `traitors` and one other factor, so it has means, paired differences (`against`) and
 differences of differences (`versus`). A sample draws whole replicates with replacement. The peer is the plain t
 interval, which is a single point if all replicates are equal.
+
+A wide interval rarely misses, but it also hides real effects. The power is therefore measured too: the share of the
+samples whose interval lies on the correct side of 0, averaged over all differences of at least `SMALLEST_EFFECT`.
 """
 
 from collections.abc import Iterator
@@ -20,7 +23,11 @@ from accord.experiments.frames.outcomes import outcome_ends
 POOL_SIZE = 500
 SAMPLES = 4000
 SIZES = (10, 30)
-TARGET = 0.08
+SMALLEST_EFFECT = 0.02
+MAX_MISSES = {10: 0.14, 30: 0.10}  # in the worst setting, by number of replicates
+FREQUENT_MISSES = 0.08
+MAX_SHARE_WITH_FREQUENT_MISSES = 0.04
+MIN_POWER = {"against": {10: 0.55, 30: 0.73}, "versus": {10: 0.60, 30: 0.80}}
 WIDTH = 0.2  # the width that `until` asks for
 MOST_REPLICATES = 120
 ROUNDING = 1e-9
@@ -77,14 +84,15 @@ POOLS = (
 
 
 def measure_real_runs() -> Iterator[str]:
-    """Yield the misses in the worst setting and the mean widths, by kind of interval and by result."""
+    """Yield the comparison with the targets, and then the misses and widths by kind of interval and by result."""
     rng = np.random.default_rng(1)
     table = pd.DataFrame([row for pool in POOLS for row in resample_pool(pool, rng)])
     settings = sum(len(pool.traitors) * len(pool.levels) for pool in POOLS)
-    failures = table[table["misses"] > TARGET]
     yield f"{settings} settings with {POOL_SIZE} runs each"
-    yield f"{len(failures)} of {len(table)} intervals miss more than {TARGET:.0%}"
-    yield from map(str, failures.to_dict("records"))
+    for size in SIZES:
+        for line in compare_with_targets(table, size):
+            yield f"{size} replicates, {line}"
+    yield from map(str, table[table["misses"] > FREQUENT_MISSES].round(3).to_dict("records"))
 
     for columns in (["kind", "replicates"], ["model", "share"]):
         for key, part in table.groupby(columns, sort=False):
@@ -94,8 +102,32 @@ def measure_real_runs() -> Iterator[str]:
             )
 
 
+def compare_with_targets(table: pd.DataFrame, size: int) -> Iterator[str]:
+    """Yield the misses and the power for one number of replicates, each with its target."""
+    scores = table[table["replicates"] == size]
+    yield (
+        f"misses in the worst setting: {scores['misses'].max():.1%} (target: at most {MAX_MISSES[size]:.0%}); "
+        f"t interval {scores['t_misses'].max():.1%}"
+    )
+
+    fixed = scores[scores["kind"] != "until"]  # its wider intervals would flatter the count
+    misses_often = fixed[["misses", "t_misses"]] > FREQUENT_MISSES
+    yield (
+        f"intervals that miss over {FREQUENT_MISSES:.0%}: {misses_often['misses'].sum()} of {len(fixed)}, "
+        f"or {misses_often['misses'].mean():.1%} (target: at most {MAX_SHARE_WITH_FREQUENT_MISSES:.0%}); "
+        f"t interval {misses_often['t_misses'].mean():.1%}"
+    )
+
+    for kind, targets in MIN_POWER.items():
+        effects = scores[scores["kind"] == kind].dropna(subset="power")
+        yield (
+            f"power of {kind} for {len(effects)} effects: {effects['power'].mean():.1%} "
+            f"(target: at least {targets[size]:.0%}); t interval {effects['t_power'].mean():.1%}"
+        )
+
+
 def resample_pool(pool: Pool, rng: np.random.Generator) -> Iterator[dict[str, Any]]:
-    """Yield the misses and widths for each share, kind of interval, setting and number of replicates."""
+    """Yield the scores for each share, kind of interval, setting and number of replicates."""
     factors = {"traitors": pool.traitors, pool.factor: pool.levels, **pool.constants}
     result = accord.sweep(pool.model, factors, replicates=POOL_SIZE, seed=1, record=())
     against = pairs_against(result, {"traitors": 0})
@@ -130,10 +162,7 @@ def resample_summary(
     pool = outcome.ends()[0].loc[index]
     drawn = rng.choice(index, SAMPLES * size)
     plain = Outcome(pool.loc[drawn].reset_index(drop=True), bounds=outcome.bounds)
-    ours = plain._replace(is_share=outcome.is_share)
-    if outcome.padding is not None:
-        is_needed = outcome.padding.is_needed.loc[drawn].reset_index(drop=True)
-        ours = ours._replace(padding=outcome.padding._replace(is_needed=is_needed))
+    ours = plain._replace(is_share=outcome.is_share, padding=outcome.padding)
 
     samples = pd.DataFrame({"sample": np.arange(SAMPLES).repeat(size)})
     table = summarise(samples, ["sample"], outcomes={"ours": ours, "t": plain})
@@ -177,6 +206,10 @@ def add_replicates(pool: pd.DataFrame, drawn: Any, precision: Precision) -> Any:
 
 
 def score_intervals(low: Any, high: Any, mean: float, prefix: str) -> dict[str, float]:
-    """Return the share of the intervals that miss a mean, and their mean width."""
+    """Return the share of the intervals that miss a mean, their width and, unless the mean is tiny, their power."""
     is_miss = (low > mean + ROUNDING) | (high < mean - ROUNDING)
-    return {f"{prefix}misses": float(np.mean(is_miss)), f"{prefix}width": float(np.mean(high - low))}
+    scores = {f"{prefix}misses": float(np.mean(is_miss)), f"{prefix}width": float(np.mean(high - low))}
+    if abs(mean) >= SMALLEST_EFFECT:
+        is_found = low > ROUNDING if mean > 0 else high < -ROUNDING
+        scores[f"{prefix}power"] = float(np.mean(is_found))
+    return scores

@@ -1,7 +1,7 @@
 """Coverage of the 95 % intervals: how often they contain the true mean or share, for few and for many replicates.
 
 An interval is good if its coverage is at least 95 %. The bootstrap and Wilson's interval are other common methods.
-On real runs of the six core models, the target for shares is at most 8 % misses in each setting.
+On real runs of the six core models, the intervals of shares have targets for both their misses and their power.
 """
 
 from collections.abc import Callable, Iterator
