@@ -24,7 +24,9 @@ __all__ = ["ManyRuns"]
 
 _PAUSE = 0.3  # seconds between two pictures of the map
 _NONE = "nothing"
-_INTERVALS = "Bars are 95 % confidence intervals. Those of a share are padded if runs are exactly 0 or 1."
+_INTERVALS = (
+    "Bars are 95 % confidence intervals. Those of a share can be padded to allow for a rare collapse."
+)
 
 
 @solara.component

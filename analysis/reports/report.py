@@ -224,7 +224,9 @@ def _tables(measured: list[Section]) -> list[str]:
         "## Tables",
         "",
         "Brackets contain 95 % confidence intervals: Student's t intervals for means, and Clopper and Pearson's "
-        "intervals for shares of runs. Each replicate is one observation. A single replicate has no interval, and "
+        "intervals for shares of runs. A padded t interval includes an added 0 and 1, each weighted by the squared "
+        "fraction of runs that are exactly 0 or 1. "
+        "Each replicate is one observation. A single replicate has no interval, and "
         "nor does a model without randomness. Columns without values are left out.",
         "",
         *(line for part in measured for line in part.lines),

@@ -149,6 +149,9 @@ def summary_of(
             table.attrs["versus"] = _list_baseline_levels(result, second, versus)
             further += second.factors[len(versus) :]
             notes.append(describe_versus(table))
+        else:
+            baseline = ", ".join(f"{factor} = {number(level)}" for factor, level in against.items())
+            notes.append(f"Each value is the change from {baseline}.")
         if further:
             notes.append(
                 f"The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
