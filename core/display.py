@@ -238,6 +238,7 @@ class Summarised(Displayed):
         0         8    20       0       -0.55           -0.63            -0.48
         Conduct of the traitors: breach. Assumptions: institution=continuous-double-auction, trader=zero-intelligence,
         periods=5, shouts=200, escrow=True, placement=random.
+        Each value is the change from traitors = 0.
         """
         table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(
             self, columns, against, versus, interval
