@@ -20,6 +20,7 @@ from ...models.market.institutions.uniform_price import UniformPrice
 from ...models.market.price_range import spreads
 from ...models.networks.built import build
 from ...models.networks.formats.arrowheads import AS_DRAWN
+from ...models.networks.formats.ends import TRADERS_AS_ENDS
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
@@ -476,6 +477,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         OWN_CODE,
         "workers get the values of your installed packages, and runs share the levels that these packages name",
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "trade-columns": Correction(
+        FILES,
+        "columns such as buyer and seller have the ends of links",
+        lambda scenario: affected_runs.has_file_note(scenario, TRADERS_AS_ENDS),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
+from scipy.sparse import issparse
 
 from ....core.errors import InputError
 from ....core.fields import index_names
@@ -22,7 +23,7 @@ from .matrix_names import as_in_rows
 from .rows import is_link
 from .scores import refuse_scores
 from .table import of_sheet
-from .text_matrix import matrix_in_text
+from .text_matrix import Found, matrix_in_text
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -84,7 +85,7 @@ def chosen_matrix(frame: "pd.DataFrame", where: str) -> "pd.DataFrame":
     return frame.iloc[chosen.lines].drop(columns=[*chosen.tested], errors="ignore").droplevel(levels)
 
 
-def matrix_in_frame(frame: "pd.DataFrame") -> tuple[Any, Sequence[str] | None, tuple[str, ...]] | None:
+def matrix_in_frame(frame: "pd.DataFrame") -> Found | None:
     """Return the matrix in a data frame, the names of the nodes, and notes; None if the frame is no matrix."""
     names, rows = [str(name) for name in frame.columns], len(frame)
     left = [*map(str, frame.index)] if rows == len(names) else []
@@ -99,18 +100,36 @@ def matrix_in_frame(frame: "pd.DataFrame") -> tuple[Any, Sequence[str] | None, t
     ):
         return None
     has_names = index_names(frame) is not None and frame.index.dtype.kind not in "iu"
-    if (found := matrix_in_text(_sheet(frame, has_names=has_names))) is None:
+    # pandas numbers the columns of a file without a header, and index_col=0 moves the first one to the index
+    is_numbered = [*frame.columns] == [*range(len(names))] or frame.index.name == 0
+    has_names_left = has_names or frame.dtypes.iloc[0].kind == "O"
+    if is_numbered and has_names_left and len(names) + has_names == rows + 1:
+        found = matrix_in_text(_sheet(frame, has_names=has_names, has_header=False))
+        if found is not None:
+            return found
+
+    # whole numbers in the index can be names of nodes, or the first column of the matrix
+    is_column = frame.index.name is not None and rows == len(names) + 1
+    are_nodes = not is_numbered and {*map(str, frame.index)} <= {*names}
+    found = matrix_in_text(_sheet(frame, has_names=has_names or is_column or are_nodes))
+    if found is None or issparse(found[0]) or len(found[0]) <= rows:
+        return found
+    # the header has become the first row of the matrix
+    if is_numbered:
         return None
-    # a short list of edges can be square by chance
-    entries, labels, _ = found
-    is_named = has_names or {*texts(frame.iloc[:, 0])} >= {*(labels or names)}
-    return found if is_named or _is_binary(frame) or (entries != entries.T).sum() == 0 else None
+    if any(name.rpartition(".")[0] in (*names, frame.index.name) for name in names):
+        raise InputError(
+            "given: the column names seem to be the first row of a matrix, in which pandas has changed repeated "
+            "numbers; read the file with header=None"
+        )
+    return found
 
 
-def _sheet(frame: "pd.DataFrame", *, has_names: bool = False) -> Sheet:
+def _sheet(frame: "pd.DataFrame", *, has_names: bool = False, has_header: bool = True) -> Sheet:
     """Return a data frame as a file would have it, without titles and totals. `has_names` keeps its index."""
     names = [re.sub(r"^Unnamed: \d+$", "", str(name)) for name in frame.columns]
-    text = frame.to_csv(sep="\t", header=names, index=has_names, lineterminator="\n", float_format="%.17g")
+    header = names if has_header else False
+    text = frame.to_csv(sep="\t", header=header, index=has_names, lineterminator="\n", float_format="%.17g")
     return Sheet(FRAME, text, (), "\t").tidied(usual_names)
 
 

@@ -1,12 +1,15 @@
 """Choose the columns of a table that have the ends of links.
 
-The user's `source` and `target` come first, and then usual names such as `from` and `to`. Otherwise, the first guess
-is the first two columns. The entries can show that it is wrong: the two ends of links usually share their names, and
-a row rarely has the same name twice. A network with two modes shares no names, so this alone is no reason for doubt.
+The user's `source` and `target` come first, and then usual names such as `from` and `to`, or `buyer` and `seller`.
+
+Otherwise, the first guess is the first two columns. The entries can show that it is wrong: the two ends of links
+usually share their names, and a row rarely has the same name twice. A network with two modes shares no names, so
+this alone is no reason for doubt.
 """
 
 import re
 from collections import Counter
+from contextlib import suppress
 from itertools import combinations
 from typing import Final
 
@@ -17,14 +20,18 @@ from ...spreadsheets.decimals import is_amount, number_in
 from . import neighbours
 from .columns import Columns, texts
 from .edges import WEIGHTS
-from .header import is_measure, is_time, known_ends, names_friends, plain
+from .header import is_measure, is_time, known_ends, names_friends, plain, trade_columns
 from .nominations import CODES
 
-__all__ = ["Ends", "ends_of"]
+__all__ = ["TRADERS_AS_ENDS", "Ends", "ends_of", "find_traders"]
 
 Ends = tuple[int, tuple[int, ...]]
 """The column with the sources, and the columns with the targets."""
 
+TRADERS_AS_ENDS: Final = "links join the trading partners"
+"""The beginning of the note that names such as `buyer` and `seller` have overruled the guess."""
+
+_FLAGS: Final = frozenset(("", "0", "1", "true", "false", "yes", "no"))
 _ROWS: Final = 2000  # number of rows that give the evidence
 _COLUMNS: Final = 12  # number of columns in which the ends can be
 _SHARED: Final = 0.25  # share of common names that makes two columns a rival of the first guess
@@ -48,6 +55,41 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, 
             not evidence.is_other(0) and evidence.shared(0, 1) > max(evidence.shared(*guess), _SHARED)
         )
         return ((0, (1,)) if is_sentence else (guess[0], guess[1:])), ()
+    traders = find_traders(columns)
+    if traders is None:
+        return _infer_ends(columns, evidence, guess)
+    with suppress(InputError):  # the names decide if the entries have several readings
+        (source, targets), notes = _infer_ends(columns, evidence, guess)
+        if _have_same_links(columns, (source, *targets), traders):
+            return (source, targets), notes
+    return (traders[0], traders[1:]), (f"{TRADERS_AS_ENDS} in {columns.called(traders)}",)
+
+
+def find_traders(columns: Columns) -> tuple[int, int] | None:
+    """Return the columns with the two sides of a trade; None if there are none, or if they only say yes or no."""
+    traders = trade_columns(columns.header or ())
+    if traders is None:
+        return None
+    entries = {entry.lower() for place in traders for entry in texts(columns.table[place].iloc[:_ROWS])}
+    return None if entries <= _FLAGS else traders
+
+
+def _have_same_links(columns: Columns, ends: tuple[int, ...], traders: tuple[int, int]) -> bool:
+    """Return whether `ends` are the columns of the traders, or two others with their codes, such as PER for Peru."""
+    if len(ends) != 2 or {*ends} & {*traders}:
+        return ends == traders
+    rows = columns.table.iloc[:_ROWS]
+    codes = [code for place in ends for code in texts(rows[place])]
+    names = [name for place in traders for name in texts(rows[place])]
+    pairs = set(zip(codes, names, strict=True))
+    # if no trader occurs twice, any two columns could match by chance
+    return len({*codes}) == len({*names}) == len(pairs) < len(names)
+
+
+def _infer_ends(
+    columns: Columns, evidence: "_Evidence", guess: tuple[int, int]
+) -> tuple[Ends, tuple[str, ...]]:
+    """Return the columns with the ends of links as the entries suggest them, and notes."""
     if (found := neighbours.columns_of(columns, has_index=guess == (1, 2))) is not None:
         return found, ()
     (source, target), notes = _weigh_evidence(columns, evidence, guess)

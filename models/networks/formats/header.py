@@ -27,6 +27,7 @@ __all__ = [
     "names_two_ends",
     "numbered_columns",
     "plain",
+    "trade_columns",
     "usual_names",
 ]
 
@@ -50,6 +51,7 @@ _ENDS: Final = (
 )
 """Usual names of the columns with the ends of edges, as `plain` writes them."""
 
+_TRADERS: Final = (("buyer", "seller"), ("exporter", "importer"), ("lender", "borrower"))
 _INDEX: Final = ("", "index", "unnamed0", "id", "edge", "edgeid", "link", "rowid")
 _TIME: Final = re.compile(
     r"time(?:stamp|step)?|date(?:time)?|year|month|week|day|wave|period|round|season|jahr|datum|zeit(?:stempel)?"
@@ -69,6 +71,23 @@ def known_ends(names: Sequence[str]) -> tuple[int, int] | None:
     found = [plain(name) for name in names]
     pair = next((pair for pair in _ENDS if {*pair} <= {*found}), None)
     return None if pair is None else (found.index(pair[0]), found.index(pair[1]))
+
+
+def trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
+    """Return the places of the columns with the two sides of a trade, from left to right.
+
+    Unlike `source` and `target`, these words give no direction, because goods and money flow in opposite directions.
+    They do not prove that a row is a header either, because nodes can have these names.
+
+    >>> trade_columns(["Seller", "volume", "Buyer ID"])
+    (0, 2)
+    """
+    found = [plain(name) for name in names]
+    for pair in _TRADERS:
+        if {*pair} <= {*found}:
+            left, right = sorted(map(found.index, pair))
+            return left, right
+    return None
 
 
 def names_two_ends(names: Sequence[str]) -> bool:

@@ -16,7 +16,7 @@ from . import neighbours
 from .checks import doubled_names, explain_unfit_ends
 from .columns import FRAME, Columns, texts
 from .edges import WEIGHTS, Edges
-from .ends import ends_of
+from .ends import ends_of, find_traders
 from .further import further, only_ties
 from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, names_two_ends
 from .nominations import CODES, nominations, seems_plain
@@ -50,10 +50,12 @@ def network_of(
         nodes = None  # there are fewer names than rows, so this search is faster than one in the columns
     named, told = (None, ()) if nodes else nominations(columns, source, targets)
     header = columns.header
+    are_traders = (source, *targets) == find_traders(columns)
     if len(targets) > 1:
         told = (neighbours.NOTE, *told)
     elif not columns.asked.ends and not (header and known_ends(header)):
-        told = (*_require_links(columns, source, targets[0], named), *told)
+        if not are_traders:
+            told = (*_require_links(columns, source, targets[0], named), *told)
         if header and columns.file is not FRAME and not columns.is_in_comment:
             ends = ", ".join(header[end] or "no name" for end in (source, *targets))
             notes = (*notes, f"first line read as column names ({ends:.80})")
@@ -80,7 +82,7 @@ def network_of(
             neighbours.edges_to(columns.file, texts(columns.table[source]), named, columns.place), **data
         )
     if not columns.asked.ends:
-        is_guess = columns.width > 2 and not names_two_ends(header or ())
+        is_guess = columns.width > 2 and not are_traders and not names_two_ends(header or ())
         if reason := (is_guess and explain_unfit_ends(columns, source, targets[0])) or doubled_names(edges):
             found = f"read as {count(edges.n, 'node')} from ({columns.called((source, *targets))})"
             raise columns.doubt(f"{found}, but {reason}", (source, targets))

@@ -10,6 +10,7 @@ import numpy as np
 from ....core.errors import InputError
 from .columns import FRAME, Columns, advice
 from .edges import as_numbers
+from .ends import find_traders
 from .header import is_measure, is_time, known_ends, names_friends
 
 if TYPE_CHECKING:
@@ -35,7 +36,13 @@ def refuse_scores(columns: Columns, index: "pd.Index[Any] | None" = None) -> Non
     `index` is that of a data frame, which can name the rows although it is no column.
     """
     header = columns.header or ()
-    if columns.asked.ends or columns.width < 3 or len(columns.table) < 3 or known_ends(header):
+    if (
+        columns.asked.ends
+        or columns.width < 3
+        or len(columns.table) < 3
+        or known_ends(header)
+        or find_traders(columns)
+    ):
         return
     if any(is_time(name) or is_measure(name) or names_friends(name) for name in header):
         return

@@ -16,7 +16,10 @@ def test_two_modes():
 
 
 def test_a_short_list_is_no_matrix():
-    assert network(pd.DataFrame({"a": [0, 1, 2], "b": [1, 0, 3], "c": [5, 7, 0]}), connected="any").n == 4
+    assert network(pd.DataFrame({"a": [0, 1, 2], "b": [1, 0, 3], "c": [5, 7, 2]}), connected="any").n == 4
+    assert network(pd.DataFrame([(1, 0, 5), (2, 3, 4)]), connected="any").n == 4
+    # with zeros on the diagonal, the table is a matrix, as it is in a file
+    assert network(pd.DataFrame({"a": [0, 1, 2], "b": [1, 0, 3], "c": [5, 7, 0]})).n == 3
 
 
 def test_a_copy_keeps_the_columns():
