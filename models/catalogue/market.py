@@ -34,6 +34,8 @@ from ..market import batch
 from ..market.acting import ActingSession
 from ..market.community import Community
 from ..market.frame import DEAL_OUTCOMES, OFFER_OUTCOMES, build_offer_columns, build_transaction_columns
+from ..market.headlines import choose_headlines
+from ..market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ..market.judge import PROPERTIES, Account, check_deals, judge, select_honoured_deals
 from ..market.periods import Periods
 from ..market.results import OUTCOMES, STEP_OUTCOMES, STRETCH
@@ -41,6 +43,7 @@ from ..market.scenario import MarketScenario
 from ..market.sealed import prices_to_sealed_orders, require_sealed_bids
 from ..market.session import Session
 from ..market.setup import seat_traders_and_name_nodes
+from ..market.shout_limit import SHOUT_OUTCOMES, count_market_units, list_shout_cautions
 from ..market.strategies import assign_strategies
 from ..market.supply_demand import Schedules, Units
 from ..market.theft import ACCUSATION_OUTCOMES, THEFT_OUTCOMES
@@ -98,7 +101,12 @@ class Market(DealingModel[MarketScenario]):
     theory = (Theory.MARKET,)
     quantity = ("prices", "money")
     properties = PROPERTIES
-    outcomes: ClassVar[dict[str, Column]] = {**DealingModel.shared_outcomes, **OUTCOMES, **THEFT_OUTCOMES}
+    outcomes: ClassVar[dict[str, Column]] = {
+        **DealingModel.shared_outcomes,
+        **OUTCOMES,
+        **THEFT_OUTCOMES,
+        **SHOUT_OUTCOMES,
+    }
     step_outcomes = STEP_OUTCOMES
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
@@ -380,7 +388,13 @@ class Market(DealingModel[MarketScenario]):
         return DealCounts(len(self.deals) - len(self.session.broken_by), len(self.session.broken_by))
 
     def outcome(self) -> dict[str, Any]:
-        outcome = {**self.shared(), **self._periods.outcomes()}
+        has_shout_limit = isinstance(self._rules, ContinuousDoubleAuction)
+        outcome = {
+            **self.shared(),
+            **self._periods.outcomes(),
+            "late_surplus": self.session.late_surplus if has_shout_limit else nan,
+            "market_units": count_market_units(self.schedules),
+        }
         return self.add_reporter_means(outcome, self.stage.average_reporters() if self.stage else {})
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
@@ -415,15 +429,16 @@ class Market(DealingModel[MarketScenario]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Return a caution if the traitors have the mild default conduct."""
-        return list_mild_conduct_cautions(runs, cls.Scenario, 'conduct="bluff(share=0.5)"')
+        """Return the cautions about the default limit of shouts, and about the mild default conduct."""
+        return [
+            *list_shout_cautions(runs, cls.Scenario),
+            *list_mild_conduct_cautions(runs, cls.Scenario, 'conduct="bluff(share=0.5)"'),
+        ]
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines. Efficiency would hide theft, because a stolen unit counts like a bought one."""
-        recorded = [name for name in ("stolen", "banned_honest") if name in runs.columns]
-        harms = [name for name in recorded if runs[name].any()]
-        return ("honest_gain", *harms, "traitor_gain") if harms else cls.headlines
+        """Return the headlines, which differ for markets with theft and for one-sided auctions."""
+        return choose_headlines(cls.headlines, runs)
 
     # Many runs ----------------------------------------------------------------------------------
 

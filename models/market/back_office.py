@@ -34,6 +34,8 @@ class BackOffice(Floor, Inventory):
     accounts : Accounts
         Its `money`, `goods`, `gains` and `payments` are also attributes of the session.
     deals : list of Deal
+    late_surplus : float
+        The surplus of the honoured deals that came after half of the shouts that their period permits.
     can_fail : bool
         Whether traitors or accidents can break a deal.
     broken_by, lost : dict
@@ -45,6 +47,7 @@ class BackOffice(Floor, Inventory):
     # `Session` sets these attributes.
     population: TraderPopulation
     shouted: int
+    _middle_shout: int  # the value of `shouted` after half of the shouts that this period permits
     _briefing: MarketBriefing | None
 
     def _open_accounts(self, seed: Seed, *, escrow: bool, accidents: float) -> None:
@@ -56,6 +59,7 @@ class BackOffice(Floor, Inventory):
         self.payments = self.accounts.payments
 
         self.deals: list[Deal] = []
+        self.late_surplus = 0.0
         self.broken_by: dict[int, tuple[int, ...]] = {}
         self.lost: dict[int, float] = {}
 
@@ -115,6 +119,8 @@ class BackOffice(Floor, Inventory):
             value = self.worths[buyer][traded[buyer]]
             cost = self.worths[seller][traded[seller]]
             self.accounts.settle(buyer, seller, price, value, cost)
+            if at > self._middle_shout:
+                self.late_surplus += value - cost
 
         self.deals.append(Deal((buyer, seller), paid, at, Ending.BREACHED if broken else Ending.AGREED))
         if self.population.take_reports:

@@ -31,6 +31,7 @@ from .minds import follows_periods
 from .results import STRETCH, Benchmark, Results, early_periods
 from .scenario import MarketScenario
 from .session import BLOCK
+from .shout_limit import count_market_units
 from .supply_demand import Schedules, all_dues, crossings
 from .theft import NO_THEFT
 from .ticks import digits, limits, padded, permitted
@@ -56,11 +57,15 @@ class Runs:
         The results of `could_gain` at the start and at the end of the last period.
     losses
         For each run with losses, the period and the node of the first trader that made a loss in a deal.
+    late_surplus, market_units
+        See `SHOUT_OUTCOMES`. The first has one value for each run.
     """
 
     results: Results
     pairs: tuple[Pairs, Pairs]
     losses: dict[int, tuple[int, int]]
+    late_surplus: Values
+    market_units: int
 
     def outcomes(self) -> dict[str, Any]:
         """Return the columns of the frame `runs`, except the verdict. A column has one value, or one for each run."""
@@ -80,6 +85,8 @@ class Runs:
             "caught_by": "",
             **self.results.outcomes(),
             **NO_THEFT,
+            "late_surplus": self.late_surplus,
+            "market_units": self.market_units,
         }
 
     def judge(self, steps: dict[str, NDArray[Any]], periods: int, tolerance: float) -> list[list[Judgement]]:
@@ -210,7 +217,8 @@ def simulate_runs(scenario: MarketScenario, first: Schedules, seeds: Sequence[Se
         buys=buys,
     )
     pairs = _find_gainful_pairs(worths, deals.count_last_units(), buys, tick)
-    return Runs(results, pairs, deals.find_first_losses())
+    late_surplus = deals.sum_surplus_after(scenario.shouts // 2)
+    return Runs(results, pairs, deals.find_first_losses(), late_surplus, count_market_units(first))
 
 
 def _hold_auctions(
@@ -310,7 +318,7 @@ def _stack_worths(markets: Sequence[Schedules]) -> Values | None:
 
     worths = [padded((*market.values, *market.costs)) for market in markets]
     shapes = {units.shape for units in worths}
-    settings = {(market.buyers, market.low, market.high) for market in markets}
+    settings = {(market.buyers, market.low, market.high, count_market_units(market)) for market in markets}
     return np.stack(worths) if len(shapes) == len(settings) == 1 else None
 
 
@@ -383,7 +391,7 @@ class _Deals:
 
         is_made = np.arange(most_deals) < tape.deal_counts[:, :, None]
         self.run, self.period, _ = np.nonzero(is_made)
-        taker, maker, self.ticks, _, taker_unit, maker_unit = tape.deals[is_made].T
+        taker, maker, self.ticks, self._shout, taker_unit, maker_unit = tape.deals[is_made].T
         taker_buys = buys[taker.astype(np.intp)]
         self.parties = np.where(taker_buys, [taker, maker], [maker, taker]).astype(np.intp)
         self.units = np.where(taker_buys, [taker_unit, maker_unit], [maker_unit, taker_unit]).astype(np.intp)
@@ -396,6 +404,13 @@ class _Deals:
 
         values, costs = worths[self.run, self.parties, self.units]
         self.gains = np.stack([values - self.paid, self.paid - costs])
+        self._surplus = values - costs
+
+    def sum_surplus_after(self, shout: int) -> Values:
+        """Return the surplus of the deals that came after this shout of their period, (runs,)."""
+        runs, _, _ = self._shape
+        late = np.where(self._shout > shout, self._surplus, 0.0)
+        return np.bincount(self.run, weights=late, minlength=runs).astype(np.float64)
 
     def are_valid(
         self, claims: Values, price_range: tuple[float, float], sides: tuple[Trader, Trader]

@@ -60,7 +60,7 @@ OUTCOMES: dict[str, Column] = {
         "root mean squared difference between traders' gains and their equilibrium gains; mean over periods",
     ),
     "shouts_made": Column("int64", "shouts", "number of prices that traders named"),
-    "revenue": Column("float64", "money", "money that the sellers received, after tax"),
+    "revenue": Column("float64", "money", "money that the sellers received in all periods, after tax"),
     "tax_revenue": Column("float64", "money", "tax on all units traded"),
     "deadweight_loss": Column(
         "float64",

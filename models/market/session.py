@@ -184,7 +184,7 @@ class Session(BackOffice):
         self.learns = self.population.learns
 
         self.shouts = shouts
-        self.shouted = self.last_shout = 0
+        self.shouted = self.last_shout = self._middle_shout = 0
         self.book: OrderBook | LocalBook | dict[int, Mapping[int, float]] | None = None
         self.history: list[Endowment] = []
         self.ranges: list[tuple[float, float]] = []
@@ -248,6 +248,7 @@ class Session(BackOffice):
     def open(self) -> None:
         """Start a period, in which all traders have all their units again."""
         self.period += 1
+        self._middle_shout = self.shouted + self.shouts // 2
         self.history.append(new_tuple(Endowment, (self.worths, self.claims)))
         self.ranges.append((self.reserve, self.high))
 

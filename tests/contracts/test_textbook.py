@@ -1,0 +1,141 @@
+"""The shortest call for a textbook result gives the known answer, at once or after following the printed advice."""
+
+import re
+import warnings
+from ast import literal_eval
+from typing import NamedTuple
+
+import accord
+import pandas as pd
+import pytest
+from accord.agents import SettingWarning
+
+
+class Known(NamedTuple):
+    """A call, the known means of its settings by column, and the parameters that its cautions must advise."""
+
+    model: str
+    design: dict
+    replicates: int
+    means: dict
+    advised: tuple = ()
+    summarise: object = lambda result: result.summary()
+
+
+def scale_smith(factor):
+    amounts = [factor * (0.75 + 0.25 * step) for step in range(11)]
+    sides = ["buyer"] * 11 + ["seller"] * 11
+    return pd.DataFrame({"trader": [f"t{row}" for row in range(22)], "side": sides, "value": amounts * 2})
+
+
+def average_gains_by_party(result):
+    gains = [result.replay(run).gains() for run in result.runs["run"]]
+    return {"gain": pd.DataFrame(gains).mean()}
+
+
+RESULTS = {
+    "equal slopes share a tax (Marshall)": Known(
+        "market", {"tax": [0, 1]}, 20, {"price": pytest.approx([2, 2.5], abs=0.08)}, ("shouts",)
+    ),
+    "a tax has a deadweight loss (Harberger)": Known(
+        "market", {"tax": 0.75}, 20, {"efficiency": pytest.approx([0.933], abs=0.02)}, ("shouts",)
+    ),
+    "a ceiling misallocates (Glaeser and Luttmer)": Known(
+        "market", {"ceiling": 1.5}, 20, {"efficiency": pytest.approx([0.8], abs=0.13)}
+    ),
+    "a budget makes random traders efficient (Gode and Sunder)": Known(
+        "market",
+        {"valuation": "gode-sunder", "trader": ["zero-intelligence", "zero-intelligence(constrained=false)"]},
+        20,
+        {"efficiency": pytest.approx([0.999, 0.9], abs=0.01)},
+        ("shouts",),
+    ),
+    "thick markets are efficient (Rustichini et al.)": Known(
+        "market",
+        {
+            "trader": "zip",
+            "valuation": ["uniform(buyers=10, sellers=10)", "uniform(buyers=100, sellers=100)"],
+        },
+        10,
+        {"efficiency": [pytest.approx(0.96, abs=0.03), pytest.approx(1, abs=0.01)]},
+        ("shouts",),
+    ),
+    "ZIP finds the equilibrium (Cliff)": Known(
+        "market", {"trader": "zip"}, 10, {"price": pytest.approx([2], abs=0.1)}
+    ),
+    "money is neutral with large amounts": Known(
+        "market",
+        {"trader": "zip", "valuation": scale_smith(1000)},
+        10,
+        {"efficiency": pytest.approx([0.97], abs=0.02)},
+    ),
+    "money is neutral with small amounts": Known(
+        "market",
+        {"trader": "zip", "valuation": scale_smith(0.01)},
+        10,
+        {"efficiency": pytest.approx([0.97], abs=0.02)},
+        ("tick",),
+    ),
+    "auctions raise equal revenue (Vickrey)": Known(
+        "market",
+        {
+            "valuation": "private-values",
+            "institution": ["first-price", "second-price"],
+            "trader": "equilibrium",
+        },
+        20,
+        {"revenue": pytest.approx([5 * 71.4, 5 * 71.4], rel=0.1)},
+    ),
+    "the price is the second value (Vickrey)": Known(
+        "market",
+        {
+            "valuation": "private-values",
+            "valuation.buyers": [2, 5, 20],
+            "institution": "second-price",
+            "trader": "truthful",
+        },
+        50,
+        {"price": pytest.approx([33.3, 66.7, 90.5], abs=3)},
+    ),
+    # In five periods with six signals within 12 of the value, naive winners lose 60 * 5/7, and others gain 60 * 2/7.
+    "naive winners are cursed (Kagel and Levin)": Known(
+        "market",
+        {"valuation": "common-values", "institution": "first-price", "trader": ["truthful", "equilibrium"]},
+        20,
+        {"buyer_surplus": pytest.approx([-42.9, 17.1], abs=10)},
+    ),
+    "the proposer has an advantage (Baron and Ferejohn)": Known(
+        "legislature",
+        {"network.n": [3, 5, 51]},
+        3,
+        {"proposer_share": pytest.approx([2 / 3, 3 / 5, 26 / 51], abs=0.001)},
+    ),
+    "the middle of three has power (Manea)": Known(
+        "matching",
+        {"network": "path(n=3)"},
+        2,
+        {"gain": pytest.approx([1 / 3, 2 / 3, 1 / 3], abs=0.02)},
+        summarise=average_gains_by_party,
+    ),
+}
+
+
+def read_advice(cautions):
+    """Return the settings that cautions name after their first semicolon."""
+    fixes = " ".join(caution.partition(";")[2] for caution in cautions)
+    settings = re.findall(r"([\w.]+)=(None|-?\d+(?:\.\d+)?(?:e-?\d+)?)", fixes)
+    return {name: literal_eval(value) for name, value in settings}
+
+
+@pytest.mark.parametrize("known", RESULTS.values(), ids=RESULTS)
+def test_the_result_is_right_or_becomes_right_by_the_printed_advice(known):
+    with warnings.catch_warnings(action="ignore", category=SettingWarning):
+        result = accord.sweep(known.model, known.design, replicates=known.replicates, seed=1)
+    advice = read_advice(result.cautions)
+    assert set(advice) == set(known.advised)
+    if advice:
+        result = accord.sweep(known.model, known.design | advice, replicates=known.replicates, seed=1)
+
+    table = known.summarise(result)
+    assert not result.cautions
+    assert {column: table[column].tolist() for column in known.means} == known.means
