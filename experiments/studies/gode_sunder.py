@@ -27,7 +27,8 @@ gode_sunder = Study(
     measures=("gode-sunder", "market"),
     figures=("supply-demand",),
     answer=Answer(
-        "They are almost fully efficient as long as they may not trade at a loss, and then realise on average at "
+        "Given 2,000 quotes per period, they are almost fully efficient as long as they may not trade at a loss, "
+        "and then realise on average at "
         "least {least:.1f} % of the possible surplus in every market (paper: {paper:.1f} %). Without this budget "
         "constraint, they realise only {worst:.1f} % to {best:.1f} %.",
         least=cell("efficiency", trader="zero-intelligence", of_rows="least"),

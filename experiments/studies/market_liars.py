@@ -4,7 +4,7 @@
 traders, and do they pay for the liars? Which lies are detected, and how?
 **Design.** In the continuous double auction, honest traders are zero-intelligence traders. Under the other
 institutions, they quote their true values and costs. The liars are chosen at random. In the control runs, the same
-traders are honest.
+traders are honest. All deals use escrow, so a defaulter cannot keep what it received.
 """
 
 from ..study import Answer, Small, Study, cell
@@ -35,10 +35,10 @@ market_liars = Study(
     measures=("liars",),
     figures=("efficiency-liars",),
     answer=Answer(
-        "Of {settings} settings, liars gain significantly in only {gain} and lose in {loss}, while honest traders lose "
-        "significantly in {harm}. The institution matters: in market 4, equivocation changes the gain of each "
-        "of three liars by {open:.0f} in a double auction, but by {sealed:.0f} in a call auction, where each has only "
-        "one quote.",
+        "With escrow, which leaves a defaulter nothing, liars gain significantly in only {gain} of {settings} settings "
+        "and lose in {loss}, while honest traders lose significantly in {harm}. In market 4, equivocation changes the "
+        "gain of each of three liars by {open:.0f} in a double auction with random traders, but by {sealed:.0f} in a "
+        "call auction with truthful traders. This difference can come from the traders as well as the institution.",
         settings=cell("traitor_change", where="conduct != 'honest'", of_rows="count"),
         gain=cell("traitor_change", traitor_change_sure=True, where="traitor_change > 0", of_rows="count"),
         loss=cell("traitor_change", traitor_change_sure=True, where="traitor_change < 0", of_rows="count"),

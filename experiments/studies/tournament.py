@@ -46,8 +46,9 @@ tournament = Study(
     measures=("tournament", "best-responses"),
     figures=("tournament",),
     answer=Answer(
-        "Among these tactics, {winner} earns the highest mean utility, {utility:.2f}, but it is not a best response to "
-        "itself. The only pure equilibrium is for both parties to play MiCRO, which concedes only in reply to a new "
+        "Among these tactics, and with a deadline of 100 rounds, {winner} earns the highest mean utility, "
+        "{utility:.2f}, but it is not a best response to itself. "
+        "The only pure equilibrium is for both parties to play MiCRO, which concedes only in reply to a new "
         "offer and gives each of them {micro:.2f}.",
         winner=cell("entry", rank=1),
         utility=cell("utility", rank=1),

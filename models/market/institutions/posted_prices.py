@@ -3,7 +3,11 @@
 **Institution.** Each seller posts a price for its next unit. Buyers come in random order, once for each unit that they
 want. A buyer accepts the lowest price that it sees, unless this price is higher than the price that the buyer's own
 strategy names. Ties are broken at random. After a sale, the seller posts a price for its next unit.
-**Known.** Prices tend to be higher than in a double auction, and the surplus tends to be smaller [1]_.
+**Known.** In experiments with people, prices tend to be higher than in a double auction, and the surplus smaller [1]_.
+Simulated prices are usually lower, because a buyer whose strategy bids below its value refuses profitable offers. For
+the known result, make only the buyers truthful: `trader="truthful", sellers="zero-intelligence"`. The mean price is
+then about 2.20, against 1.95 in the default double auction, and efficiency is 0.66 against 0.95. The higher price comes
+from the passive buyers, who would pay even more in a double auction.
 **Names.** Posted-offer market, retail market, take it or leave it.
 
 References
