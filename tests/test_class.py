@@ -40,6 +40,10 @@ def check_solutions(names: dict[str, Any]) -> None:
     def means(sweep: str, result: str, factor: str) -> dict[Any, float]:
         return names[sweep].summary(result).set_index(factor)[result].to_dict()
 
+    efficiency = names["check"].runs.pivot_table("efficiency", index="shouts", columns="traitors")
+    loss = efficiency[0] - efficiency[8]
+    assert 0 < loss[1100] < loss[200] / 2
+
     gains = names["bluffs"].runs.pivot(index="domain.cost", columns="conduct.share", values="traitor_gain")
     assert gains.idxmax(axis=1).to_dict() == {10: 0.6, 30: 0.3, 50: 0.3, 70: 0}
     assert (gains.loc[30:, 0.6] == 0).all()
