@@ -20,6 +20,7 @@ from .designs.precision import Precision
 from .executors.packet import RunStatus
 from .executors.running import run_plan
 from .folders.manifest import get_stored_files, read_manifest_and_layout, recover_folder
+from .folders.stored_cautions import read_plan_cautions
 from .result import Result
 from .user_code.class_loading import ClassLoader, CodeFiles, register_code
 from .user_code.given_classes import describe_unlisted_code
@@ -338,6 +339,8 @@ def resume(
     # A stored level omits a typed size that equals the default. Sweeps with a wording were checked when they began.
     if "wording" in manifest:
         plan.points.cautions.accept_default_sizes()
+    if "cautions" in manifest:
+        plan.points.cautions.accept_defaults_of_parts(read_plan_cautions(manifest))
 
     until = Precision(**manifest["until"]) if "until" in manifest else None
     return run_plan(

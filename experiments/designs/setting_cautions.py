@@ -1,7 +1,7 @@
 """The cautions of a sweep about settings that cannot change the runs, or that decide them unnoticed."""
 
 import re
-from collections.abc import Iterator, Mapping, Sized
+from collections.abc import Iterable, Iterator, Mapping, Sized
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
@@ -80,6 +80,15 @@ class SettingCautions:
     def accept_default_sizes(self) -> None:
         """Treat the sizes of all networks so far as chosen by the user."""
         self._sizes.clear()
+
+    def accept_defaults_of_parts(self, stored: Iterable[Caution]) -> None:
+        """Treat parameters such as `domain.steps` as chosen by the user, unless a stored caution is about them."""
+        subjects = {caution.subject for caution in stored}
+        self._cautions = {
+            text: caution
+            for text, caution in self._cautions.items()
+            if "." not in caution.subject or caution.subject in subjects
+        }
 
     def of_default_sizes(self) -> list[Caution]:
         """Return a caution if a topology has its default size, and another topology has a different size."""

@@ -39,6 +39,7 @@ from .roles import Roles, unclear_roles
 from .sealed_bids import sealed_cautions
 from .seating import Seating
 from .session import Discounting
+from .split_cautions import list_side_cautions, list_split_cautions
 from .tactics import OwnTactics
 from .tactics import choice as own_tactics
 
@@ -225,8 +226,10 @@ class NegotiationScenario(DealingScenario):
         return self.domain.price_ranges()
 
     def cautions(self) -> list[str]:
-        """Return sentences about the prices, about sealed bids, and about `rivals` that a capacity replaces."""
-        sentences = [*super().cautions(), *self.domain.cautions(), *sealed_cautions(self)]
+        """Return sentences about the prices, the split, sealed bids, and `rivals` that a capacity replaces."""
+        of_domain = self.domain.cautions()
+        of_split = [*list_split_cautions(self), *list_side_cautions(self)]
+        sentences = [*super().cautions(), *of_domain, *of_split, *sealed_cautions(self)]
         if self._replaced_rivals not in (None, self.tactic) and "rivals" in self.model_fields_set:
             sentences.append(
                 f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a capacity "

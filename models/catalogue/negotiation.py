@@ -18,6 +18,7 @@ different utility than an honest party would, or break a deal that it has signed
 the preferences of the others.
 """
 
+import re
 from collections.abc import Collection, Iterable
 from itertools import chain
 from math import inf, nan
@@ -37,6 +38,7 @@ from ...core.errors import InputError, quote_value
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, has_binding_capacity
 from ..bargaining.asking import let_agent_play_seat
+from ..bargaining.deadlock_cautions import list_deadlock_cautions
 from ..bargaining.deal_quality import solve_bargain
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import build_offer_columns, describe_outcome
@@ -339,22 +341,27 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Return a caution if the traitors have the mild default conduct."""
-        return list_mild_conduct_cautions(
+        """Return the cautions about the mild default conduct, and about defaults that prevent deals."""
+        of_conduct = list_mild_conduct_cautions(
             runs, cls.Scenario, 'domain="trade" with conduct="bluff(share=0.6)"'
         )
+        return [*of_conduct, *list_deadlock_cautions(runs, cls.Scenario)]
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines. The total gain follows the efficiency, whose mean ignores the size of the stakes."""
+        """Return the headlines. The total gain follows the efficiency, whose mean ignores the size of the stakes.
+
+        With discounting, the total gain leads, because the efficiency also ignores the cost of delay.
+        """
         names = list(cls._choose_headlines(runs))
         if "realised_efficiency" in runs.columns and "total_gain" in runs.columns:
-            names.insert(names.index("realised_efficiency") + 1, "total_gain")
+            place = 0 if _has_discounting(runs) else names.index("realised_efficiency") + 1
+            names.insert(place, "total_gain")
         return tuple(names)
 
     @classmethod
     def _choose_headlines(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines, with the price and the gain of each side. A mean over all would hide who gains."""
+        """Return the headlines, with the price or only issue, and the gain of each side, which a mean would hide."""
 
         def select_columns_with_values(*names: str) -> tuple[str, ...]:
             present = [name for name in names if name in runs.columns]
@@ -362,7 +369,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
         usual = cls.headlines
         issues = [name for name in runs.columns if str(name).startswith("issue_")]
-        price = find_price_column(select_columns_with_values(*issues))
+        price = find_price_column(select_columns_with_values(*issues)) or _find_single_issue(runs, issues)
         has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
         has_roles = select_columns_with_values("first_role_gain") and (
             "roles" in runs.columns or "capacity" in runs.columns
@@ -387,6 +394,26 @@ class Negotiation(DealingModel[NegotiationScenario]):
         if len(first) == 2:  # short summaries have four of these, and must not separate the first two gains
             return (*first, *gains[:2], *usual[1:2], *gains[2:])
         return (*first, *usual[1:2], *gains)
+
+
+def _has_discounting(runs: Any) -> bool:
+    """Return whether some run has a domain whose parameter `discount` is below 1."""
+    levels = []
+    if "domain.discount" in runs.columns:
+        levels += list(runs["domain.discount"].dropna().astype(str).unique())
+    if "domain" in runs.columns:
+        for domain in runs["domain"].dropna().astype(str).unique():
+            levels += re.findall(r"\bdiscount=(\[.*?\]|[^,)]+)", domain)
+    discounts = re.findall(r"\d[\d.e-]*", " ".join(levels))
+    return any(float(discount) < 1 for discount in discounts)
+
+
+def _find_single_issue(runs: Any, issues: list[str]) -> tuple[str, ...]:
+    """Return the column of the only issue, if it has values. Issues with words appear only in the column `deal`."""
+    if len(issues) != 1 or not runs[issues[0]].count():
+        return ()
+    deals = runs["deal"].dropna().unique() if "deal" in runs.columns else ()
+    return () if any(deal.count("=") > 1 for deal in deals) else (issues[0],)
 
 
 def _is_tactic_column(name: str) -> bool:

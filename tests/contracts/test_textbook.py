@@ -104,6 +104,46 @@ RESULTS = {
         20,
         {"buyer_surplus": pytest.approx([-42.9, 17.1], abs=10)},
     ),
+    "the proposer of an ultimatum takes all": Known(
+        "negotiation", {"domain": "pie", "deadline": 1}, 1, {"issue_share": [1]}
+    ),
+    "risk aversion is costly (Nash)": Known(
+        "negotiation",
+        {
+            "domain": "pie(powers=[0.5, 1])",
+            "procedure": "monotonic-concession",
+            "tactic": "zeuthen",
+            "rivals": "zeuthen",
+            "information": "complete",
+        },
+        1,
+        {"issue_share": pytest.approx([1 / 3], abs=0.01)},
+    ),
+    "private values prevent some deals (Chatterjee and Samuelson)": Known(
+        "negotiation",
+        {
+            "domain": "trade",
+            "procedure": "sealed-offers",
+            "tactic": "chatterjee-samuelson",
+            "rivals": "chatterjee-samuelson",
+        },
+        400,
+        {"deal_share": pytest.approx([9 / 32], abs=0.05), "total_gain": pytest.approx([900 / 64], abs=2.5)},
+    ),
+    "equals split the difference (Nash)": Known(
+        "negotiation",
+        {"domain": "trade(value=8, cost=3)"},
+        1,
+        {"issue_price": pytest.approx([5.5], abs=0.06)},
+        ("domain.low", "domain.high"),
+    ),
+    "two MiCRO agents agree (de Jonge)": Known(
+        "negotiation",
+        {"domain": "pie", "tactic": "micro", "rivals": "micro"},
+        1,
+        {"issue_share": [0.5]},
+        ("deadline",),
+    ),
     "the proposer has an advantage (Baron and Ferejohn)": Known(
         "legislature",
         {"network.n": [3, 5, 51]},

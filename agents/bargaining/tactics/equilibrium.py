@@ -74,6 +74,19 @@ class Equilibrium(Tactic):
             return view.profile.reservation
         return _compute_continuation_value(view.profile, float(view.profile.utilities[bid]), view.break_off)
 
+    @staticmethod
+    def measure_last_mover_advantage(
+        profile: Profile, rival: Profile, deadline: int | None, risk: float
+    ) -> float:
+        """Return how much one round less changes the party's opening demand, as a share of its greatest possible gain.
+
+        The result is 0 in Rubinstein's game, which has neither a deadline nor a grid.
+        """
+        offers = _find_offers_by_induction(profile, rival, risk)[:deadline]
+        demands = profile.utilities[list(offers)]
+        greatest_gain = demands[0] - profile.reservation  # that of an ultimatum
+        return float(np.ptp(demands[-2:]) / greatest_gain) if greatest_gain > 0 else 0.0
+
 
 def _compute_continuation_value(profile: Profile, utility: float, risk: float) -> float:
     """Return the value of a utility in the next round, which the party reaches unless the negotiation breaks off."""

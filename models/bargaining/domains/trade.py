@@ -98,7 +98,7 @@ class Trade(Domain):
     def ends(self) -> tuple[float, float]:
         """The lowest and the highest price, also if `low` or `high` is not given. They must be in order."""
         if self.has_derived_range:
-            return self._zone
+            return self.zone
         low, high = vars(self)["low"], vars(self)["high"]
         low, high = _USUAL[0] if low is None else low, _USUAL[1] if high is None else high
         if low >= high:
@@ -106,11 +106,12 @@ class Trade(Domain):
         return low, high
 
     @property
-    def _has_given_range(self) -> bool:
+    def has_given_range(self) -> bool:
+        """Whether the user gave `low` or `high`."""
         return vars(self)["low"] is not None or vars(self)["high"] is not None
 
     @property
-    def _zone(self) -> tuple[float, float]:
+    def zone(self) -> tuple[float, float]:
         """The lowest cost and the highest value; NaN for a limit that is random, or has not been read yet."""
         costs, values = (
             getattr(limit, "by_node", None if limit is None else [limit]) for limit in (self.cost, self.value)
@@ -119,7 +120,7 @@ class Trade(Domain):
 
     def _blocks(self, low: float, high: float, steps: int) -> bool:
         """Return whether both parties could gain, but none of these prices lies between their limits."""
-        cost, value = self._zone
+        cost, value = self.zone
         first, last = ((limit - low) / (high - low) * steps for limit in (cost, value))
         return cost < value and bool(
             max(np.ceil(first - _ROUNDING), 0) > min(np.floor(last + _ROUNDING), steps)
@@ -128,19 +129,19 @@ class Trade(Domain):
     @property
     def has_derived_range(self) -> bool:
         """Whether no range is given, and the default one permits no deal with the given and with the default steps."""
-        return not self._has_given_range and self._blocks(*_USUAL, self.steps) and self._blocks(*_USUAL, 100)
+        return not self.has_given_range and self._blocks(*_USUAL, self.steps) and self._blocks(*_USUAL, 100)
 
     def price_ranges(self) -> list[str]:
         low, high = self.ends
         return [range_text("prices", low, high, (high - low) / self.steps)]
 
     def cautions(self) -> list[str]:
-        (cost, value), ends = self._zone, self.ends
+        (cost, value), ends = self.zone, self.ends
         limits = [limit for limit in (cost, value, *ends) if not isnan(limit)]
         low, high = min(limits), max(limits)
         if self._blocks(*ends, self.steps):
             fault, low, high = "so no price permits a deal although both parties could gain", cost, value
-        elif self._has_given_range or cost >= value:
+        elif self.has_given_range or cost >= value:
             return []
         elif (low, high) != ends:
             fault = (
@@ -148,6 +149,8 @@ class Trade(Domain):
             )
             if self.is_random:  # the random limit should fall on both sides of the given limit
                 low, high = 2 * low, high if high == ends[1] else 2 * high
+            else:
+                low, high = cost, value
         elif (
             ends == _USUAL
             and (value - cost) / high * self.steps < min(_FEW_STEPS, self.steps / 4) - _ROUNDING

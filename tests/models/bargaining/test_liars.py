@@ -195,7 +195,7 @@ def test_a_misreport_in_a_trade_bargains_like_an_honest_party_with_the_claim(
 ) -> None:
     true = "trade(value=80, cost=10, discount=0.99)"
     lying = run(domain=true, conduct="misreport(factor=2)", placement=f"given(nodes=[{node}])", **given)
-    honest = run(domain=f"trade({claimed}, discount=0.99)", traitors=0, **given)
+    honest = run(domain=f"trade({claimed}, high=100, discount=0.99)", traitors=0, **given)
     assert lying.tables[0].offers == honest.tables[0].offers
     assert lying.deals == honest.deals
     assert lying.deals != run(domain=true, traitors=0, **given).deals
@@ -210,7 +210,7 @@ def test_the_gain_of_a_misreport_comes_from_the_true_value() -> None:
 @pytest.mark.parametrize(
     ("domain", "node", "conduct", "limit"),
     [
-        ("trade(value=80, cost=70)", 1, "misreport(factor=2)", 100),  # the highest credible cost
+        ("trade(value=80, cost=70, high=100)", 1, "misreport(factor=2)", 100),  # the highest credible cost
         ("trade(value=150, cost=70)", 0, "misreport(factor=1.2)", 125),  # a true value is always credible
         ("trade(value=60, cost=70, low=50)", 0, "misreport(factor=2)", 50),
         ("trade(value=80, cost=20)", 1, "bluff(share=0.25) + misreport(factor=2)", 80),

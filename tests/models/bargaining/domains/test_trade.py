@@ -108,8 +108,8 @@ def test_the_range_follows_the_limits_only_if_no_default_price_permits_a_deal(
 @pytest.mark.parametrize(
     ("given", "sentence"),
     [
-        ({"value": 150, "cost": 70}, "the value lies outside .*low=0 and domain.high=150"),
-        ({"value": 50, "cost": -7}, "the cost lies outside .*low=-7 and domain.high=100"),
+        ({"value": 150, "cost": 70}, "the value lies outside .*low=70 and domain.high=150"),
+        ({"value": 50, "cost": -7}, "the cost lies outside .*low=-7 and domain.high=50"),
         ({"cost": 300}, "the cost lies outside .*low=0 and domain.high=600"),
         ({"value": 0.9, "cost": 0}, "a few steps apart.*low=0 and domain.high=0.9"),
         ({"value": 1.2, "cost": 0.8}, "a few steps apart.*low=0.8 and domain.high=1.2"),
