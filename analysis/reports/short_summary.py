@@ -270,6 +270,8 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     names = shown.names[:_RESULTS]
     if "realised_efficiency" in names and "total_gain" in shown.names:  # this pair counts as one result
         names = shown.names[: _RESULTS + 1]
+    if shown.names[-2:] == ("revenue", "buyer_surplus"):  # an auction shows the results of both sides
+        names = shown.names
     table = for_readers(result, summary_of(result, names), names)
     columns = cells(table, equal=True)
     texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))

@@ -6,9 +6,16 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 import numpy as np
+from scipy.sparse import bmat, csr_array
+from scipy.sparse.csgraph import connected_components
 
+from ...core.cautions import Caution, CautionKind
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
+from ..networks.topologies import find_innermost_topology
+from ..networks.topologies.complete_bipartite import CompleteBipartite
+from ..networks.topologies.file import File
+from ..networks.topologies.given import Given
 from .institutions.call_auction import CallAuction
 from .setup import seating_names
 
@@ -29,10 +36,19 @@ def network_cautions(scenario: MarketScenario) -> Iterator[str]:
             "price_rule: call-auction(price_rule=competitive) is the rule of markets without a network, and "
             "call-auction(price_rule=pairs) keeps these results"
         )
-    if scenario.roles is None and not scenario.network.is_random:
+    is_chosen = scenario.roles is not None or "roles" in scenario.model_fields_set
+    if not is_chosen and not scenario.network.is_random:
         topology = scenario.topology
         assert topology is not None  # there is a network
-        yield from _random_seats(scenario, build_undirected_network(topology, np.random.default_rng(0)))
+        network = build_undirected_network(topology, np.random.default_rng(0))
+        for sentence in _random_seats(scenario, network):
+            yield Caution(
+                sentence,
+                CautionKind.DECISIVE_SETTING,
+                subject="roles",
+                results=("efficiency", "honest_gain", "price", "trades", "surplus", "revenue"),
+                caption="buyers and sellers have random nodes; set roles",
+            )
 
 
 def _has_usual_clearing(auction: CallAuction) -> bool:
@@ -46,22 +62,47 @@ def _random_seats(scenario: MarketScenario, network: Network) -> Iterator[str]:
     schedules = build(scenario.valuation, np.random.default_rng(0))
     if seating_names(network, schedules, scenario) and network.labels is not None:
         return
-    fix = (
-        "give the nodes an attribute with the values buyer and seller, in the network or in a table as parties=FILE, "
-        "and name it in roles"
-    )
+    attribute = _find_role_attribute(network)
+    fix = f'use roles="{attribute}"'
+    if attribute is None:
+        fix = (
+            "list the nodes in a table with the columns name and role (buyer or seller), and use "
+            'parties="roles.csv" and roles="role"'
+        )
+    fix += ", or keep random sides with roles=None"
+
     if min(schedules.buyers, schedules.sellers) == 1 and degrees.min() < degrees.max():
         side = "seller" if schedules.sellers == 1 else "buyer"
         yield (
             f"the only {side} gets a random node, with {degrees.min()} to {degrees.max()} neighbours, so chance "
             f"decides how many traders can deal with it; {fix}"
         )
-    elif network.m == schedules.buyers * schedules.sellers and _has_two_sides(network):
+    elif attribute is not None:
+        yield f"buyers and sellers get random nodes, although the nodes are marked as buyer and seller; {fix}"
+    elif _can_show_sides(scenario, network) and _has_two_sides(network):
         yield f"buyers and sellers get random nodes, and not one side of the network each; {fix}"
 
 
+def _find_role_attribute(network: Network) -> str | None:
+    """Return the attribute that marks each node as a buyer or a seller; None if there is none."""
+    for name, entries in (network.attributes or {}).items():
+        if {str(entry).strip().lower() for entry in entries} == {"buyer", "seller"}:
+            return name
+    return None
+
+
+def _can_show_sides(scenario: MarketScenario, network: Network) -> bool:
+    """Return whether two sides would have a meaning. Generated rings, grids and trees have them only by accident."""
+    assert scenario.network is not None
+    source = find_innermost_topology(scenario.network)
+    return network.labels is not None or isinstance(source, File | Given | CompleteBipartite)
+
+
 def _has_two_sides(network: Network) -> bool:
-    """Return whether a network is complete and bipartite, and not merely the ring of four nodes."""
-    is_near = np.isin(np.arange(network.n), network.neighbours(0))
-    crosses = (is_near[network.rows] != is_near[network.indices]).all()
-    return bool(network.n > 4 and crosses and network.m == is_near.sum() * (~is_near).sum())
+    """Return whether a network has links and is bipartite."""
+    links = csr_array(
+        (np.ones(len(network.indices)), network.indices, network.indptr), shape=(network.n, network.n)
+    )
+    # If each link switches between two copies of the nodes, only an odd cycle leads from a node to its own copy.
+    _, components = connected_components(bmat([[None, links], [links, None]]), directed=False)
+    return bool(network.m and (components[: network.n] != components[network.n :]).all())

@@ -47,6 +47,7 @@ from .ticks import permitted
 from .valuations import Valuation, valuations
 from .valuations.shocks import Shocks
 from .valuations.smith import Smith
+from .zero_costs import generate_zero_cost_cautions
 
 __all__ = ["MarketScenario"]
 
@@ -355,7 +356,12 @@ class MarketScenario(DealingScenario, FittedScenario):
 
     def cautions(self) -> list[str]:
         """Return one sentence for each setting that decides the results of this market unnoticed."""
-        return [*super().cautions(), *network_cautions(self), *range_cautions(self)]
+        return [
+            *super().cautions(),
+            *network_cautions(self),
+            *range_cautions(self),
+            *generate_zero_cost_cautions(self),
+        ]
 
     def count_planned_steps(self) -> dict[str, int]:
         """Return one step for each period."""

@@ -8,7 +8,8 @@ margin shrinks after a competing price: another seller asks a price at or below 
 at such a price. For buyers, it is a price at or above their own. A quote of the party itself has the same effect if
 no party accepts it. Parties without units left do not reduce their margins. A margin never causes a loss. The learning
 `rate`, the `momentum` and the initial `margin` are drawn at random for each party. The target price differs from the
-price heard by a random amount: at most `spread` times the price heard, plus `nudge` ticks.
+price heard by a random amount: at most `spread` times the price heard, plus `nudge` ticks. Because the margin is a
+share of the cost, a seller with a cost of 0 always asks 0, and never learns.
 **Known.** Prices converge to the equilibrium even with flat supply, excess demand or excess supply. In these markets,
 the prices of zero-intelligence traders do not converge to it [1]_.
 **Names.** ZIP, zero intelligence plus.

@@ -105,3 +105,27 @@ def test_named_traders_have_no_random_seats():
 def test_a_sweep_of_random_values_is_refused_if_no_run_can_start(wrong, told):
     with pytest.raises(InputError, match=told):
         sweep("market", {"valuation": "uniform(buyers=3, sellers=3)", **wrong})
+
+
+def test_a_file_of_buyers_and_sellers_keeps_its_sides_by_the_advice(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    rows = [(f"shop{shop}", f"farm{(shop + step) % 4}") for shop in range(7) for step in range(2)]
+    links = pd.DataFrame(rows, columns=["buyer", "seller"])
+    links.to_csv("links.csv", index=False)
+    for network in ("links.csv", links):
+        with pytest.warns(SettingWarning, match='parties="roles.csv" and roles="role"'):
+            Market(network=network)
+    assert not sweep("market", network="links.csv", roles=None, shouts=50).cautions
+
+    links.melt(var_name="role", value_name="name")[["name", "role"]].drop_duplicates().to_csv(
+        "roles.csv", index=False
+    )
+    with pytest.warns(SettingWarning, match='; use roles="role"'):
+        Market(network="links.csv", parties="roles.csv")
+    model = Market(network="links.csv", parties="roles.csv", roles="role")
+    assert model.session.buys.tolist() == [name.startswith("shop") for name in model.network.labels]
+
+
+@pytest.mark.parametrize("network", ["ring(n=22)", "star(n=22)", "karate", nx.cycle_graph("abcde")])
+def test_networks_without_meaningful_sides_need_no_roles(network):
+    assert Market.Scenario(network=network).cautions() == []
