@@ -13,6 +13,7 @@ from ...core.printing import escape_unprintable_text
 from ...experiments.frames.interval_choice import use_interval
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
+from ...models.records import find_price_column
 from ..labels import heading, headings, number
 from ..plain_frames import build_summary_frame, describe_plain_factor
 from ..runs.cautions import describe_cautions_of, format_caution
@@ -270,6 +271,8 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     names = shown.names[:_RESULTS]
     if "realised_efficiency" in names and "total_gain" in shown.names:  # this pair counts as one result
         names = shown.names[: _RESULTS + 1]
+        if any(name.startswith("issue_") for name in names) and not find_price_column(names):
+            names = shown.names[: _RESULTS + 2]  # a negotiation's only issue displaces no other result
     if shown.names[-2:] == ("revenue", "buyer_surplus"):  # an auction shows the results of both sides
         names = shown.names
     table = for_readers(result, summary_of(result, names), names)

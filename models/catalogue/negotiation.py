@@ -354,6 +354,10 @@ class Negotiation(DealingModel[NegotiationScenario]):
         With discounting, the total gain leads, because the efficiency also ignores the cost of delay.
         """
         names = list(cls._choose_headlines(runs))
+        issue = _find_single_issue(runs)
+        if issue is not None and issue not in names:
+            place = 2 if names[0] == "first_role_gain" else 1  # the gains of the two sides stay together
+            names.insert(place, issue)
         if "realised_efficiency" in runs.columns and "total_gain" in runs.columns:
             place = 0 if _has_discounting(runs) else names.index("realised_efficiency") + 1
             names.insert(place, "total_gain")
@@ -361,7 +365,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     @classmethod
     def _choose_headlines(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines, with the price or only issue, and the gain of each side, which a mean would hide."""
+        """Return the headlines, with the price and the gain of each side. A mean over all would hide who gains."""
 
         def select_columns_with_values(*names: str) -> tuple[str, ...]:
             present = [name for name in names if name in runs.columns]
@@ -369,7 +373,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
         usual = cls.headlines
         issues = [name for name in runs.columns if str(name).startswith("issue_")]
-        price = find_price_column(select_columns_with_values(*issues)) or _find_single_issue(runs, issues)
+        price = find_price_column(select_columns_with_values(*issues))
         has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
         has_roles = select_columns_with_values("first_role_gain") and (
             "roles" in runs.columns or "capacity" in runs.columns
@@ -408,12 +412,13 @@ def _has_discounting(runs: Any) -> bool:
     return any(float(discount) < 1 for discount in discounts)
 
 
-def _find_single_issue(runs: Any, issues: list[str]) -> tuple[str, ...]:
+def _find_single_issue(runs: Any) -> str | None:
     """Return the column of the only issue, if it has values. Issues with words appear only in the column `deal`."""
+    issues = [str(name) for name in runs.columns if str(name).startswith("issue_")]
     if len(issues) != 1 or not runs[issues[0]].count():
-        return ()
+        return None
     deals = runs["deal"].dropna().unique() if "deal" in runs.columns else ()
-    return () if any(deal.count("=") > 1 for deal in deals) else (issues[0],)
+    return None if any(deal.count("=") > 1 for deal in deals) else issues[0]
 
 
 def _is_tactic_column(name: str) -> bool:

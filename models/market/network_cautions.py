@@ -6,12 +6,11 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 import numpy as np
-from scipy.sparse import bmat, csr_array
-from scipy.sparse.csgraph import connected_components
 
 from ...core.cautions import Caution, CautionKind
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
+from ..networks.sides import is_bipartite
 from ..networks.topologies import find_innermost_topology
 from ..networks.topologies.complete_bipartite import CompleteBipartite
 from ..networks.topologies.file import File
@@ -79,7 +78,7 @@ def _random_seats(scenario: MarketScenario, network: Network) -> Iterator[str]:
         )
     elif attribute is not None:
         yield f"buyers and sellers get random nodes, although the nodes are marked as buyer and seller; {fix}"
-    elif _can_show_sides(scenario, network) and _has_two_sides(network):
+    elif _can_show_sides(scenario, network) and is_bipartite(network):
         yield f"buyers and sellers get random nodes, and not one side of the network each; {fix}"
 
 
@@ -96,13 +95,3 @@ def _can_show_sides(scenario: MarketScenario, network: Network) -> bool:
     assert scenario.network is not None
     source = find_innermost_topology(scenario.network)
     return network.labels is not None or isinstance(source, File | Given | CompleteBipartite)
-
-
-def _has_two_sides(network: Network) -> bool:
-    """Return whether a network has links and is bipartite."""
-    links = csr_array(
-        (np.ones(len(network.indices)), network.indices, network.indptr), shape=(network.n, network.n)
-    )
-    # If each link switches between two copies of the nodes, only an odd cycle leads from a node to its own copy.
-    _, components = connected_components(bmat([[None, links], [links, None]]), directed=False)
-    return bool(network.m and (components[: network.n] != components[network.n :]).all())
