@@ -6,6 +6,9 @@ still be making deals late in a period.
 
 from typing import TYPE_CHECKING
 
+import numpy as np
+from numpy.typing import NDArray
+
 from ...core.cautions import Caution, CautionKind
 from ..records import Column
 from .results import OUTCOMES
@@ -33,7 +36,8 @@ _MAX_LATE_SHARE = 0.2  # of the realised surplus
 _MAX_MISSED_SHARE = 0.12  # of the greatest surplus
 _ALLOWANCE_FOR_CHANCE = 0.1  # is divided by the number of replicates, and added to the missed share
 _SHOUTS_PER_UNIT = 50
-_SURPLUSES = ["surplus", "late_surplus", "network_surplus", "realised_loss"]
+_USUAL_PERIODS = 5
+_SUMMED = ["steps", "surplus", "late_surplus", "network_surplus", "realised_loss"]
 _OF_THEORY = ("equilibrium_price", "deadweight_loss", "network_surplus")
 
 
@@ -46,31 +50,41 @@ def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenari
     """Return a caution if the default of `shouts` ends trading early in some setting without traitors."""
     default = MarketScenario.model_fields["shouts"].default
     is_chosen = "shouts" in runs.columns or scenario_class.model_fields["shouts"].default != default
-    if is_chosen or not {*_SURPLUSES, "market_units", "traitor_nodes"} <= set(runs.columns):
+    if is_chosen or not {*_SUMMED, "market_units", "traitor_nodes"} <= set(runs.columns):
         return []
-    has_traitors = runs["traitor_nodes"].astype("string").fillna("").ne("")
-    judged = runs[runs["late_surplus"].notna() & ~has_traitors]
-    if judged.empty:
+    is_honest = runs["traitor_nodes"].to_numpy(dtype=object, na_value="") == ""
+    is_judged = is_honest & runs["late_surplus"].notna().to_numpy()
+    if not is_judged.any():
         return []
 
     factors = [name for name in runs.columns if name.partition(".")[0] in scenario_class.model_fields]
-    levels = [judged[name].astype(str) for name in factors]
-    settings = judged.groupby(levels or (lambda _run: 0), dropna=False)
-    totals = settings[_SURPLUSES].sum()
-    greatest = totals["surplus"] + totals["realised_loss"]
-    missed = (totals["network_surplus"] - totals["surplus"]) / greatest.where(greatest > 0)
-    late = totals["late_surplus"] / totals["surplus"].where(totals["surplus"] > 0)
-    is_cut = (late > _MAX_LATE_SHARE) & (missed > _MAX_MISSED_SHARE + _ALLOWANCE_FOR_CHANCE / settings.size())
+    numbers = _number_settings(runs, factors)
+    _, settings = np.unique(numbers[is_judged], return_inverse=True)
+    totals = {
+        name: np.bincount(settings, runs[name].to_numpy(dtype=float, na_value=np.nan)[is_judged])
+        for name in _SUMMED
+    }
+    surplus = totals["surplus"]
+    greatest = surplus + totals["realised_loss"]
+    missed = (totals["network_surplus"] - surplus) / np.where(greatest > 0, greatest, np.nan)
+    is_late = (surplus > 0) & (totals["late_surplus"] > _MAX_LATE_SHARE * surplus)
+
+    # A few periods count as only a part of a replicate, because one unlucky period can miss a third of the surplus.
+    periods = totals["steps"]
+    replicates = np.where(
+        periods < _USUAL_PERIODS, np.maximum(periods, 1) / _USUAL_PERIODS, np.bincount(settings)
+    )
+    is_cut = is_late & (missed > _MAX_MISSED_SHARE + _ALLOWANCE_FOR_CHANCE / replicates)
     if not is_cut.any():
         return []
 
-    units = int(settings["market_units"].max()[is_cut].max())
+    units = int(runs["market_units"][is_judged][is_cut[settings]].max())
     fix = f"use shouts={max(_SHOUTS_PER_UNIT * units, 2 * default)}"
     finding = f"the default limit of {default} shouts ended periods while traders were still making deals"
     loss = f"{100 * missed[is_cut].max():.0f} % of the possible surplus was not realised"
     if is_cut.sum() > 1:
         loss = f"in {is_cut.sum():,} settings, up to {loss}"
-    elif len(totals) > 1 or len(judged) < len(runs):
+    elif numbers.max() > 0:
         loss = f"in one setting, {loss}"
     caution = Caution(
         f"{finding}, and {loss}; {fix}",
@@ -80,3 +94,13 @@ def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenari
         caption=f"the default of {default} shouts cut trading short; {fix}",
     )
     return [caution]
+
+
+def _number_settings(runs: "pd.DataFrame", factors: list[str]) -> NDArray[np.intp]:
+    """Return a number for each run, which is the same for runs with the same levels of all factors."""
+    numbers = np.zeros(len(runs), dtype=np.intp)
+    for name in factors:
+        levels = runs[name].astype(str) if runs[name].dtype == object else runs[name]
+        codes, distinct = levels.factorize(use_na_sentinel=False)
+        _, numbers = np.unique(numbers * len(distinct) + codes, return_inverse=True)
+    return numbers

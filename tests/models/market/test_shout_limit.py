@@ -8,6 +8,7 @@ from accord.models import Market
 
 # Of a greatest surplus of 200, the links permit 150, and the traders miss 15 %.
 RUN = {
+    "steps": 5,
     "surplus": 120,
     "realised_loss": 80,
     "network_surplus": 150,
@@ -23,6 +24,8 @@ RUN = {
     [
         ({}, 4, True),
         ({}, 3, False),
+        ({"steps": 1}, 4, False),
+        ({"steps": 1}, 5, True),
         ({"late_surplus": 23}, 4, False),
         ({"late_surplus": nan}, 4, False),
         ({"shouts": 200}, 4, False),
