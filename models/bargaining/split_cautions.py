@@ -141,7 +141,8 @@ def _list_equilibrium_cautions(scenario: "NegotiationScenario", domain: Pie | Tr
     has_default_deadline = deadline is not None and "deadline" not in scenario.model_fields_set
     patience = prod(one_each("discount", domain.discount, 2)) * (1 - scenario.break_off) ** 2
     if patience >= 1:  # Rubinstein's game has no unique solution
-        fix = "domain.discount=0.9 and domain.steps=10000 and deadline=None"
+        finer_grid = ", domain.steps=10000" if domain.steps < 10_000 else ""
+        fix = f"domain.discount=0.9{finer_grid} and deadline=None"
         cause = f"waiting costs nothing, so the last offer before the default deadline of {deadline} rounds"
         return [_describe_split(cause, "deadline", fix)] if has_default_deadline else []
 

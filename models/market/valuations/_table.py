@@ -103,7 +103,9 @@ def _periods(table: Spreadsheet) -> Iterator[int]:
             if table.labels is None
             else "the data frame has"
         )
-        raise InputError(f"{where} {found}; it must name the columns {','.join(_COLUMNS)}; add {lacking[0]}")
+        raise InputError(
+            f"{where} {found}; it must name the columns {','.join(_COLUMNS)}; add {','.join(lacking)}"
+        )
     if "period" not in table.columns:
         yield from (1 for _ in table.entries("trader"))
         return

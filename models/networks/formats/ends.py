@@ -20,7 +20,7 @@ from ...spreadsheets.decimals import is_amount, number_in
 from . import neighbours
 from .columns import Columns, texts
 from .edges import WEIGHTS
-from .header import is_measure, is_time, known_ends, names_friends, plain, trade_columns
+from .header import find_trade_columns, is_measure, is_time, known_ends, names_friends, plain
 from .nominations import CODES
 
 __all__ = ["TRADERS_AS_ENDS", "Ends", "ends_of", "find_traders"]
@@ -67,7 +67,7 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, 
 
 def find_traders(columns: Columns) -> tuple[int, int] | None:
     """Return the columns with the two sides of a trade; None if there are none, or if they only say yes or no."""
-    traders = trade_columns(columns.header or ())
+    traders = find_trade_columns(columns.header or ())
     if traders is None:
         return None
     entries = {entry.lower() for place in traders for entry in texts(columns.table[place].iloc[:_ROWS])}

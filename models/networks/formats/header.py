@@ -17,6 +17,7 @@ __all__ = [
     "TIMES",
     "asks_for_names",
     "could_be_link",
+    "find_trade_columns",
     "first_guess",
     "friend_columns",
     "is_measure",
@@ -27,7 +28,6 @@ __all__ = [
     "names_two_ends",
     "numbered_columns",
     "plain",
-    "trade_columns",
     "usual_names",
 ]
 
@@ -73,13 +73,13 @@ def known_ends(names: Sequence[str]) -> tuple[int, int] | None:
     return None if pair is None else (found.index(pair[0]), found.index(pair[1]))
 
 
-def trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
+def find_trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
     """Return the places of the columns with the two sides of a trade, from left to right.
 
     Unlike `source` and `target`, these words give no direction, because goods and money flow in opposite directions.
     They do not prove that a row is a header either, because nodes can have these names.
 
-    >>> trade_columns(["Seller", "volume", "Buyer ID"])
+    >>> find_trade_columns(["Seller", "volume", "Buyer ID"])
     (0, 2)
     """
     found = [plain(name) for name in names]

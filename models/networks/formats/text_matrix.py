@@ -22,7 +22,7 @@ from ...spreadsheets.sheet import Sheet
 from ...spreadsheets.totals import could_be_total, totals
 from .columns import FRAME, Asked, advice
 from .edges import as_numbers
-from .header import friend_columns, known_ends, names_two_ends, trade_columns, usual_names
+from .header import find_trade_columns, friend_columns, known_ends, names_two_ends, usual_names
 from .matrix_names import as_in_rows, is_in_order, numbers_places
 from .scores import AS_LIST
 
@@ -251,7 +251,7 @@ def _square(sheet: Sheet, first: list[str], *, is_sure: bool = False) -> Found |
                 sheet.line(row + 1, width), f"the entry of {above[column]:.80} is not a number; correct it"
             )
         return matrix if above == left else matrix[:, [above.index(name) for name in left]], left, ()
-    if not is_sure and trade_columns(first) and matrix.diagonal().any():
+    if not is_sure and find_trade_columns(first) and matrix.diagonal().any():
         return None  # a list of trades can be square by chance
     if np.isnan(matrix).any() or (not is_sure and matrix.diagonal().any() and _could_be_edges(matrix)):
         return None
