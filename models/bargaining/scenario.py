@@ -39,7 +39,8 @@ from .roles import Roles, unclear_roles
 from .sealed_bids import sealed_cautions
 from .seating import Seating
 from .session import Discounting
-from .split_cautions import list_side_cautions, list_split_cautions
+from .side_cautions import list_side_cautions
+from .split_cautions import list_split_cautions
 from .tactics import OwnTactics
 from .tactics import choice as own_tactics
 

@@ -1,4 +1,4 @@
-"""The cautions about defaults that decide how the parties split their gain: prices, grid, deadline and sides."""
+"""The cautions about defaults that decide how the parties split their gain: prices, grid and deadline."""
 
 from collections.abc import Collection
 from math import ceil, log10, prod
@@ -11,10 +11,6 @@ from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...agents.bargaining.tactics.tit_for_tat import TitForTat
 from ...core.cautions import Caution, CautionKind
 from ..networks.built import build
-from ..networks.sides import is_bipartite
-from ..networks.topologies import find_innermost_topology
-from ..networks.topologies.file import File
-from ..networks.topologies.given import Given
 from ..seeds import UNUSED
 from .bargain import Bargain
 from .checks import collect_tactics
@@ -23,15 +19,17 @@ from .domains.pie import Pie
 from .domains.trade import Trade
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.monotonic_concession import MonotonicConcession
-from .roles import unclear_roles
 from .seating import Seating
 
 if TYPE_CHECKING:
     from .scenario import NegotiationScenario
 
-__all__ = ["SPLIT_RESULTS", "list_side_cautions", "list_split_cautions"]
+__all__ = ["SPLIT_RESULTS", "list_split_cautions"]
 
 SPLIT_RESULTS = (
+    "price",
+    "buyer_gain",
+    "seller_gain",
     "issue_price",
     "issue_share",
     "share",
@@ -64,32 +62,6 @@ def list_split_cautions(scenario: "NegotiationScenario") -> list[Caution]:
     if isinstance(domain, Trade) and isinstance(procedure, AlternatingOffers | MonotonicConcession):
         return _list_range_cautions(domain, tactics)
     return []
-
-
-def list_side_cautions(scenario: "NegotiationScenario") -> list[Caution]:
-    """Return a caution if the user's network has two sides, but these do not decide who plays which role."""
-    names = scenario.domain.role_names
-    is_own = isinstance(find_innermost_topology(scenario.network), File | Given)
-    if not is_own or len(names) != 2 or "roles" in scenario.model_fields_set:
-        return []
-
-    seating = Seating(scenario)
-    network = seating.network
-    if network.n <= 2 or seating.roles is not None or not is_bipartite(network):
-        return []
-    if unclear_roles(network, scenario.domain):  # this has a caution of its own
-        return []
-
-    finding = f"the two sides of the network do not decide who plays {names[0]} and who plays {names[1]}"
-    caution = Caution(
-        f"{finding}; list the nodes in a table with the columns name and role, and use "
-        'parties="roles.csv" and roles="attribute(name=role)", or keep these results with roles=None',
-        CautionKind.DECISIVE_SETTING,
-        subject="roles",
-        results=SPLIT_RESULTS,
-        caption=f"{finding}; set roles",
-    )
-    return [caution]
 
 
 def _list_playing_tactics(scenario: "NegotiationScenario") -> list[Tactic]:
