@@ -26,6 +26,7 @@ from typing import Any
 
 from .arrow_events import ARROW_OPEN, announce_arrow_files
 from .code_owners import find_installed_package, is_user_code
+from .debugging import interrupt_on_quit
 from .errors import InputError, shorten_text
 from .parameters import has_own_code, is_of_accord
 
@@ -121,7 +122,8 @@ def forbid_side_effects() -> Iterator[None]:
     was_empty = {figure: not figure.axes for figure in _list_figures()}
     _guards.append(guard)
     try:
-        yield
+        with interrupt_on_quit():
+            yield
     except KeyboardInterrupt:
         raise
     except BaseException:

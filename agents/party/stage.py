@@ -17,6 +17,7 @@ import numpy as np
 from typing_extensions import TypeVar
 
 from ...core.copies import own_copies
+from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError
 from ...core.signatures import read_signature
 from ..messages.machine import Effect, Send, Value
@@ -271,7 +272,8 @@ class Stage(Generic[Model_co]):
         means = {}
         for name in self._reporters:
             try:
-                values = self._values(name)
+                with interrupt_on_quit():
+                    values = self._values(name)
             except Exception as error:  # a property of the user can raise anything
                 problem = f"the reporter {name} has no mean in runs where it raises {type(error).__name__}"
                 self.names.tell(str(error) if isinstance(error, InputError) else problem)

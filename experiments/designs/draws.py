@@ -13,6 +13,7 @@ from warnings import catch_warnings
 
 import numpy as np
 
+from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError, SettingWarning
 from ...core.parameters import get_public_name
 from ...core.user_line import warn_at_user_line
@@ -102,8 +103,10 @@ def _errors(plan: Plan, point: int) -> list[InputError]:
     is_giant = str(getattr(network, "connected", "")).startswith("giant")  # its size differs between draws
     errors: dict[str, InputError] = {}
     for replicate in range(min(max(plan.replicates, _DRAWS), affordable)):
+        seed = Seed(int(plan.design.derive_point_seeds(point, plan.seed)), replicate)
         try:
-            plan.model(scenario, rng=Seed(int(plan.design.derive_point_seeds(point, plan.seed)), replicate))
+            with interrupt_on_quit():
+                plan.model(scenario, rng=seed)
         except InputError as error:
             errors.setdefault(re.sub(r"\d+", "", str(error)) if is_giant else str(error), error)
         except Exception:  # the run will record this failure

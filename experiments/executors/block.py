@@ -15,6 +15,8 @@ from ...agents.language.records import Records, Usage, using
 from ...agents.language.server import HaltError
 from ...agents.language.speaker import InvalidAnswers, Refused, find_language_model_parts
 from ...core.catalogue import GUESTS
+from ...core.debugging import DebuggerQuit, interrupt_on_quit
+from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ...core.side_effects import forbid_side_effects
 from ...models.agreement import AgreementModel
@@ -29,9 +31,13 @@ from .packet import Outcome, Packet, RunStatus
 from .threads import in_threads
 from .workload import Workload
 
-__all__ = ["Block", "Job", "isolate_repeat", "join_blocks", "perform", "status_of"]
+__all__ = ["Block", "Job", "isolate_repeat", "join_blocks", "perform", "perform_in_worker", "status_of"]
 
 _LONGEST = 20_000  # in characters; longer tracebacks are shortened, because deep recursions produce megabytes
+_NO_DEBUGGER = (
+    "the run reached a breakpoint, but a worker process cannot read your commands; "
+    "use workers=1 without a time limit or a cluster, or replay this run"
+)
 
 
 @dataclass(frozen=True)
@@ -150,12 +156,27 @@ def perform(job: Job, block: Block) -> Packet | None:
 
     start = perf_counter()
     try:
-        with isolate_repeat() if job.is_repeat else nullcontext():
+        with interrupt_on_quit(), isolate_repeat() if job.is_repeat else nullcontext():
             return _compute_packet(job, block)
     except (Exception, SystemExit) as error:  # a model that calls sys.exit() must not end the sweep
-        if len(block.runs) > 1:
-            return None
-        return Packet.of([_build_failed_outcome(block.runs[0], error, start, block.record_count(job.model))])
+        return _report_failure(job, block, error, start)
+
+
+def perform_in_worker(job: Job, block: Block) -> Packet | None:
+    """Run a block like `perform`. A run fails at a breakpoint, because the debugger has no input and quits at once."""
+    start = perf_counter()
+    try:
+        return perform(job, block)
+    except DebuggerQuit as stop:
+        error = InputError(_NO_DEBUGGER)
+        error.__cause__ = stop.__cause__  # its traceback shows the breakpoint
+        return _report_failure(job, block, error, start)
+
+
+def _report_failure(job: Job, block: Block, error: BaseException, start: float) -> Packet | None:
+    if len(block.runs) > 1:
+        return None
+    return Packet.of([_build_failed_outcome(block.runs[0], error, start, block.record_count(job.model))])
 
 
 @contextmanager
@@ -219,7 +240,8 @@ def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | Non
         Usage() as usage,
     ):
         try:
-            record = job.model(scenario, rng=seed, record=job.record).run().recorded()
+            with interrupt_on_quit():
+                record = job.model(scenario, rng=seed, record=job.record).run().recorded()
         except InvalidAnswers as error:
             return Outcome(
                 run,

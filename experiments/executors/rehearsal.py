@@ -16,6 +16,7 @@ from ...agents.language.answer_files import PROMPT_SET
 from ...agents.language.asking import Request, Worded, answered_by, ask
 from ...agents.language.meter import BudgetError, is_same_model, label
 from ...agents.language.records import Answer, InMemory, Records, key_of, using
+from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError, quote_value
 from ...core.side_effects import SideEffectError
 from ..designs.plan import Plan
@@ -179,7 +180,7 @@ def _missing(plan: Plan, run: int, records: Sequence[Records], stops: set[str]) 
     """
     stand_ins = _Rehearsal(records)
     # a run that fails here fails again in the sweep, which records the error
-    with using(stand_ins), answered_by(_stand_in), suppress(Exception, SystemExit):
+    with using(stand_ins), answered_by(_stand_in), suppress(Exception, SystemExit), interrupt_on_quit():
         try:
             with plan.guard_repeat(run):
                 plan.start(run).run()

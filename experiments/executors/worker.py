@@ -45,7 +45,7 @@ def main() -> None:
             job = pickle.load(source)
         from ...models.seeds import defer_restoring_generators
         from ..user_code.value_changes import Watch
-        from .block import Block, perform
+        from .block import Block, perform_in_worker
     except BaseException as error:
         _send(sink, f"{type(error).__name__}: {error}")
         raise SystemExit(1) from None
@@ -60,7 +60,8 @@ def main() -> None:
             parcel = parcels.get()
             values = values if parcel.values is None else parcel.values
             # each block gets its own copy of the values, because a user's tactic or rule can have a state
-            _send(sink, watch.perform(perform, job, Block(pickle.loads(values), parcel.runs, parcel.seeds)))
+            block = Block(pickle.loads(values), parcel.runs, parcel.seeds)
+            _send(sink, watch.perform(perform_in_worker, job, block))
 
 
 def _pipes() -> tuple[BinaryIO, BinaryIO]:

@@ -42,12 +42,23 @@ if TYPE_CHECKING:
     from ...models.price_ledger.scenario import PriceLedgerScenario
     from ...models.settlement.scenario import SettlementScenario
 
-__all__ = ["ANY", "CORRECTIONS", "FILES", "MESA", "NESTED", "OWN_CODE", "SOCIETY", "has_lost_control_seats"]
+__all__ = [
+    "ANY",
+    "CORRECTIONS",
+    "DEFAULT_SCENARIO",
+    "FILES",
+    "MESA",
+    "NESTED",
+    "OWN_CODE",
+    "SOCIETY",
+    "has_lost_control_seats",
+]
 
 MESA = "any Mesa model"
 ANY = "any model of accord"
 FILES = "any model of accord that reads a file"
 NESTED = "any model that was observed twice"
+DEFAULT_SCENARIO = "any Mesa model whose runs depend on the default scenario in its signature"
 SOCIETY = "any Society"
 OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
@@ -482,6 +493,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         FILES,
         "columns such as buyer and seller have the ends of links",
         lambda scenario: affected_runs.has_file_note(scenario, TRADERS_AS_ENDS),
+    ),
+    "default-scenario": Correction(
+        DEFAULT_SCENARIO,
+        "runs start from the default scenario in the constructor's signature, and not from the defaults of its class",
+        lambda scenario: True,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

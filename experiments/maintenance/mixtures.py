@@ -17,6 +17,7 @@ import pyarrow.compute as pc
 from ...core.errors import InputError
 from ...core.parameters import Parameters, get_public_name
 from ...models.mesa_model import MesaModel
+from ...models.mesa_model.constructor import inspect_constructor
 from ...models.mesa_model.society_run import SocietyRun
 from ..designs.plan import Plan
 from ..folders.file_names import shard_numbers
@@ -27,6 +28,7 @@ from ..folders.shards import read_run_numbers_and_statuses, read_shards
 from .corrections import (
     ANY,
     CORRECTIONS,
+    DEFAULT_SCENARIO,
     FILES,
     MESA,
     NESTED,
@@ -129,6 +131,9 @@ def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction[Any]]:
     kind = getattr(plan.model, "mesa_class", plan.model)
     if sum("stop_from_outside" in vars(base) for base in kind.__mro__) > 1:
         models.append(NESTED)
+    given = {*plan.constants, *plan.design.levels}
+    if MESA in models and inspect_constructor(kind).depends_on_default_scenario(given):
+        models.append(DEFAULT_SCENARIO)
     return [
         correction
         for name, correction in CORRECTIONS.items()

@@ -4,6 +4,7 @@ from contextlib import suppress
 from logging import getLogger
 from pathlib import Path
 
+from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
@@ -31,7 +32,8 @@ def warn_of_old_seeds(folder: Path, layout: Layout, plan: Plan) -> None:
     models: list[AgreementModel] = []
     try:
         runs = chosen_runs(folder, plan, find_own_places(folder, layout, plan))
-        with guard_runs(plan, set()), suppress(Exception, SystemExit):  # the sweep reports failed runs itself
+        # the sweep reports failed runs itself
+        with guard_runs(plan, set()), suppress(Exception, SystemExit), interrupt_on_quit():
             models = [plan.start(run) for run in runs]
     except InputError as error:
         _LOG.warning(

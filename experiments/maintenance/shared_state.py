@@ -13,6 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.copies import is_immutable
+from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.catalogue.price_ledger import PriceLedger
@@ -57,7 +58,8 @@ def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str
         runs = chosen_runs(folder, plan, find_own_places(folder, layout, plan), few=_POINTS)
         with guard_runs(plan, set()):
             for run in runs:
-                with suppress(Exception, SystemExit):  # the sweep reports failed runs itself
+                # the sweep reports failed runs itself
+                with suppress(Exception, SystemExit), interrupt_on_quit():
                     model = plan.start(run).run()
                     if STREAMS in names:
                         found |= _streams(model)

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from logging import getLogger
 from typing import Any
 
+from ...core.debugging import interrupt_on_quit
 from ...core.generator_states import STATE_COLUMNS
 from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
@@ -82,7 +83,8 @@ def replay_and_compare_run(
         return not differing
 
     try:
-        model = run()
+        with interrupt_on_quit():
+            model = run()
     except (Exception, SystemExit) as error:
         is_repeated = compare(_describe_failure(error))
         error.add_note(f"{name} failed as recorded" if is_repeated else f"{name} failed")

@@ -3,8 +3,9 @@
 Mesa 3.4 gave each model a time, and Mesa 3.5 runs models by events. Mesa 4 removes `Model.steps` and the simulators.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from importlib import import_module
+from itertools import count
 from typing import Any
 
 import mesa
@@ -21,6 +22,8 @@ __all__ = [
     "devs",
     "remove_agent_id_counter",
 ]
+
+_NEXT_ID = "_next_agent_id_of_accord"
 
 
 def _experimental(name: str) -> Any:
@@ -54,8 +57,25 @@ def count_steps_begun(model: "mesa.Model | mesa._ModelOfAgent") -> int:
 
 
 def remove_agent_id_counter(model: mesa.Model) -> None:
-    """Remove a model's counter of agents from the dict in which Mesa 3.3 would keep the model alive."""
-    getattr(mesa.Agent, "_ids", {}).pop(model, None)
+    """Remove a model's counter of agents from the dict in which Mesa 3.3 would keep the model alive.
+
+    The model keeps the next id, so the count continues if the user steps it further.
+    """
+    counters = getattr(mesa.Agent, "_ids", {})
+    if model not in counters:
+        return
+
+    vars(model)[_NEXT_ID] = next(counters.pop(model))
+    if not isinstance(counters, _IdCounters):
+        setattr(mesa.Agent, "_ids", _IdCounters(counters))  # noqa: B010  # later versions lack this attribute
+
+
+class _IdCounters(dict[object, Iterator[int]]):
+    """The counters of agents by model. A counter that was removed continues where it has stopped."""
+
+    def __missing__(self, model: object) -> Iterator[int]:
+        self[model] = count(getattr(model, "__dict__", {}).get(_NEXT_ID, 1))
+        return self[model]
 
 
 def agent_records(collector: Any) -> tuple[dict[Any, Any], dict[Any, Any]]:

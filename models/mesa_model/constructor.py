@@ -7,7 +7,8 @@ source code shows which parameters these are. If it does not, the constructor ac
 import ast
 import inspect
 import sys
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from copy import deepcopy
 from dataclasses import dataclass
 from functools import cache, cached_property
 from textwrap import dedent
@@ -19,6 +20,7 @@ import mesa
 from ...core.copies import is_immutable
 from ...core.signatures import read_annotations, read_signature
 from ..mesa_bridge.versions import MesaScenario
+from .default_scenario import find_changed_values, list_fallback_fields
 from .seeding import Seeding
 from .simulator import new_simulator
 
@@ -81,7 +83,7 @@ class Constructor:
             simulator = arguments["simulator"] = new_simulator(self.own["simulator"], self.kind)
 
         if self.scenario is not None:
-            arguments["scenario"] = self.scenario(rng=seed, **inner)
+            arguments["scenario"] = self._create_scenario(inner, seed)
         elif seed_names := [name for name in _SEEDS if name in self.own]:
             arguments[seed_names[0]] = seed
         seeding = Seeding(self.kind, seed)
@@ -89,16 +91,64 @@ class Constructor:
             model = self.kind(**arguments)
         return model, simulator, seeding
 
+    def depends_on_default_scenario(self, given: Collection[str]) -> bool:
+        """Return whether the default scenario in the signature changes a run with the `given` parameters."""
+        if self._default is None:
+            return False
+        unset = self._changed_defaults.keys() - filter(self._is_inner, given)
+        return bool(unset) or type(self._default) is not self.scenario
+
+    def list_ignored_fallbacks(self, given: Collection[str]) -> list[str]:
+        """Return the fields that code such as ``scenario or Harvest(n=500)`` sets in vain, unless they are `given`."""
+        return sorted(self._fallback_fields.difference(filter(self._is_inner, given)))
+
+    def _create_scenario(self, given: Mapping[str, Any], seed: int) -> Any:
+        """Return the Mesa scenario of a run. Values that are not given are those of the default in the signature."""
+        if self._default is None:
+            return self.scenario(rng=seed, **given)
+
+        kept = {name: _copy(value) for name, value in self._changed_defaults.items() if name not in given}
+        scenario = type(self._default)(rng=seed, **kept, **given)
+        for name, value in vars(self._default).items():
+            if name not in vars(scenario):
+                vars(scenario)[name] = _copy(value)
+        return scenario
+
+    @cached_property
+    def _default(self) -> Any:
+        """The Mesa scenario that is the default in the signature, or None."""
+        if self.scenario is None:
+            return None
+        default = self.own["scenario"].default
+        return default if isinstance(default, MesaScenario) else None
+
+    @cached_property
+    def _changed_defaults(self) -> dict[str, Any]:
+        return {} if self._default is None else find_changed_values(self._default)
+
+    @cached_property
+    def _fallback_fields(self) -> set[str]:
+        if self.scenario is None or self._default is not None:
+            return set()
+        fields: set[str] = set()
+        for owner in self.kind.__mro__:
+            start = vars(owner).get("__init__")
+            if inspect.isfunction(start):
+                namespace = inspect.unwrap(start).__globals__
+                fields.update(list_fallback_fields(self.scenario, nodes(start), namespace))
+        return fields
+
     @cached_property
     def _inner(self) -> dict[str, inspect.Parameter]:
         """The parameters of the Mesa scenario."""
         if self.scenario is None:
             return {}
+        defaults = self.scenario if self._default is None else self._default
         parameters = {}
         for owner in reversed(self.scenario.__mro__):
             namespace = {**vars(owner), **getattr(sys.modules.get(owner.__module__), "__dict__", {})}
             for name, annotation in read_annotations(owner).items():
-                default = getattr(self.scenario, name, inspect.Parameter.empty)
+                default = getattr(defaults, name, inspect.Parameter.empty)
                 parameters[name] = _parameter(name, default, _resolve_hint(annotation, namespace))
         return {name: parameter for name, parameter in parameters.items() if not name.startswith("_")}
 
@@ -153,6 +203,10 @@ def passes_to_parent(kind: type[mesa.Model], name: str) -> bool:
             of_parents = (call for call in calls if _last(call.func) == "__init__")
             return any(keyword.arg == name for call in of_parents for keyword in call.keywords)
     return False
+
+
+def _copy(value: Any) -> Any:
+    return value if is_immutable(value) else deepcopy(value)
 
 
 def _parameter(name: str, default: Any, annotation: Any = inspect.Parameter.empty) -> inspect.Parameter:

@@ -68,7 +68,8 @@ class Seeding:
             self._release_random()
         if self._model is not None:
             self._note_replacements(self._model)
-            self.unseeded = [name for name in ("random", "rng") if getattr(self._model, name) in unseeded]
+            generators = {"random": self._model.random, "rng": self._find_source_of_rng(self._model)}
+            self.unseeded = [name for name, generator in generators.items() if generator in unseeded]
 
     def claim_model(self, model: mesa.Model) -> bool:
         """Offer the seed to a model if it is the watched one, and return whether it is."""
@@ -99,9 +100,18 @@ class Seeding:
         if self._random is not None:
             vars(self._random).pop("seed", None)
 
+    def _find_source_of_rng(self, model: mesa.Model) -> Any:
+        """Return the generator whose seed determines the numbers of `model.rng`.
+
+        In Mesa 3.5, `reset_rng()` creates a generator without a seed, and gives it the first state of the original.
+        """
+        stream = _identify_stream(model.rng)
+        return self._rng if stream is not None and stream == _identify_stream(self._rng) else model.rng
+
     def _note_replacements(self, model: mesa.Model) -> None:
         """Note the seed of a generator that the constructor has put in the place of Mesa's."""
-        random, rng = model.random, model.rng
+        random = model.random
+        rng = self._find_source_of_rng(model)
         if random is not self._random and type(random) is Random:
             known = (seed for seed in {self.offered, self.received} if _began_with(random, seed))
             self.received = next(known, _compute_checksum(random.getstate()[1]))
@@ -138,6 +148,12 @@ def _wrap_mesa() -> None:
             watcher.watch_generators(self)
 
     setattr(mesa.Model, "__init__", initialise_with_seed)  # noqa: B010  # mypy forbids assignments to methods
+
+
+def _identify_stream(generator: Any) -> int | None:
+    """Return the increment of NumPy's default generator, which depends only on its seed; None for other kinds."""
+    bits = getattr(generator, "bit_generator", None)
+    return bits.state["state"]["inc"] if isinstance(bits, np.random.PCG64) else None
 
 
 def _identify_seed(seed: Any) -> int:

@@ -2,7 +2,8 @@
 
 accord calls the constructor of the user's class, which passes its arguments on to `Society`. The scenario and the run
 are not among these arguments, so `Society` gets them from a context variable. A probe is a call without a run. It ends
-as soon as it reaches `Society`, and shows which settings have arrived there.
+as soon as it reaches `Society`, and shows which settings have arrived there. It is needed only if the source code does
+not show whether a class passes on `channel` or `traitor_share`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -27,7 +28,6 @@ __all__ = [
     "bind_next_society_to_run",
     "check_settings_and_take_run",
     "collect_constructor_parameters",
-    "probe_settings_passed_to_society",
     "takes_channel",
     "takes_traitor_share",
 ]
@@ -71,7 +71,7 @@ def check_settings_and_take_run(settings: Mapping[str, object]) -> DealingModel 
     return run
 
 
-def probe_settings_passed_to_society(
+def _probe_settings_passed_to_society(
     kind: type, arguments: Mapping[str, object]
 ) -> Mapping[str, object] | None:
     """Return the settings that reach `Society`; None if the constructor fails or attempts a side effect before."""
@@ -110,7 +110,7 @@ def takes_channel(kind: type) -> bool:
             return True
 
     with seed_global_numbers((kind,)):
-        arrived = probe_settings_passed_to_society(kind, {"channel": PERFECT})
+        arrived = _probe_settings_passed_to_society(kind, {"channel": PERFECT})
     return arrived is not None and arrived.get("channel") is PERFECT
 
 
@@ -126,5 +126,5 @@ def takes_traitor_share(kind: type) -> bool:
     # The source code can be unknown, as on standard input. The probe needs some value for each required parameter.
     required = {name: 1 for name, parameter in parameters.items() if parameter.default is Parameter.empty}
     with seed_global_numbers((kind,)):
-        arrived = probe_settings_passed_to_society(kind, {**required, SHARE: 0.25})
+        arrived = _probe_settings_passed_to_society(kind, {**required, SHARE: 0.25})
     return arrived is not None and SHARE in arrived

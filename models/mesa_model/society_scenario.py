@@ -27,7 +27,6 @@ from ..scenario import Scenario
 from ..shares import SHARE, has_traitor_share
 from .says import check_conduct_values_fit_says, find_says_declaration
 from .society_channel import PERFECT, check_channel
-from .society_constructor import probe_settings_passed_to_society
 
 __all__ = ["SETTINGS", "ChannelScenario", "SocietyScenario", "read_node_roles"]
 
@@ -83,11 +82,6 @@ class SocietyScenario(DealingScenario):
                 raise InputError(
                     f"conduct={self.conduct} works only in accord's models; use one such as bluff"
                 )
-
-        if self._society is not None:
-            arrived = probe_settings_passed_to_society(self._society, self._collect_constructor_arguments())
-            if arrived is not None:  # otherwise, a run will report the error, or repeat this check
-                self._require_unchanged_settings(arrived)
         return self
 
     def _find_channel(self) -> Channel | None:

@@ -11,7 +11,7 @@ __all__ = ["try_plain_lies"]
 
 
 def try_plain_lies(model: LedgerModel) -> bool:
-    """Return whether a copy of the run with early, plain lies ends without an error, a side effect or any data."""
+    """Return whether a copy of the run with early, plain lies ends without an error or any data."""
     if model._usage is not None:  # the answers of a language model can cost money
         return False
     classes = {type(agent) for agent in model.agents}

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ....agents.messages.mail import Mail
+from ....core.side_effects import SideEffectError
 from ..cautions import can_send_lies
 from ..task import Task
 from .interface import list_server_topics
@@ -43,6 +44,7 @@ class Forger:
         self._overheard_data: dict[str, Any] = {}
         self._postponed_topics: set[str] = set()
         self._forgeries: dict[int, tuple[_Claims, list[tuple[int, Mail]]]] = {}  # the latest of each liar
+        self._side_effect = ""  # the action that has stopped the trial run
         self.may_speak_first: bool | None = None
         self.has_seen_data = False
 
@@ -57,7 +59,7 @@ class Forger:
             else:
                 self._forgeries.clear()
         if mail.topic in self._postponed_topics:
-            self._warnings.warn_of_waiting_liars()
+            self._warnings.warn_of_waiting_liars(self._side_effect)
 
     def forge_messages(self, liar: int, claims: _Claims) -> list[tuple[int, Mail]]:
         """Return a liar's false price for each listener, once for each topic whose form it knows."""
@@ -87,7 +89,11 @@ class Forger:
 
     def _decide_whether_to_speak_first(self) -> bool:
         if self.may_speak_first is None:
-            self.may_speak_first = self._try_plain_lies is not None and self._try_plain_lies()
+            try:
+                self.may_speak_first = self._try_plain_lies is not None and self._try_plain_lies()
+            except SideEffectError as error:
+                self.may_speak_first = False
+                self._side_effect = error.find_action(str(error))
             if not self.may_speak_first:
-                self._warnings.warn_of_waiting_liars()
+                self._warnings.warn_of_waiting_liars(self._side_effect)
         return self.may_speak_first

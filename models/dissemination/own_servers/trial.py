@@ -3,20 +3,20 @@
 import random
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, redirect_stdout
-from io import StringIO
 from random import Random, SystemRandom
 from warnings import catch_warnings
 
 import numpy as np
 
+from ....core.debugging import DebuggerOutput
 from ....core.named_objects import list_reachable_objects
-from ....core.side_effects import forbid_side_effects
+from ....core.side_effects import SideEffectError, forbid_side_effects
 
 __all__ = ["run_guarded_trial"]
 
 
 def run_guarded_trial(play_trial: Callable[[], bool], model_class: type, shared: list[object]) -> bool:
-    """Return the answer of a trial; False if it fails or is about to have a side effect.
+    """Return the answer of a trial; False if it fails. Raise SideEffectError if the guard stops it.
 
     `shared` lists the settings and classes that the trial has in common with the real run.
     """
@@ -24,10 +24,12 @@ def run_guarded_trial(play_trial: Callable[[], bool], model_class: type, shared:
         with (
             _preserve_generators(list_reachable_objects(shared, model_class)),
             catch_warnings(action="ignore"),
-            redirect_stdout(StringIO()),
+            redirect_stdout(DebuggerOutput()),
             forbid_side_effects(),
         ):
             return play_trial()
+    except SideEffectError:
+        raise
     except Exception:  # if the lies were not the cause, the real run will report the error
         return False
 

@@ -49,6 +49,9 @@ class Draw(mesa.Model):
             self.random = random.Random(seed)
         elif way == "new-rng":
             self.reset_rng(seed)
+        elif way == "reset":
+            self.rng.random()
+            self.reset_rng()
         self.x = self.random.random()
         self.y = self.rng.random()
         self.datacollector = mesa.DataCollector({"x": "x", "y": "y"})
@@ -80,6 +83,19 @@ def test_both_generators_get_the_seed_of_accord(way):
     assert runs["model_seed"].tolist() == seeds
     assert runs["x"].tolist() == [random.Random(seed).random() for seed in seeds]
     assert runs["y"].tolist() == [np.random.default_rng(seed).random() for seed in seeds]
+
+
+def test_reset_rng_is_reported_only_if_mesa_forgets_the_seed():
+    model = mesa.Model(rng=3)
+    first = model.rng.random()
+    model.reset_rng()
+
+    if model.rng.random() == first:
+        columns = ["x", "y", "model_seed"]
+        assert sweep_draws(way="reset")[columns].equals(sweep_draws()[columns])
+    else:  # Mesa 3.3 takes a new seed from the operating system
+        with pytest.warns(SettingWarning, match="replaces self.rng with a generator that has no seed"):
+            sweep_draws(way="reset")
 
 
 @pytest.mark.parametrize("way", ["generator", "next", "drawn", "used", "spawned", "huge", "text"])

@@ -136,7 +136,7 @@ def test_the_trial_writes_no_file(tmp_path):
                 print(self.node, self.model.steps, file=log)
             super().step()
 
-    with pytest.warns(SettingWarning, match="the liars waited"):
+    with pytest.warns(SettingWarning, match="the liars waited .* about to write the file log;"):
         assert run(mechanism=Logging)["false_share"] == 0.4
     steps = (tmp_path / "log").read_text().splitlines()
     assert len(steps) == len(set(steps)) > 0
