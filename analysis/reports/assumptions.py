@@ -29,7 +29,7 @@ __all__ = ["describe_assumptions"]
 
 _CHOICES = {
     "price-ledger": ("mechanism", "network", "witnesses", "placement", "head_start", "lies_use_channel"),
-    "negotiation": ("procedure", "tactic", "domain", "deadline", "break_off"),
+    "negotiation": ("procedure", "tactic", "rivals", "domain", "deadline", "break_off"),
     "market": ("institution", "trader", "periods", "shouts", "escrow"),
     "averaging": ("rule", "network"),
     "generals": ("protocol", "network", "initial", "f", "channel"),

@@ -85,6 +85,9 @@ def _can_affect_market(name: str, scenario: MarketScenario) -> bool:
 
 def _can_affect_negotiation(name: str, scenario: NegotiationScenario) -> bool:
     procedure, tactic = scenario.procedure, scenario.tactic
+    if name == "rivals":  # users easily overlook that `tactic` applies to only one side
+        differs = scenario.rivals != tactic and not isinstance(tactic, PerParty)
+        return differs and _can_affect_negotiation("tactic", scenario)
     if isinstance(procedure, DeferredAcceptance):
         return name not in procedure.unused
     if type(procedure) is SingleText and name == "tactic":  # the parties only vote
