@@ -1,7 +1,7 @@
 """Plans: the complete description of a sweep. A plan is validated before any run starts."""
 
-from collections.abc import Iterable, Mapping
-from contextlib import AbstractContextManager
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from typing import Any, Self
@@ -247,7 +247,21 @@ class Plan:
         """Return the checksums of the code that computes the runs, and of the values that the user's code reads."""
         return {"accord": fingerprint_accord_code(), **self.read_values().code}
 
+    @contextmanager
+    def search_code_once(self) -> Iterator[ReadValues]:
+        """Let all calls of `read_values` in a block share one search, because large values take long to hash."""
+        values = self.search_code()
+        self.history.searches[id(self.design)] = values
+        try:
+            yield values
+        finally:
+            self.history.searches.pop(id(self.design), None)
+
     def read_values(self) -> ReadValues:
+        """Return the values that the user's code reads: those that `search_code_once` keeps, or the present ones."""
+        return self.history.searches.get(id(self.design)) or self.search_code()
+
+    def search_code(self) -> ReadValues:
         """Return the values that the user's code reads, as they are now."""
         factors = self.design.levels
         objects = {}

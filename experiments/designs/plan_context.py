@@ -2,10 +2,13 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from .design import Design
 from .reach import Reach
+
+if TYPE_CHECKING:
+    from ..user_code.read_values import ReadValues
 
 __all__ = ["FolderHistory", "Origin"]
 
@@ -28,6 +31,8 @@ class FolderHistory(Generic[PlanT]):
 
     opened: set[str] = field(default_factory=set)
     """The folders to which the plan has written, for example in an earlier round."""
+    searches: "dict[int, ReadValues]" = field(default_factory=dict)
+    """The search of the user's code that `Plan.search_code_once` keeps, by the id of the design."""
     build_former: Callable[[Iterable[str]], PlanT] | None = None
     """Takes `record`, and builds the same plan with `network.n` inside the levels."""
     unseated: Design | None = None

@@ -3,7 +3,7 @@
 import traceback
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager, nullcontext, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import islice
 from time import perf_counter
@@ -20,6 +20,7 @@ from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ...core.side_effects import forbid_side_effects
 from ...models.agreement import AgreementModel
+from ...models.mesa_bridge.batches import collect_features
 from ...models.mesa_model import adapted, add_open_parameters
 from ...models.records import Record
 from ...models.scenario import Scenario
@@ -53,6 +54,8 @@ class Job:
     meter: Meter | None = None
     is_repeat: bool = False
     workload: Workload | None = None
+    features: list[frozenset[str]] = field(default_factory=list, init=False, compare=False)
+    """The features of the first successful run in this process, if the model does not declare them."""
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Send a Mesa model as the class that the user wrote, because a worker can import this class.
@@ -194,7 +197,12 @@ def _compute_packet(job: Job, block: Block) -> Packet:
             counts = {name: [count] * len(block.runs) for name, count in _report_count(values).items()}
             columns = replace(columns, runs={**counts, **columns.runs})
             return Packet.of_columns(block.runs, (perf_counter() - start) / len(block.runs), columns)
-    return Packet.of(_outcomes(job, block))
+    if job.model.has is not None:
+        return Packet.of(_outcomes(job, block))
+
+    with collect_features(job.features):
+        packet = Packet.of(_outcomes(job, block))
+    return replace(packet, features=job.features[0]) if job.features else packet
 
 
 def _outcomes(job: Job, block: Block) -> list[Outcome]:

@@ -76,13 +76,16 @@ class Packet:
     """Finished runs as bytes.
 
     `runs` and `statuses` have the number and the status of each run. `payload` is the complete content, for `unpack`.
-    `carried` has the user's values that these runs have changed; see `Watch`.
+    `carried` has the user's values that these runs have changed, and `lasting` those that accord cannot restore; see
+    `Watch`. `features` has the features that the first run has shown, if they were looked for.
     """
 
     runs: tuple[int, ...]
     statuses: tuple[str, ...]
     payload: bytes
     carried: tuple[str, ...] = ()
+    lasting: tuple[str, ...] = ()
+    features: frozenset[str] | None = None
 
     @classmethod
     def of(cls, outcomes: Sequence[Outcome]) -> "Packet":

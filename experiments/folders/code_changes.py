@@ -5,7 +5,8 @@ the folder continues only if all its runs can be repeated in time, and give the 
 equal, a differing repeat has another cause than an edit, and only leads to a warning.
 
 Logs, caches and other values that the runs change have no stable checksum. Only repeated runs show whether they matter,
-so all runs are then repeated if time permits.
+so all runs are then repeated if time permits. If accord cannot restore such a value, repeats would falsify the
+user's records. They are then made only after an edit or with `overwrite`, and a note says so.
 """
 
 from collections.abc import Collection, Mapping
@@ -83,10 +84,11 @@ def check_user_code_unchanged(
     If the sweep has a `time_limit`, a worker computes the repeats, so that a crash does not end this process. The limit
     is infinite for a sweep with workers but no limit. A worker starts slowly, so it is then used only after a change.
     """
-    comparison = _compare_checksums_and_repeat_runs(folder, plan, retry, time_limit)
+    comparison = _compare_checksums_and_repeat_runs(folder, plan, retry, time_limit, overwrite=overwrite)
     if comparison is None:
         return Repeat()
 
+    _log_lasting_repeats(comparison.repeat)
     _refuse_unconfirmed_code_changes(comparison)
     if overwrite and comparison.repeat.difference and not _list_reasons_repeat_may_differ(comparison):
         reason = f"{comparison.names} no longer gives the results in {folder}: {comparison.repeat.difference}"
@@ -100,7 +102,7 @@ def check_user_code_unchanged(
 
 
 def _compare_checksums_and_repeat_runs(
-    folder: Path, plan: Plan, retry: Collection[str], time_limit: float | None
+    folder: Path, plan: Plan, retry: Collection[str], time_limit: float | None, *, overwrite: bool
 ) -> _Comparison | None:
     """Compare the checksums, and repeat runs. Return None if the folder needs no check."""
     own = [key.removeprefix(LOADED) for key in plan.hash_code() if key.startswith(LOADED)]
@@ -137,7 +139,7 @@ def _compare_checksums_and_repeat_runs(
     elif is_changed or list_names_without_full_checksum(recorded) or not is_comparable:
         amount = "all or few"
     limit = time_limit if is_changed else _drop_infinite_limit(time_limit)
-    repeat = repeat_stored_runs(folder, plan, places, retry, limit, amount)
+    repeat = repeat_stored_runs(folder, plan, places, retry, limit, amount, insists=is_changed or overwrite)
 
     values = [name for name in list_changed_names(origins, VALUE) if name not in repeat.changed]
     if repeat.difference and is_comparable:
@@ -204,19 +206,37 @@ def _list_warnings_about_resuming(comparison: _Comparison) -> list[str]:
     return cautions
 
 
-def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:
-    """Say which runs and values the check has left out."""
-    if comparison.repeat.left_out:
+def _log_lasting_repeats(repeat: Repeat) -> None:
+    """Say if repeats may have left traces in the user's values."""
+    if repeat.has_run and repeat.lasting:
         _LOG.warning(
-            "accord compared only the checksums of %s, and repeated no runs of %s because %s",
-            *(comparison.names, comparison.folder, comparison.repeat.left_out),
+            "accord has repeated stored runs to check their results, and cannot undo what they did to %s",
+            shorten_text(", ".join(sorted(repeat.lasting))),
         )
 
+
+def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:
+    """Say which runs and values the check has left out."""
     changing = {
         *list_names_without_full_checksum(comparison.manifest["identity"]),
         *comparison.repeat.changed,
     }
     unchecked = sorted(name for name in changing if not name.startswith("the file "))
+    if comparison.repeat.is_withheld:
+        _LOG.warning(
+            "accord repeated no runs of %s because %s; it has not checked whether you have changed %s or a file with "
+            "a computed path, or whether runs depend on earlier ones; after such a change, use another folder",
+            comparison.folder,
+            comparison.repeat.left_out,
+            shorten_text(", ".join(sorted({*unchecked, *comparison.repeat.lasting}))),
+        )
+        return
+
+    if comparison.repeat.left_out:
+        _LOG.warning(
+            "accord compared only the checksums of %s, and repeated no runs of %s because %s",
+            *(comparison.names, comparison.folder, comparison.repeat.left_out),
+        )
     if unchecked and not comparison.repeat.confirms_all:
         _LOG.warning(
             "accord cannot see whether you have changed %s, because there is no stable checksum and repeats have "
@@ -225,12 +245,25 @@ def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:
         )
 
 
-def warn_of_carried_state(folder: Path, plan: Plan, names: Collection[str], time_limit: float | None) -> bool:
-    """Warn if the runs in a folder may depend on the values that they have changed. Return whether they do."""
+def warn_of_carried_state(
+    folder: Path, plan: Plan, names: Collection[str], time_limit: float | None, *, is_noted: bool = False
+) -> Repeat:
+    """Warn if the runs in a folder may depend on the values that they have changed. Return the outcome of the repeats.
+
+    With `is_noted`, the user already knows that accord withholds the repeats.
+    """
     repeat = repeat_stored_runs(
         folder, plan, np.arange(len(plan.design)), (), _drop_infinite_limit(time_limit), "few"
     )
-    if repeat.difference or repeat.left_out:
+    _log_lasting_repeats(repeat)
+    if repeat.is_withheld:
+        if not is_noted:
+            _LOG.warning(
+                "accord repeated no runs because %s; it has not checked whether later runs read what earlier ones "
+                "leave in %s, in which case results depend on the number of workers",
+                *(repeat.left_out, shorten_text(", ".join(sorted({*names, *repeat.lasting})))),
+            )
+    elif names and (repeat.difference or repeat.left_out):
         changing = ", ".join(sorted(names))
         effect = ", and repeated runs give different results" if repeat.difference else ""
         issue_caution(
@@ -238,7 +271,7 @@ def warn_of_carried_state(folder: Path, plan: Plan, names: Collection[str], time
             "workers; create this state in __init__, or use functools.cache for a cache",
             CautionKind.SHARED_STATE,
         )
-    return bool(repeat.difference)
+    return repeat
 
 
 def _drop_infinite_limit(time_limit: float | None) -> float | None:

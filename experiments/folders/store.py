@@ -8,7 +8,7 @@ readers ignore the journal with the same number. No run is therefore counted twi
 
 import errno
 from collections.abc import Collection, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict, replace
 from itertools import count
 from logging import getLogger
@@ -19,7 +19,7 @@ import numpy as np
 
 from ...agents.language.records import Answer, Records, recorded_in
 from ...core.cautions import Caution, collect_cautions
-from ...core.errors import InputError, SettingWarning
+from ...core.errors import InputError, SettingWarning, shorten_text
 from ...core.side_effects import SideEffectError
 from ...core.user_line import warn_at_user_line
 from ...models.declarations import features
@@ -42,6 +42,8 @@ from ..user_code.provenance import (
     git,
     read_package_versions,
 )
+from ..user_code.read_values import ReadValues
+from ..user_code.repeats import find_unrestorable_values
 from ..user_code.stored_files import contents
 from .claiming import claim_folder
 from .code_changes import check_user_code_unchanged, warn_of_carried_state
@@ -98,26 +100,35 @@ class Store:
         self.folder = folder
         self._layout = plan.layout
         self._changed: set[str] = set()  # the names of the user's values that runs change
+        self._lasting: set[str] = set()  # those that accord cannot restore
+        self._is_noted = str(folder) in plan.history.opened  # whether the user knows what is not checked
+        self._early_values: ReadValues | None = None  # the values after the first packet
+        self._features: tuple[int, frozenset[str]] | None = None  # with the run that has shown them
         self.cautions: list[Caution] = []
         has_differed = False
         with self._writing():
             folder.mkdir(parents=True, exist_ok=True)
             self._lock = Lock(folder)
+        opening = ExitStack()
         try:
             with self._writing():
                 is_new = all(each.name in LOCK_FILES or is_left_over(each.name) for each in folder.iterdir())
                 if not is_new:
                     complete(folder)
                     restore_manifest(folder)
-                self._values = plan.read_values()  # before the repeats
+                self._values = opening.enter_context(plan.search_code_once())
                 if (folder / MANIFEST).exists():
                     check_same_corrections(folder, plan, retry, overwrite)
                     repeat = check_user_code_unchanged(folder, plan, retry, time_limit, overwrite=overwrite)
                     self._changed = repeat.changed
+                    self._lasting = repeat.lasting
+                    self._is_noted |= repeat.is_withheld or bool(repeat.has_run and repeat.lasting)
                     has_differed = bool(repeat.difference)
                 is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
             self._manifest = claim_folder(folder, plan)
+            self._lasting |= find_unrestorable_values(self._manifest, plan)
             if str(folder) not in plan.history.opened:
+                self._log_search_errors()
                 for file in sorted(self._values.edited):
                     warn_at_user_line(
                         f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs "
@@ -205,6 +216,8 @@ class Store:
                 self._journal.close()
             self._lock.release()
             raise
+        finally:
+            opening.close()
 
     def append(self, packet: Packet) -> None:
         """Write finished runs to the journal. After this call, a kill does not lose them."""
@@ -212,6 +225,13 @@ class Store:
             self._journal.append(packet.payload)
             self._count(packet.runs, packet.statuses)
             self._changed.update(packet.carried)
+            self._lasting.update(packet.lasting)
+            if packet.features is not None and (self._features is None or packet.runs[0] < self._features[0]):
+                self._features = packet.runs[0], packet.features
+            if self._early_values is None:  # the first run may create a table that later runs change
+                self._early_values = self._record_changes()
+                if self._lasting:  # the next session must know this, even after a kill
+                    write_manifest(self.folder, self._manifest)
             self._waiting += len(packet.runs)
             if self._journal.size > _SHARD_BYTES or self._waiting >= _SHARD_RUNS:
                 self._roll()
@@ -226,27 +246,35 @@ class Store:
     def record_model_features(self) -> None:
         """Add the features of the model to the manifest, if the model does not declare them.
 
-        The attributes of a successful run show which features the model has.
+        The attributes of a successful run show which features the model has. A run starts again only if none has
+        reported them, as with a `run_many` of the user, and if accord can undo what it changes.
         """
         if self.plan.model.has is not None or self._manifest["plan"].get("has") is not None:
             return
+        if self._features is not None:
+            self._manifest["plan"]["has"] = sorted(self._features[1])
+            return
+
         runs, statuses = read_run_numbers_and_statuses(self.folder, self._layout)
         ended = [run for run, status in zip(runs.tolist(), statuses, strict=True) if status == "ok"]
         if not ended:
             return
+
+        before = self._record_changes()
+        if self._lasting:
+            self._log_unknown_features(f"use {min(self._lasting)}")
+            return
+        restore = before.snapshot()
         # if the run cannot start again, its results are still valid
         with suppress(Exception), recorded_in(self.folder):
             try:
                 with self.plan.guard_repeat(min(ended)):
                     found = features(self.plan.start(min(ended)))
             except SideEffectError as error:
-                getLogger(__name__).warning(
-                    "accord cannot find the features of %s, which some measures need, because its setup would %s "
-                    'again; declare them in the class, as in has = ("network", "opinions")',
-                    *(self.plan.model.__name__, error.find_action(str(error))),
-                )
+                self._log_unknown_features(error.find_action(str(error)))
             else:
                 self._manifest["plan"]["has"] = sorted(found)
+        restore(before.changes(self.plan.search_code()))
 
     def close(self) -> None:
         """Convert the journal to a shard, and write the counts to the manifest."""
@@ -285,11 +313,33 @@ class Store:
         with suppress(StorageError):  # the first StorageError already describes the problem
             self.close()
 
-    def _note_changed_values(self, *, is_finished: bool) -> None:
-        """Note what the runs have done to the user's values and files, and warn if later runs depend on it."""
+    def _log_unknown_features(self, action: str) -> None:
+        getLogger(__name__).warning(
+            "accord cannot find the features of %s, which some measures need, because its setup would %s "
+            'again; declare them in the class, as in has = ("network", "opinions")',
+            *(self.plan.model.__name__, action),
+        )
+
+    def _log_search_errors(self) -> None:
+        failed = [f"{name} ({error})" for name, error in sorted(self._values.errors.items())]
+        if failed:
+            getLogger(__name__).warning(
+                "accord could not examine %s, so this part of your code is not checked for changes, or for state "
+                "that carries over between runs",
+                shorten_text(", ".join(failed)),
+            )
+            self._is_noted |= self._lasting <= self._values.errors.keys()
+
+    def _record_changes(self, *, has_run: bool = True) -> ReadValues:
+        """Mark the values and files that runs have changed in the manifest, and return the present values."""
         before = self._values.checksums
-        later = self.plan.read_values() if before else self._values
-        self._changed |= self._values.changes(later)
+        later = self.plan.search_code() if before and has_run else self._values
+        for earlier in filter(None, (self._values, self._early_values)):
+            self._changed |= earlier.changes(later)
+            self._lasting |= earlier.find_lasting_changes(later)
+        if self._changed or self._lasting:
+            self._manifest["unrestorable"] = sorted(self._lasting)
+
         files = (f"{INPUT}the file ", f"{VALUE}the file ")  # a file that the runs write is no input
         keys = [
             key for key, text in later.checksums.items() if key.startswith(files) and before.get(key) != text
@@ -298,14 +348,22 @@ class Store:
             origin["code"] |= dict.fromkeys(
                 [*keys, *(f"{VALUE}{name}" for name in self._changed)], INCOMPLETE
             )
+        return later
+
+    def _note_changed_values(self, *, is_finished: bool) -> None:
+        """Note what the runs have done to the user's values and files, and warn if later runs depend on it."""
+        self._record_changes(has_run=self._early_values is not None or not is_finished)
         found: Any = self._session["found"]
         has_new_runs = self.done.sum() > max(found, 1)
-        if is_finished and self._changed and has_new_runs:
+        if is_finished and (self._changed or self._lasting) and has_new_runs:
             with self._writing():
                 write_manifest(self.folder, self._manifest)  # it tells the repeats which files the runs write
-            with collect_cautions(self.cautions):
-                is_carried = warn_of_carried_state(self.folder, self.plan, self._changed, self._time_limit)
-            if is_carried:
+            with collect_cautions(self.cautions), self.plan.search_code_once():
+                repeat = warn_of_carried_state(
+                    self.folder, self.plan, self._changed, self._time_limit, is_noted=self._is_noted
+                )
+            self._manifest["unrestorable"] = sorted(self._lasting | repeat.lasting)
+            if repeat.difference:
                 self._manifest["carried"] = sorted(self._changed)
 
     def _pack_answers(self) -> None:

@@ -16,10 +16,12 @@ from dataclasses import dataclass, replace
 from hashlib import sha256
 from importlib import invalidate_caches
 from importlib.machinery import ModuleSpec, PathFinder
+from logging import getLogger
 from pathlib import Path
 from types import ModuleType
 
 from ...core.code_owners import is_local_file
+from ...core.notes import log_note_once
 from ...models.files import as_recorded, has_checksum, line_end_forms
 from ..folders.writing import write_file_atomically
 from .user_modules import imported_names, loaded_source
@@ -67,7 +69,7 @@ class ModelSource:
             if name in seen:
                 continue
             seen.add(name)
-            for module, spec, is_local in _found(name, folder):
+            for module, spec, is_local in _search_module(name, folder):
                 if is_local:
                     local.add(module)
                 path = Path(spec.origin or "")
@@ -158,6 +160,29 @@ def _imports(path: Path, package: str) -> set[str]:
     return set()
 
 
+def _search_module(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, bool]]:
+    """Yield the entries of `_found`, and end with a note if the search fails."""
+    try:
+        yield from _found(name, folder)
+    except Exception as error:  # the finders of other packages can raise any error
+        log_note_once(
+            f"accord could not search for the module {name} ({type(error).__name__}), so its file is not checked "
+            "or copied to the results",
+            getLogger(__name__),
+        )
+
+
+def _find_spec(module: str, where: Sequence[str] | None) -> ModuleSpec | None:
+    """Return the location of a module, without importing the packages that contain it."""
+    try:
+        return next(filter(None, (finder.find_spec(module, where) for finder in sys.meta_path)), None)
+    except KeyError:  # for a folder without __init__.py, Python expects the parent package in `sys.modules`
+        folders = [Path(parent, module.rpartition(".")[2]) for parent in where or ()]
+        spec = ModuleSpec(module, None, is_package=True)
+        spec.submodule_search_locations = [str(folder) for folder in folders if folder.is_dir()]
+        return spec
+
+
 def _found(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, bool]]:
     """Yield the name and the location of each package that contains a module, and of the module itself.
 
@@ -171,8 +196,7 @@ def _found(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, boo
     for end in range(1, len(parts) + 1):
         module = ".".join(parts[:end])
         spec = getattr(sys.modules.get(module), "__spec__", None)
-        finders = (finder.find_spec(module, where) for finder in sys.meta_path)
-        spec = spec or next(filter(None, finders), None)
+        spec = spec or _find_spec(module, where)
         # a folder without __init__.py is a package without origin, which any other module replaces
         is_installed = spec is not None and spec.origin and not is_local_file(module, spec.origin)
         own = PathFinder.find_spec(module, [folder]) if end == 1 and folder and not is_installed else None

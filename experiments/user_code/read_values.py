@@ -12,10 +12,9 @@ import os
 import re
 import sys
 from argparse import Namespace
-from collections import defaultdict, deque
-from collections.abc import Callable, Collection, Iterable
-from contextlib import suppress
-from copy import copy
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager, suppress
 from enum import Enum
 from functools import partial
 from importlib import import_module
@@ -41,15 +40,15 @@ from ...models.files import line_end_digests
 from .level_contents import read_closure_variables
 from .loaded_code import function_checksum, instructions, is_edited, nested_code
 from .origins import BYTECODE, INCOMPLETE, INPUT, LOADED, VALUE
+from .restoring import can_restore_contents, is_outlet, save_contents
 from .user_modules import OWN_PACKAGE
-from .value_checksums import compute_value_checksum
+from .value_checksums import MAX_REPORTED_STRINGS, compute_value_checksum
 
 __all__ = ["ReadValues"]
 
 _INTERNAL = re.compile(r"__[a-z_]+__|_abc_impl|model_config|told_apart_by")
 _GENERATED = re.compile("__create_fn__|.*__annotate__")  # by Python
 _GENERATORS = Random, np.random.Generator, np.random.RandomState  # they may have no seed
-_MOST_PATHS = 100  # of a value; a table can have millions of texts
 
 
 class ReadValues:
@@ -58,12 +57,18 @@ class ReadValues:
     `parameters` are further values for parameters of the user's parts. `checksums` has the checksum of each name. If
     several things have one name, blanks separate their checksums. `edited` has the files that differ from the code
     that was loaded from them, and `packages` has the user's installed packages that the search has entered.
+    `outlets` names the values through which runs can leave unseen traces, such as open connections. `errors` has
+    the type of the error for each name at which the search has failed.
     """
 
     def __init__(
         self, model: type[AgreementModel], levels: Collection[Any], parameters: Collection[Any] = ()
     ) -> None:
         self.edited: set[str] = set()
+        self.outlets: set[str] = set()
+        self.errors: dict[str, str] = {}
+        # for each name, the checksums of the objects that cannot be restored, by id; `_parts` keeps the ids valid
+        self._unrestorable: dict[str, dict[int, str]] = defaultdict(dict)
         self._found: dict[str, set[str]] = defaultdict(set)
         self._states: dict[str, list[str]] = defaultdict(list)
         self._parts: dict[str, list[Any]] = defaultdict(list)
@@ -77,8 +82,11 @@ class ReadValues:
         self._home = ""
         self.packages: set[str] = set()
         self._skipped: dict[str, list[Any]] = defaultdict(list)  # the code of other packages
-        self._level([*levels], is_own=not is_of_accord(model))
-        self._level([*parameters], is_own=True)
+        for level in levels:
+            with self._record_error(type(level).__name__):
+                self._level(level, is_own=not is_of_accord(model))
+        with self._record_error("the parameters"):
+            self._level([*parameters], is_own=True)
 
         seen: dict[int, Any] = {}
         self._follow_waiting_code(seen)
@@ -103,33 +111,50 @@ class ReadValues:
         """Return the names of the values that have changed since."""
         return {name for name, sums in self._states.items() if later._states.get(name, sums) != sums}
 
+    def find_lasting_changes(self, later: "ReadValues") -> set[str]:
+        """Return the names of the values that may have changed since in a way that `snapshot` cannot undo."""
+        names = {*later.outlets, *later.errors}
+        for name in self.changes(later):
+            now = later._unrestorable[name]
+            if any(now.get(key, digest) != digest for key, digest in self._unrestorable[name].items()):
+                names.add(name)
+        return names
+
+    def has_unrestorable_part(self, name: str) -> bool:
+        """Return whether a value has a mutable object that `snapshot` does not cover, such as a DataFrame."""
+        kinds = {type(part) for part in self._parts.get(name, ()) if id(part) in self._unrestorable[name]}
+        return any(kind.__hash__ in (None, object.__hash__) for kind in kinds)
+
     def snapshot(self) -> Callable[[Collection[str]], None]:
         """Return a function that gives the values with some names their present contents again."""
-        copies = [
-            (name, part, copy(part))
-            for name, parts in self._parts.items()
-            for part in (*parts, *(vars(owner) for owner in parts if _is_plain_object(owner)))
-            if isinstance(part, list | dict | set | deque | np.ndarray)
-        ]
+        saved = []
+        for name, parts in self._parts.items():
+            with self._record_error(name):
+                attributes = [vars(owner) for owner in parts if _is_plain_object(owner)]
+                saved += [(name, refill) for refill in map(save_contents, [*parts, *attributes]) if refill]
 
         def restore(names: Collection[str]) -> None:
-            for part, earlier in (entry[1:] for entry in copies if entry[0] in names):
-                if isinstance(part, dict | set | deque):
-                    part.clear()
-                    (part.extend if isinstance(part, deque) else part.update)(earlier)
-                elif isinstance(part, list) or (part.ndim and part.flags.writeable):
-                    part[:] = earlier
-            for name, assign in self._assignments:
+            for name, assign in [*saved, *self._assignments]:
                 if name in names:
-                    assign()
+                    with self._record_error(name):
+                        assign()
 
         return restore
+
+    @contextmanager
+    def _record_error(self, name: str) -> Iterator[None]:
+        """Leave a name unchecked if the block fails. The user's objects can raise any error when they are examined."""
+        try:
+            yield
+        except Exception as error:
+            self.errors[name] = type(error).__name__
 
     def _follow_waiting_code(self, seen: dict[int, Any]) -> None:
         while self._waiting or (named := self._names & self._unnamed.keys()):
             if not self._waiting:
                 for name, owner, attribute in self._unnamed.pop(min(named)):
-                    self._attribute(name, owner, attribute)
+                    with self._record_error(name):
+                        self._attribute(name, owner, attribute)
             elif id(thing := self._waiting.pop()) not in seen:
                 seen[id(thing)] = thing
                 self._code(thing)
@@ -160,15 +185,32 @@ class ReadValues:
             self._checksum(level, VALUE, [])
 
     def _value(self, name: str, value: Any) -> None:
-        found = self._checksum(value, INPUT, self._parts[name])
+        found = INCOMPLETE
+        with self._record_error(name):
+            digests: dict[int, str] = {}
+            found = self._checksum(value, INPUT, self._parts[name], digests)
+            self._classify_parts(name, digests)
         self._states[name].append(found)
-        self._found[f"{VALUE}{name}"].add(INCOMPLETE if isinstance(value, _GENERATORS) else found)
+        self._found[f"{VALUE}{name}"].add(INCOMPLETE if issubclass(type(value), _GENERATORS) else found)
 
-    def _checksum(self, value: Any, prefix: str, parts: list[Any]) -> str:
+    def _classify_parts(self, name: str, digests: dict[int, str]) -> None:
+        """Note the outlets in a value, and its other objects that cannot be restored."""
+        for part in self._parts[name]:
+            digest = digests.get(id(part))
+            if digest is None or can_restore_contents(part):
+                continue
+            if is_outlet(part, has_checksum=digest != INCOMPLETE):
+                self.outlets.add(name)
+            elif not _is_plain_object(part):
+                self._unrestorable[name][id(part)] = digest
+
+    def _checksum(
+        self, value: Any, prefix: str, parts: list[Any], digests: dict[int, str] | None = None
+    ) -> str:
         """Return the checksum of a value, and add the code and the files in it. `parts` gets the objects in it."""
-        found = compute_value_checksum(value, parts.append, self._home)
+        found = compute_value_checksum(value, parts.append, self._home, digests)
         self._waiting += _code_in(parts)
-        for text in [part for part in parts if isinstance(part, str | Path)][:_MOST_PATHS]:
+        for text in [part for part in parts if isinstance(part, str | Path)][:MAX_REPORTED_STRINGS]:
             self._text(prefix, text)
         return found
 
@@ -187,6 +229,10 @@ class ReadValues:
         return _is_local(thing) or _find_package(thing) in self.packages
 
     def _code(self, thing: Any) -> None:
+        with self._record_error(_name_code(thing)):
+            self._search_code(thing)
+
+    def _search_code(self, thing: Any) -> None:
         if isinstance(thing, FunctionType):  # a decorator of a library can hold the user's code
             inner = vars(thing)
             self._waiting += _code_in([inner.get("__wrapped__"), *inner.get("registry", {}).values()])
@@ -273,13 +319,21 @@ class ReadValues:
         own = dict(zip(arguments, reversed(function.__defaults__ or ()), strict=False))
         own |= (function.__kwdefaults__ or {}) | read_closure_variables(function) | vars(function)
         for name in sorted(name for name in own if not _INTERNAL.fullmatch(name)):
-            self._read(f"{function.__qualname__}.{name}", own[name], names)
+            label = f"{function.__qualname__}.{name}"
+            if name in vars(function):
+                self._assignments.append((label, partial(setattr, function, name, own[name])))
+            elif function.__closure__ and name in code.co_freevars:
+                cell = function.__closure__[code.co_freevars.index(name)]
+                self._assignments.append((label, partial(setattr, cell, "cell_contents", own[name])))
+            with self._record_error(label):
+                self._read(label, own[name], names)
         for kind, name in sorted(uses):
             if kind == "LOAD_CONST":
                 self._text(INPUT, name)
             elif kind == "LOAD_GLOBAL" and name in variables and not _INTERNAL.fullmatch(name):
                 self._assignments.append((name, partial(variables.__setitem__, name, variables[name])))
-                self._read(name, variables[name], names)
+                with self._record_error(name):
+                    self._read(name, variables[name], names)
             elif kind == "IMPORT_NAME":
                 with suppress(Exception):  # the runs report a module that cannot be imported
                     spec: Any = find_spec(name.partition(".")[0])
@@ -301,6 +355,13 @@ class ReadValues:
             self._found[f"{LOADED}{name}"].add(function_checksum(value.__code__))
         else:
             self._value(name, value)
+
+
+def _name_code(thing: Any) -> str:
+    """Return the name of a class, a function or a module, or the type of an object that only poses as one."""
+    with suppress(Exception):
+        return str(thing.__name__)
+    return type(thing).__name__
 
 
 def _code_in(values: Iterable[Any]) -> list[Any]:

@@ -3,6 +3,7 @@
 The repeats run in this process or in a worker, and afterwards the user's logs and counters have their earlier
 contents. They never ask a language model, and they stop before they change a file or start a program. Runs are not
 repeated at all if the store has seen them write a file that the code names, because the guard misses some writers.
+If runs change a value that accord cannot restore, they are repeated only if the caller insists.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -30,9 +31,9 @@ from ..folders.layout import Layout
 from ..folders.manifest import has_means, read_manifest_and_layout
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_run_numbers_and_statuses, read_table
-from .origins import list_names_without_full_checksum
+from .origins import INCOMPLETE, VALUE, list_names_without_full_checksum
 
-__all__ = ["Repeat", "chosen_runs", "guard_runs", "repeat_stored_runs"]
+__all__ = ["Repeat", "chosen_runs", "find_unrestorable_values", "guard_runs", "repeat_stored_runs"]
 
 Numbers = NDArray[np.int64]
 Amount = Literal["few", "all or few", "all or none"]
@@ -50,7 +51,9 @@ class Repeat:
 
     `left_out` says why no run was compared. `is_complete` is true if all runs were repeated. `difference` describes a
     result of the stored run `run` that differs, and `is_reproducible` is false if the repeats also differ from each
-    other. `changed` has the names of the user's values that the repeats changed.
+    other. `changed` has the names of the user's values that the repeats changed. `lasting` names those
+    that accord cannot restore, and `is_withheld` is true if they have prevented the repeats. `has_run` is true if
+    any repeat has started.
     """
 
     left_out: str = ""
@@ -59,6 +62,9 @@ class Repeat:
     run: int = -1
     is_reproducible: bool = True
     changed: set[str] = field(default_factory=set)
+    lasting: set[str] = field(default_factory=set)
+    is_withheld: bool = False
+    has_run: bool = False
 
     @property
     def confirms_all(self) -> bool:
@@ -66,30 +72,60 @@ class Repeat:
         return self.is_complete and not self.difference
 
 
+def find_unrestorable_values(manifest: Mapping[str, Any], plan: Plan) -> set[str]:
+    """Return the names of the user's values in which a repeat of a folder's runs could leave a trace."""
+    values = plan.read_values()
+    if "unrestorable" in manifest:
+        names = [name for name in manifest["unrestorable"] if f"{VALUE}{name}" in values.checksums]
+    else:  # earlier versions recorded only which values the runs change
+        code = manifest["identity"]["code"]
+        changed = [key.removeprefix(VALUE) for key, checksum in code.items() if checksum == INCOMPLETE]
+        names = [*filter(values.has_unrestorable_part, changed)]
+    return {*names, *values.outlets, *values.errors}
+
+
 def repeat_stored_runs(
-    folder: Path, plan: Plan, places: Numbers, retry: Collection[str], limit: float | None, amount: Amount
+    folder: Path,
+    plan: Plan,
+    places: Numbers,
+    retry: Collection[str],
+    limit: float | None,
+    amount: Amount,
+    *,
+    insists: bool = False,
 ) -> Repeat:
     """Repeat successful runs of a folder from different settings; in a worker if they have a time `limit`.
 
     `places` has the number that each point of the folder has in the plan. Runs with a status in `retry` do not count.
     If there is no time for all runs, the `amount` "all or few" repeats a few, and "all or none" repeats none.
+    Runs whose changes cannot be undone are repeated only with `insists`.
     """
     manifest, layout = read_manifest_and_layout(folder)
-    found = Repeat()
+    found = Repeat(lasting=find_unrestorable_values(manifest, plan))
     try:
-        runs = chosen_runs(folder, plan, places, every=amount != "few")
+        runs = chosen_runs(folder, plan, places, every=amount != "few", insists=True)
         statuses = read_run_numbers_and_statuses(folder, layout)[1]
         found.is_complete = len(runs) == sum(status not in retry for status in statuses)
         if not runs or (amount == "all or none" and not found.is_complete):
             return Repeat("they use a language model") if "ok" in statuses and not runs else found
+        if found.lasting and not insists:
+            return Repeat(left_out=_explain_lasting(found.lasting), lasting=found.lasting, is_withheld=True)
+
         frames = ("runs", *(detail.replace("trajectories", "parties") for detail in plan.record))
         stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
         packets = rounds(folder, plan, runs, limit and min(limit, _STOP))
-        with _limit_and_undo(plan, found.changed), closing(packets):
+        found.has_run = True
+        with _limit_and_undo(plan, found), closing(packets):
             _compare(found, stored, layout, packets, manifest)
     except InputError as error:
-        return Repeat(left_out=_explain_stop(error), changed=found.changed)
+        return Repeat(
+            left_out=_explain_stop(error), changed=found.changed, lasting=found.lasting, has_run=found.has_run
+        )
     return found
+
+
+def _explain_lasting(names: Collection[str]) -> str:
+    return f"it could not undo what they do to {shorten_text(', '.join(sorted(names)))}"
 
 
 def _explain_stop(error: InputError) -> str:
@@ -105,33 +141,36 @@ def guard_runs(plan: Plan, changed: set[str]) -> Iterator[None]:
     An InputError says why they were stopped.
     """
     try:
-        with _limit_and_undo(plan, changed), isolate_repeat():
+        with _limit_and_undo(plan, Repeat(changed=changed)), isolate_repeat():
             yield
     except SideEffectError as error:
         raise InputError(_explain_stop(error)) from None
 
 
 @contextmanager
-def _limit_and_undo(plan: Plan, changed: set[str]) -> Iterator[None]:
+def _limit_and_undo(plan: Plan, found: Repeat) -> Iterator[None]:
     """Raise InputError if the block takes too long.
 
-    Afterwards, the user's values have their earlier contents, and `changed` has the names of the restored ones.
+    Afterwards, the user's values have their earlier contents where possible, and `found` names the changed ones.
     """
     restore = (before := plan.read_values()).snapshot()
     try:
         with interrupted_after(_STOP, "they now take too long"):
             yield
     finally:
-        changed |= before.changes(plan.read_values())
-        restore(changed)
+        later = plan.search_code()
+        found.changed |= before.changes(later)
+        restore(found.changed)
+        found.lasting |= before.find_lasting_changes(later) | before.errors.keys()
 
 
 def chosen_runs(
-    folder: Path, plan: Plan, places: Numbers, *, every: bool = False, few: int = _FEW
+    folder: Path, plan: Plan, places: Numbers, *, every: bool = False, few: int = _FEW, insists: bool = False
 ) -> dict[int, int]:
     """Return successful runs without speakers: the number in the folder for each number in the plan.
 
     Points with a negative number in `places` are left out. Raises InputError if the runs must not be repeated.
+    With `insists`, a value that accord cannot restore is no obstacle.
     """
     manifest, layout = read_manifest_and_layout(folder)
     if not len(table := read_table(folder, "runs", layout, None, ("run", "status", "seconds"))):
@@ -147,6 +186,9 @@ def chosen_runs(
     ]
     if usable.any() and (written or not chosen):
         raise InputError(f"they write {written[0]}" if written else "they take too long")
+    lasting = set() if insists or not chosen else find_unrestorable_values(manifest, plan)
+    if lasting:
+        raise InputError(_explain_lasting(lasting))
     return {int(points[k] * plan.replicates + runs[k] % layout.replicates): int(runs[k]) for k in chosen}
 
 

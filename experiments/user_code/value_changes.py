@@ -24,6 +24,8 @@ class Watch:
         before = ReadValues(job.model, block.values.values())
         seconds = perf_counter() - start
         packet = perform(job, block)
-        carried = before.changes(ReadValues(job.model, block.values.values()))
+        later = ReadValues(job.model, block.values.values())
+        carried = before.changes(later)
+        lasting = before.find_lasting_changes(later)
         self._next = max(self._next, start - 2) + 100 * seconds
-        return packet and replace(packet, carried=tuple(carried))
+        return packet and replace(packet, carried=tuple(carried), lasting=tuple(lasting))

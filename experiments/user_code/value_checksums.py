@@ -9,6 +9,7 @@ import sys
 from collections.abc import Callable, Iterator
 from functools import cached_property
 from hashlib import sha256
+from itertools import islice
 from pathlib import PurePath
 from types import FunctionType, MappingProxyType, MethodType, ModuleType
 from typing import Any
@@ -21,16 +22,23 @@ from ...core.parameters import Parameters, is_of_accord
 from .level_contents import compute_object_checksum, read_closure_variables
 from .origins import INCOMPLETE
 
-__all__ = ["compute_value_checksum"]
+__all__ = ["MAX_REPORTED_STRINGS", "compute_value_checksum"]
 
 _PLAIN = {bool, int, float, complex, bytes, type(None)}
+_SCALARS = {*_PLAIN, str}
+
+MAX_REPORTED_STRINGS = 100
+"""The number of strings in a value that may name a file or an attribute. A table can have millions."""
 
 
-def compute_value_checksum(value: Any, found: Callable[[Any], object] = id, home: str = "") -> str:
+def compute_value_checksum(
+    value: Any, found: Callable[[Any], object] = id, home: str = "", digests: dict[int, str] | None = None
+) -> str:
     """Return a checksum of a value. Classes, functions and modules in it count by their names.
 
-    `found` gets all objects and texts in the value. Paths in the folder `home` count without this folder, so that it
-    can move.
+    `found` gets all objects and strings in the value, but only the first strings of a long list. Paths in the folder
+    `home` count without this folder, so that it can move. `digests` gets the checksum of each object by its id, or
+    `INCOMPLETE` if the object cannot be read.
 
     >>> compute_value_checksum({"a", "b"}) == compute_value_checksum({"b", "a"})
     True
@@ -50,7 +58,7 @@ def compute_value_checksum(value: Any, found: Callable[[Any], object] = id, home
             known[id(part)] = "cycle", part
             found(part)
             try:
-                texts = [*map(text, _parts(part))]
+                texts = describe_in_bulk(part) if _is_long_list(part) else [*map(text, _parts(part))]
             except Exception:  # objects can raise any error if they are pickled
                 texts = []
                 gaps.append(part)
@@ -58,7 +66,23 @@ def compute_value_checksum(value: Any, found: Callable[[Any], object] = id, home
             known[id(part)] = sha256(repr([type(part).__name__, texts]).encode()).hexdigest(), part
         return known[id(part)][0]
 
-    return sha256(text(value).encode()).hexdigest()[:16] + (INCOMPLETE if gaps else "")
+    def describe_in_bulk(cells: list[Any]) -> list[str]:
+        for string in islice((cell for cell in cells if type(cell) is str), MAX_REPORTED_STRINGS):
+            found(string)
+        return [repr(cell.removeprefix(home) if type(cell) is str else cell) for cell in cells]
+
+    checksum = sha256(text(value).encode()).hexdigest()[:16]
+    if digests is not None:
+        digests.update({key: digest for key, (digest, _) in known.items()})
+        digests.update(dict.fromkeys(map(id, gaps), INCOMPLETE))
+    return checksum + (INCOMPLETE if gaps else "")
+
+
+def _is_long_list(value: Any) -> bool:
+    """Return whether a value is a long list of only strings and numbers, such as a column of a table."""
+    return (
+        type(value) in (list, tuple) and len(value) > MAX_REPORTED_STRINGS and {*map(type, value)} <= _SCALARS
+    )
 
 
 def _parts(value: Any) -> Any:
@@ -66,6 +90,8 @@ def _parts(value: Any) -> Any:
     kind = type(value)
     if kind in (list, tuple, set, frozenset):
         return value
+    if kind.__module__ == "unittest.mock":
+        raise TypeError("a mock invents attributes without end")
     if isinstance(value, set | frozenset):
         return [*value, getattr(value, "__dict__", None)]
     if kind in (dict, MappingProxyType):

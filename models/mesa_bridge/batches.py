@@ -1,6 +1,8 @@
 """Batches: run a scenario for many seeds, together if this changes no result, and otherwise one by one."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from dataclasses import replace
 from functools import wraps
 from typing import TYPE_CHECKING
@@ -9,6 +11,7 @@ from ...agents.language.speaker import find_language_model_parts
 from ...core.cautions import collect_cautions
 from ...core.copies import is_immutable
 from ...core.parameters import is_of_accord
+from ..declarations import features
 from ..records import Record
 from ..scenario import Scenario
 from ..seeds import GlobalNumbers, Seed, defer_restoring_generators
@@ -16,10 +19,22 @@ from ..seeds import GlobalNumbers, Seed, defer_restoring_generators
 if TYPE_CHECKING:
     from ..agreement import AgreementModel
 
-__all__ = ["guard_batch_simulation", "run_one_by_one"]
+__all__ = ["collect_features", "guard_batch_simulation", "run_one_by_one"]
 
 _MAX_GROUP_SIZE = 32
 """The largest number of brief runs that exist at the same time, if they are not simulated together."""
+
+_features: ContextVar[list[frozenset[str]] | None] = ContextVar("features", default=None)
+
+
+@contextmanager
+def collect_features(found: list[frozenset[str]]) -> Iterator[None]:
+    """Let the first finished run of `run_one_by_one` add its features to an empty list, which saves an extra run."""
+    token = _features.set(found)
+    try:
+        yield
+    finally:
+        _features.reset(token)
 
 
 def guard_batch_simulation(run_many: Callable[..., list[Record]]) -> Callable[..., list[Record]]:
@@ -70,6 +85,7 @@ def run_one_by_one(
     size = _MAX_GROUP_SIZE if is_grouped else 1
 
     records = []
+    found = _features.get()
     with defer_restoring_generators():
         for first in range(0, len(seeds), size):
             # only the user's code causes such cautions, and its groups have one run
@@ -80,5 +96,8 @@ def run_one_by_one(
             if cautions:
                 finished = [replace(run, cautions=(*run.cautions, *cautions)) for run in finished]
             records += finished
+            if found is not None and not found:
+                with suppress(Exception):  # a property of the user can fail, but the results are still valid
+                    found.append(features(group[0]))
             del group  # a large run must leave the memory before the next one is built
     return records
