@@ -52,7 +52,7 @@ def _describe_coverage(runs: pd.DataFrame) -> list[str]:
     model = recorded_model(runs)
     if (
         model is None
-        or Feature.MESSAGES not in model.has
+        or Feature.MESSAGES not in (model.has or ())
         or not {"covered", "uncovered"} <= set(runs.columns)
     ):
         return []

@@ -19,7 +19,7 @@ def test_each_note_appears_once(caplog: pytest.LogCaptureFixture) -> None:
         assert len(caplog.messages) == 2
     with caplog.at_level("INFO", "accord"):
         sweep("averaging", factors)
-    assert len(caplog.messages) == 3
+    assert len(caplog.messages) == 4  # outside a search, the sweep also reports its cut run
 
 
 def test_a_folder_has_one_question(tmp_path: Path) -> None:
