@@ -123,6 +123,7 @@ class ReadValues:
     def has_unrestorable_part(self, name: str) -> bool:
         """Return whether a value has a mutable object that `snapshot` does not cover, such as a DataFrame."""
         kinds = {type(part) for part in self._parts.get(name, ()) if id(part) in self._unrestorable[name]}
+        kinds.discard(np.random.SeedSequence)  # each generator has one, which a draw does not change
         return any(kind.__hash__ in (None, object.__hash__) for kind in kinds)
 
     def snapshot(self) -> Callable[[Collection[str]], None]:
