@@ -114,9 +114,10 @@ def repeat_stored_runs(
         frames = ("runs", *(detail.replace("trajectories", "parties") for detail in plan.record))
         stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
         packets = rounds(folder, plan, runs, limit and min(limit, _STOP))
+        tries = 0 if amount == "all or none" else _TRIES  # after an edit, any difference is decisive
         found.has_run = True
         with _limit_and_undo(plan, found), closing(packets):
-            _compare(found, stored, layout, packets, manifest)
+            _compare(found, stored, layout, packets, manifest, tries)
     except InputError as error:
         return Repeat(
             left_out=_explain_stop(error), changed=found.changed, lasting=found.lasting, has_run=found.has_run
@@ -212,8 +213,12 @@ def _compare(
     layout: Layout,
     repeats: Iterator[list[Packet]],
     manifest: Mapping[str, Any],
+    tries: int,
 ) -> None:
-    """Compare the stored tables with the packets of one or more repeats, and note the outcome."""
+    """Compare the stored tables with the packets of a repeat, and note the outcome.
+
+    If they differ, up to `tries` further repeats show whether the repeats also differ from each other.
+    """
 
     def results() -> Tables:
         packets = next(repeats)
@@ -230,7 +235,7 @@ def _compare(
     added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()
     end = perf_counter() + _SECONDS
     found.run, found.difference = _difference(stored, first, ignored, added)
-    for number in range(_TRIES):
+    for number in range(tries):
         if found.difference and found.is_reproducible and (number == 0 or perf_counter() < end):
             found.is_reproducible = not _difference(first, results(), ignored)[1]
 

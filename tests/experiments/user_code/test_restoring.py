@@ -10,6 +10,7 @@ from unittest import mock
 import pytest
 from accord import sweep
 from accord.agents import SettingWarning
+from accord.core.errors import InputError
 from accord.experiments.designs.plan import Plan
 from accord.experiments.user_code import value_checksums
 from accord.experiments.user_code.model_source import ModelSource
@@ -111,6 +112,16 @@ def test_an_edit_or_overwrite_repeats_and_says_so(notebook: Any, overwrite: bool
     sweep_shop(notebook, 3, overwrite=overwrite)
     assert notebook.count() == 3
     assert "cannot undo what they did to LOG" in caplog.text
+
+
+def test_a_refused_edit_repeats_each_run_once(notebook: Any) -> None:
+    cell = CELL.format(*LASTING["frame"])
+    exec(cell, vars(notebook))
+    sweep_shop(notebook, 3)
+    exec(cell.replace(".read_text()", ".read_text() * 2"), vars(notebook))
+    with pytest.raises(InputError, match="rate was 3 and is now 33"):
+        sweep_shop(notebook, 3)
+    assert notebook.count() == 3
 
 
 def test_an_older_folder_opens_with_one_search_and_no_repeat(notebook: Any) -> None:
