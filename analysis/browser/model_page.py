@@ -33,7 +33,7 @@ from .settings import Habits, Settings
 from .site import SITE, purpose
 from .small_sweep import SmallSweep
 from .story import Answer, Changed, Happened, Question, Rule, state_rule
-from .switches import SWITCHES, Switches
+from .switches import Switches, list_switches
 from .transcript import Transcript
 from .transport import Tools, Transport
 from .verdict_panel import VerdictPanel
@@ -159,7 +159,7 @@ def Run(
                 Seen(view, pinned, frame, to, None, is_pinned=True).key(f"pinned {view.title}")
 
     is_game = has_person(playback.scenario)
-    has_switches = playback.address.model in SWITCHES
+    has_switches = bool(list_switches(playback))
     paired = ["is-paired"] if pinned else []
     with solara.Div(classes=["accord-model"]):
         with rv.Html(tag="main", class_="accord-run"):

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Mapping
 from functools import cache, partial
+from types import MappingProxyType
 from typing import NamedTuple
 
 import solara
@@ -11,15 +12,17 @@ from solara.alias import rv
 from ...core.errors import InputError
 from ...core.parameters import has_own_code
 from ...core.text_form import text_to_value
+from ...experiments.user_code.model_types import has_network
 from ...models.catalogue import models
 from ...models.placements.given import Given
 from ..labels import heading
 from .address import Address
 from .controls import changed
 from .error_messages import message_of
+from .game import has_person
 from .playback import Playback
 
-__all__ = ["SWITCHES", "Switch", "Switches"]
+__all__ = ["SWITCHES", "Switch", "Switches", "list_switches"]
 
 
 class Switch(NamedTuple):
@@ -30,7 +33,26 @@ class Switch(NamedTuple):
 
     label: str
     field: str
-    values: Mapping[str, str] | None = None
+    values: Mapping[str, str] = MappingProxyType({})
+
+
+_TOPOLOGIES = {
+    "Complete": "complete(n={n})",
+    "Regular": "random-regular(n={n}, d=6)",
+    "Small world": "watts-strogatz(n={n}, k=4, p=0.2)",
+    "Wheel": "wheel(n={n})",
+    "Star": "star(n={n})",
+    "Ring": "ring(n={n})",
+}
+_MIN_NODES = 7  # on fewer nodes, the topologies hardly differ
+
+
+def _offer_topologies(*names: str) -> Switch:
+    return Switch("Topology", "network", {name: _TOPOLOGIES[name] for name in names})
+
+
+def _offer_traitors(*counts: int) -> Switch:
+    return Switch("Traitors", "traitors", {str(count): str(count) for count in counts})
 
 
 SWITCHES = {
@@ -47,12 +69,83 @@ SWITCHES = {
                 "Scale-free": "barabasi-albert(n=36, m=2)",
             },
         ),
-        Switch("Traitors", "traitors", {count: count for count in ("0", "1", "3", "6", "9", "12", "18")}),
-    )
+        _offer_traitors(0, 1, 3, 6, 9, 12, 18),
+    ),
+    "negotiation": (
+        Switch(
+            "Mechanism",
+            "procedure",
+            {
+                "Alternating offers": "alternating-offers",
+                "Monotonic concession": "monotonic-concession",
+                "Single text": "single-text",
+            },
+        ),
+        _offer_topologies("Small world", "Wheel", "Star", "Ring"),
+        _offer_traitors(0, 1, 2, 3, 6),
+    ),
+    "market": (
+        Switch(
+            "Mechanism",
+            "institution",
+            {
+                "Double auction": "continuous-double-auction",
+                "Call auction": "call-auction",
+                "Posted prices": "posted-prices",
+            },
+        ),
+        _offer_topologies("Complete", "Small world", "Star", "Ring"),
+        _offer_traitors(0, 1, 2, 4, 8),
+    ),
+    "averaging": (
+        Switch(
+            "Mechanism",
+            "rule",
+            {"Mean": "linear", "Median": "median", "Trimmed mean": "trimmed-mean", "W-MSR": "w-msr"},
+        ),
+        _offer_topologies("Complete", "Regular", "Star", "Ring"),
+        _offer_traitors(0, 1, 2, 4),
+    ),
+    "generals": (
+        Switch(
+            "Mechanism",
+            "protocol",
+            {
+                "Bracha": "bracha",
+                "Phase king": "phase-king",
+                "Dolev-Strong": "dolev-strong",
+                "Flood set": "flood-set",
+            },
+        ),
+        _offer_topologies("Complete", "Wheel", "Star", "Ring"),
+        _offer_traitors(0, 1, 2, 3),
+    ),
+    "servers": (
+        Switch("Mechanism", "protocol", {"Raft": "raft", "PBFT": "pbft", "HotStuff": "hotstuff"}),
+        _offer_topologies("Complete", "Wheel", "Star", "Ring"),
+        _offer_traitors(0, 1, 2, 3),
+    ),
 }
-"""The switches of each model that has some. All networks for `price-ledger` have 36 servers."""
+"""The switches of the core models. Topologies keep the run's size `{n}`; those of `price-ledger` have 36 servers."""
 
 _LABELS = {"merkle": "Merkle (trusted root)"}  # the name alone would hide the decisive assumption
+
+
+def list_switches(playback: Playback) -> list[Switch]:
+    """Return the switches of a run with all their values. Games and runs on tiny networks or none have no switches."""
+    model, scenario = playback.model, playback.scenario
+    name = playback.address.model
+    if name not in SWITCHES or playback.kind is not models[name] or has_person(scenario):
+        return []
+    if getattr(scenario, "network", None) is None or not has_network(model) or model.network.n < _MIN_NODES:
+        return []
+
+    switches = []
+    for label, field, values in SWITCHES[name]:
+        offered = values or {_LABELS.get(entry, heading(entry)): entry for entry in scenario.choices(field)}
+        sized = {text: value.format(n=model.network.n) for text, value in offered.items()}
+        switches.append(Switch(label, field, sized))
+    return switches
 
 
 @solara.component
@@ -86,16 +179,13 @@ def Switches(
         return _canonical(address.model, field, value) == str(getattr(scenario, field))
 
     with solara.Div(classes=["accord-switches"]):
-        for label, field, values in SWITCHES[address.model]:
+        for label, field, values in list_switches(playback):
             with rv.Html(tag="div", attributes={"role": "group", "aria-label": label}):
                 rv.Html(tag="span", children=[label])
                 if field in own:
                     is_own = own[field] == str(getattr(scenario, field))
                     _Button(_name_classes(own[field]), is_own, partial(choose, field, own[field]))
-                buttons = values or {
-                    _LABELS.get(name, heading(name)): name for name in scenario.choices(field)
-                }
-                for text, value in buttons.items():
+                for text, value in values.items():
                     _Button(text, is_chosen(field, value), partial(choose, field, value))
         if wrong:
             solara.Error(wrong, dense=True)
