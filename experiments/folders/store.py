@@ -355,7 +355,9 @@ class Store:
         self._record_changes(has_run=self._early_values is not None or not is_finished)
         found: Any = self._session["found"]
         has_new_runs = self.done.sum() > max(found, 1)
-        if is_finished and (self._changed or self._lasting) and has_new_runs:
+        # if the stored runs differed from the start, another repeat would wrongly blame the user's values
+        can_compare = has_new_runs and not self._session.get("repeat_differed")
+        if is_finished and (self._changed or self._lasting) and can_compare:
             with self._writing():
                 write_manifest(self.folder, self._manifest)  # it tells the repeats which files the runs write
             with collect_cautions(self.cautions), self.plan.search_code_once():

@@ -9,19 +9,16 @@ If runs change a value that accord cannot restore, they are repeated only if the
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
-from math import isclose
 from pathlib import Path
 from time import perf_counter
 from typing import Any, Literal
 
 import numpy as np
-import pyarrow as pa
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, shorten_text
 from ...core.generator_states import STATE_COLUMNS
 from ...core.side_effects import SideEffectError
-from ..designs.levels import make_repr_stable
 from ..designs.plan import Plan
 from ..executors.block import isolate_repeat
 from ..executors.interrupting import interrupted_after
@@ -32,6 +29,7 @@ from ..folders.manifest import has_means, read_manifest_and_layout
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_run_numbers_and_statuses, read_table
 from .origins import INCOMPLETE, VALUE, list_names_without_full_checksum
+from .table_differences import find_difference
 
 __all__ = ["Repeat", "chosen_runs", "find_unrestorable_values", "guard_runs", "repeat_stored_runs"]
 
@@ -115,6 +113,8 @@ def repeat_stored_runs(
         stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
         packets = rounds(folder, plan, runs, limit and min(limit, _STOP))
         tries = 0 if amount == "all or none" else _TRIES  # after an edit, any difference is decisive
+        if found.lasting:  # every try leaves a trace
+            tries = min(tries, 1)
         found.has_run = True
         with _limit_and_undo(plan, found), closing(packets):
             _compare(found, stored, layout, packets, manifest, tries)
@@ -223,6 +223,7 @@ def _compare(
     def results() -> Tables:
         packets = next(repeats)
         found.changed.update(*(packet.carried for packet in packets))
+        found.lasting.update(*(packet.lasting for packet in packets))
         tables = tables_of([packet.payload for packet in packets], layout, [*stored])
         return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
 
@@ -234,44 +235,7 @@ def _compare(
         ignored.add("model_seed")
     added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()
     end = perf_counter() + _SECONDS
-    found.run, found.difference = _difference(stored, first, ignored, added)
+    found.run, found.difference = find_difference(stored, first, ignored, added)
     for number in range(tries):
         if found.difference and found.is_reproducible and (number == 0 or perf_counter() < end):
-            found.is_reproducible = not _difference(first, results(), ignored)[1]
-
-
-def _difference(
-    recorded: Tables, current: Tables, ignored: Collection[str], added: Collection[str] = ()
-) -> tuple[int, str]:
-    """Return a run and a text for a value that differs by more than rounding; an empty text if there is none.
-
-    Recorded runs may lack a decimal in the columns `added`.
-    """
-    for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
-        if len(old) != len(new):
-            return -1, f"the runs had {len(old)} rows of {frame}, and now have {len(new)}"
-        columns = [dict(zip(table.column_names, table.columns, strict=True)) for table in (old, new)]
-        for name in (name for name in columns[0] | columns[1] if name not in ignored and len(old)):
-            earlier, later = (known.get(name, pa.chunked_array([pa.nulls(len(old))])) for known in columns)
-            parts = () if earlier == later else (old["run"], earlier, later)
-            for run, before, now in zip(*(part.to_pylist() for part in parts), strict=True):
-                is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
-                if not (is_new or _is_close(before, now)):
-                    return (
-                        run,
-                        f"in run {run}, {name} was {shorten_text(before)} and is now {shorten_text(now)}",
-                    )
-    return -1, ""
-
-
-def _is_close(before: Any, now: Any) -> bool:
-    """Return whether two values are equal up to rounding. A column with mixed types stores its values as texts."""
-    if isinstance(before, list) and isinstance(now, list):
-        return len(before) == len(now) and all(map(_is_close, before, now))
-    if missing := [value for value in (before, now) if value is None or value != value]:
-        return len(missing) == 2
-    try:
-        return before == now or isclose(float(before), float(now), rel_tol=1e-9, abs_tol=1e-12)
-    except (TypeError, ValueError):
-        texts = {make_repr_stable(str(value)) for value in (before, now)}
-        return len(texts if type(before) is type(now) else {*map(str.lower, texts)}) == 1
+            found.is_reproducible = not find_difference(first, results(), ignored)[1]

@@ -200,11 +200,22 @@ def test_runs_that_write_a_file_are_not_repeated(
 ) -> None:
     write = "with open('rows.csv', 'a') as rows: rows.write(str(self.size))"
     module = notebook("log.append(self.rent)", f"log.append(self.rent)\n        {write}")
-    with pytest.warns(SettingWarning, match="the runs change log; if later runs read log"):
-        swept(module)
-    swept(module)
+    for _ in range(2):  # the folder keeps the caution
+        with pytest.warns(SettingWarning, match="the runs change log; if later runs read log"):
+            swept(module)
     assert Path("rows.csv").read_text() == "12345678"
     assert "repeated no runs of out because they write the file rows.csv" in caplog.text
+
+
+def test_changed_data_are_not_blamed_on_a_log(notebook):
+    module = notebook('RATES["low"], ', 'np.loadtxt(".".join(["rate", "txt"])), ')
+    Path("rate.txt").write_text("10")
+    sweep(module.Town, size=[1, 2], max_steps=1, out="out")
+    Path("rate.txt").write_text("20")
+    with pytest.warns(SettingWarning, match="a repeated run gives different results"):
+        result = sweep(module.Town, size=[1, 2, 3], max_steps=1, out="out")
+    assert [caution.kind for caution in result.cautions] == ["differing-repeat"]
+    assert "carried" not in result.manifest
 
 
 def test_a_value_that_runs_change_is_checked_in_all_runs_or_named(
