@@ -94,4 +94,5 @@ def _can_show_sides(scenario: MarketScenario, network: Network) -> bool:
     """Return whether two sides would have a meaning. Generated rings, grids and trees have them only by accident."""
     assert scenario.network is not None
     source = find_innermost_topology(scenario.network)
-    return network.labels is not None or isinstance(source, File | Given | CompleteBipartite)
+    has_own_names = network.labels is not None and scenario.table is None
+    return has_own_names or isinstance(source, File | Given | CompleteBipartite)
