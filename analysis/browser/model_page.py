@@ -32,7 +32,7 @@ from .scenes import Scene, side_of
 from .settings import Habits, Settings
 from .site import SITE, purpose
 from .small_sweep import SmallSweep
-from .story import Answer, Changed, Happened, Question, Rule, state_rule
+from .story import Answer, Changed, Cost, Happened, Question, Rule, Treachery, state_rule
 from .switches import Switches, list_switches
 from .transcript import Transcript
 from .transport import Tools, Transport
@@ -214,6 +214,8 @@ def Run(
                             )
                     with solara.Div(classes=["accord-beside"]):
                         is_told = told is not None and not playback.running
+                        Treachery(playback, frame)
+                        Cost(playback, frame)
                         Happened(playback, frame, is_playing=player.is_playing, is_told=is_told)
                         if scene and scene.puzzle:
                             PuzzlePanel(scene, playback, has_ended=not playback.running)

@@ -16,11 +16,24 @@ from ...models.catalogue.price_ledger import PriceLedger
 from ...models.verdict import Kind, Status
 from ..run_plots.diagrams.accusations import Accusations, has_accusations
 from ..runs.deal_results import honest_settings, in_words, tiles, without_lies
+from .costs import list_cost_tiles
 from .own_runs import runs_user_code
 from .playback import Playback
 from .scenes import Scene, Side, scenes_of
+from .treachery import describe_traitors
 
-__all__ = ["Answer", "Changed", "Happened", "Question", "Rule", "Told", "happened", "state_rule"]
+__all__ = [
+    "Answer",
+    "Changed",
+    "Cost",
+    "Happened",
+    "Question",
+    "Rule",
+    "Told",
+    "Treachery",
+    "happened",
+    "state_rule",
+]
 
 Told = tuple[Scene, Side]
 _REST = 0.5  # seconds without a step, after which the run without lies is computed
@@ -80,6 +93,23 @@ def state_rule(model: AgreementModel) -> str:
 def Rule(rule: str) -> None:
     """Show the rule that the honest servers follow."""
     solara.HTML(tag="p", unsafe_innerHTML=f"<b>Rule of the servers:</b> {escape(rule)}")
+
+
+@solara.component
+def Treachery(playback: Playback, frame: int) -> None:
+    """Show who the traitors are and what they do. Some conducts choose the traitors during the run."""
+    with playback.lock:
+        sentence = describe_traitors(playback.model)
+    solara.HTML(tag="p", classes=["accord-treachery"], unsafe_innerHTML=escape(sentence))
+
+
+@solara.component
+def Cost(playback: Playback, frame: int) -> None:
+    """Show the tiles of a run that is not compared with a run without lies."""
+    with playback.lock:
+        shown = list_cost_tiles(playback.model)
+    cells = (f"<div>{escape(title)} <b>{value}</b></div>" for title, value in shown)
+    solara.HTML(tag="div", classes=["accord-cost"], unsafe_innerHTML="".join(cells))
 
 
 @solara.component

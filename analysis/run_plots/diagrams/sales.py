@@ -35,8 +35,8 @@ def sales(model: "AgreementModel") -> list[Plot]:
     shown = frame.index.isin(agreed[some(len(agreed), 2 * POINTS)])
     prices, counts = [], []
     for look, rows in (
-        (Mark("dot", "Kept, without lies", BLUE, (), size=0.6), kept & honest),
-        (Mark("square", "Kept, with lies", ORANGE, (), size=0.6), kept & ~honest),
+        (Mark("dot", "Kept, neither side lied", BLUE, (), size=0.6), kept & honest),
+        (Mark("square", "Kept, buyer or seller lied", ORANGE, (), size=0.6), kept & ~honest),
         (Mark("cross", "Broken", VERMILION, (), size=0.7), broken),
     ):
         if rows.any():

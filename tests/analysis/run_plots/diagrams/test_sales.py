@@ -15,8 +15,8 @@ def test_deals_are_drawn_at_their_steps_and_counted() -> None:
     first, second, _ = accord.deals(model)["price"]
     prices, counts = sales(model)
     assert {mark.name: mark.xy.tolist() for mark in prices.marks} == {
-        "Kept, without lies": [[1, first]],
-        "Kept, with lies": [[2, second]],
+        "Kept, neither side lied": [[1, first]],
+        "Kept, buyer or seller lied": [[2, second]],
     }
     assert prices.marks[1].texts[0].startswith("Agent 0 buys from agent 3")
     assert counts.title == "2 deals in 3 attempts"  # the third cost exceeds the value

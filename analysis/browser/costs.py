@@ -1,0 +1,50 @@
+"""Tiles that show what traitors cost in a run that is not compared with a run without lies."""
+
+import pandas as pd
+
+from ...models.agreement import AgreementModel
+from ..labels import number, share
+from ..run_plots.diagrams import is_model
+from ..runs.quantities import quantities
+from ..statistics.endings import outcome_of
+from ..subjects.mesa_model import is_society
+
+__all__ = ["list_cost_tiles"]
+
+_WITH_HEADLINE = ("price-ledger", "averaging", "generals", "servers")
+
+
+def list_cost_tiles(model: AgreementModel) -> list[tuple[str, str]]:
+    """Return titles and values: the gains of a society so far, or the first headline of a finished core model."""
+    if is_society(model):
+        gains = model.gains()
+        if not gains.any():  # many societies have no gains
+            return []
+        sides = {"Gain per honest agent": gains[model.honest], "Gain per traitor": gains[model.traitors]}
+        return [(title, number(own.mean(), short=True)) for title, own in sides.items() if len(own)]
+    if model.running or not any(is_model(model, name) for name in _WITH_HEADLINE):
+        return []
+    return _list_headline_tiles(model)
+
+
+def _list_headline_tiles(model: AgreementModel) -> list[tuple[str, str]]:
+    """Return the tile of the first headline, with the value that a sweep reports; none if it has no value."""
+    settings = {
+        name: value if isinstance(value, int | float) else str(value) for name, value in model.scenario
+    }
+    verdicts = {name: str(judgement.status) for name, judgement in model.verdict.items()}
+    runs = pd.DataFrame([{**settings, **verdicts, **model.outcome(), "steps": model.clock}])
+    name = model.headlines_of(runs)[0]
+    if name != "true_share" and name not in quantities:  # a subclass has its own headlines
+        return []
+
+    value = outcome_of(runs, name).values.iloc[0]
+    if pd.isna(value):
+        return []
+    if name == "true_share":
+        return [("True entries", share(value, short=True))]
+    quantity = quantities[name]
+    if quantity.is_share:
+        return [(quantity.title, "Yes" if value else "No")]
+    write = number if quantity.is_distance or quantity.is_duration else share
+    return [(quantity.title, write(value, short=True))]
