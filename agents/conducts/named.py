@@ -20,6 +20,11 @@ class Named(ByParty, Several):
     _pairs = "parties and their conducts"
     _example = "bluff"
 
+    @property
+    def names_nodes(self) -> bool:
+        """Whether some names are those of single nodes, and not of roles."""
+        return not self.by_name.keys().isdisjoint(self._names)
+
     def copy_for_nodes(self, names: Sequence[str], roles: Sequence[str]) -> Self:
         ByParty.check(self, [*names, *dict.fromkeys(roles)])
         given = self.by_name

@@ -10,14 +10,16 @@ from ...experiments.user_code.model_types import has_network
 from ...models.placements.given import Given
 from ..subjects.opinions import traitors_of
 from .address import Address
+from .controls import changed
 from .diagram import is_drawable
 from .playback import Playback
+from .traitor_settings import choose_acting_conduct
 
 if TYPE_CHECKING:
     from ...models.agreement import AgreementModel
     from ...models.scenario import Scenario
 
-__all__ = ["can_turn_nodes", "list_traitors", "turn_node"]
+__all__ = ["can_turn_nodes", "explain_traitor_limit", "list_traitors", "turn_node"]
 
 
 def can_turn_nodes(playback: Playback) -> bool:
@@ -65,6 +67,20 @@ def turn_node(playback: Playback, node: int) -> Playback:
         return _open_run(playback, settings | {"allow_below_bound": True})
 
 
+def explain_traitor_limit(playback: Playback) -> str:
+    """Return why no further node can become a traitor. The text is empty if one can."""
+    edits = {"traitors": str(len(list_traitors(playback)) + 1)}
+    if hasattr(playback.scenario, "allow_below_bound"):
+        edits["allow_below_bound"] = "true"
+    if isinstance(getattr(playback.scenario, "conduct", None), Several):  # it fixes the number itself
+        edits["conduct"] = str(playback.scenario.default_of("conduct"))
+    try:
+        changed(playback.scenario, edits)
+    except InputError as error:
+        return f"No further node can become a traitor: {error}."
+    return ""
+
+
 def _seat_traitors(model: "AgreementModel", scenario: "Scenario", traitors: list[int]) -> dict[str, Any]:
     """Return all settings of the run with these traitors."""
     assert has_network(model)
@@ -90,5 +106,7 @@ def _seat_traitors(model: "AgreementModel", scenario: "Scenario", traitors: list
 
 def _open_run(playback: Playback, settings: dict[str, Any]) -> Playback:
     scenario = type(playback.scenario)(**settings)
+    if acting := choose_acting_conduct(scenario):
+        scenario = scenario.but(**acting)
     address = playback.address
     return Playback(playback.kind, Address.of(address.model, scenario, address.seed, address.replicate))

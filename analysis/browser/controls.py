@@ -24,8 +24,10 @@ from ...models.catalogue.price_ledger import PriceLedger
 from ...models.dissemination.lies import check_lie_parameters
 from ...models.market.scenario import MarketScenario
 from ...models.scenario import Scenario
+from ...models.shares import RIVALS
+from .traitor_settings import choose_acting_conduct, drop_named_nodes
 
-__all__ = ["Control", "changed", "controls", "with_needs"]
+__all__ = ["Control", "changed", "controls", "find_implied_edits", "with_needs"]
 
 _LONGEST = 200  # longest range of a slider; on longer ones, a value would be hard to reach
 _TRIES = 30  # largest number of scenarios that a change tries
@@ -107,6 +109,18 @@ def changed(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
 
     An invalid value raises InputError. The message has one line with the field, the value and the reason.
     """
+    return _apply_edits(scenario, {**find_implied_edits(scenario, edits), **edits})
+
+
+def find_implied_edits(scenario: Scenario, edits: Mapping[str, str]) -> dict[str, str]:
+    """Return the settings that follow from edits: named nodes are dropped, and new traitors get a conduct that acts."""
+    implied = drop_named_nodes(scenario, edits)
+    if not RIVALS.keys().isdisjoint(edits):
+        implied |= choose_acting_conduct(_apply_edits(scenario, {**implied, **edits}))
+    return implied
+
+
+def _apply_edits(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
     fields = type(scenario).model_fields
     unknown = next((path for path in edits if path.partition(".")[0] not in fields), None)
     if unknown is not None:
@@ -130,7 +144,8 @@ def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, 
     errors = []
     for needed in islice(tries, _TRIES):  # the list grows, so that this is a breadth-first search
         try:
-            return changed(scenario, {**needed, **edits}), needed
+            others = needed | find_implied_edits(scenario, {**needed, **edits})
+            return _apply_edits(scenario, {**others, **edits}), others
         except InputError as error:
             errors.append(error)
         for path, text in _fixes(scenario, str(errors[-1]), edits):

@@ -12,6 +12,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.side_effects import SideEffectError, guard_repeat
+from ...models.catalogue.generals import Generals
 from ...models.files.safe_names import file_name
 from ...models.records import Detail
 from ..reports.plain_text import csv_text
@@ -102,7 +103,9 @@ def _deals(model: "DealingModel", frame: Any) -> Any:
 def _tables(model: "AgreementModel") -> dict[str, _Reader]:
     """Return a function that reads the present values of the parties, for each quantity that the charts show."""
     tables: dict[str, _Reader] = {}
-    if held(model) is not None and quantity(model)[0]:
+    if isinstance(model, Generals):
+        tables["decisions"] = _read_decisions
+    elif held(model) is not None and quantity(model)[0]:
         tables[quantity(model)[0].replace(" ", "-")] = _read_shown_values
     if model.has:  # the attributes of other Mesa models can mean anything
         if np.ndim(getattr(model, "opinions", 0)) == 2:
@@ -110,6 +113,12 @@ def _tables(model: "AgreementModel") -> dict[str, _Reader]:
         if np.ndim(getattr(model, "positions", 0)) == 2:
             tables["positions"] = attrgetter("positions")
     return tables
+
+
+def _read_decisions(model: Generals) -> Any:
+    """Return the decision of each general, or NaN for an undecided one, whose opinion is only its input."""
+    has_decided = [bool(made) for made in model.simulation.decisions]
+    return np.where(has_decided, model.opinions, np.nan)
 
 
 def _read_shown_values(model: "AgreementModel") -> Any:

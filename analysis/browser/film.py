@@ -55,7 +55,12 @@ def film(playback: Playback) -> bytes:
     theme = re.search(
         r"const accordTheme = .*?\n}\);\n", (_HERE / "chart.vue").read_text(encoding="utf-8"), re.DOTALL
     )
+    answer = ""
+    if told:
+        scene, side = told
+        answer = side.happens if side is scene.counterpart else f"{side.happens} {scene.explains}"
     parts = {
+        "answer": escape(answer),
         "title": escape(told[1].title if told else heading(playback.address.model)),
         "about": escape(told[1].question if told else purpose(playback.kind)),
         "source": escape(f"Made with accord {__version__}: {playback.canonical.link}"),

@@ -19,6 +19,7 @@ from .inputs import use_input
 from .playback import Playback
 from .small_sweep import SmallSweep, results_of
 from .suggested_levels import suggest_levels
+from .traitor_settings import explain_idle_comparison
 
 __all__ = ["ManyRuns"]
 
@@ -93,6 +94,8 @@ def ManyRuns(
     if not (every and results_of(playback.kind)):
         return
 
+    # a typed conduct can name its own traitors
+    refusal = "" if "conduct" in levels else explain_idle_comparison(playback.scenario, (columns, rows))
     is_open = {"open": True} if has_started or sweep else {}
     with rv.Html(tag="details", class_="accord-many accord-view", attributes=is_open):
         solara.HTML(tag="summary", unsafe_innerHTML="Compare many runs")
@@ -110,7 +113,11 @@ def ManyRuns(
                         lambda text, path=path: typed(path, text),
                     )
             _Text("runs for each cell", number, set_number)
-            solara.Button("Run", icon_name="mdi-play", on_click=start, color="primary")
+            solara.Button(
+                "Run", icon_name="mdi-play", on_click=start, color="primary", disabled=bool(refusal)
+            )
+        if refusal:
+            solara.Info(refusal, dense=True)
         if wrong:
             solara.Error(wrong, dense=True)
         for sentence in warnings:

@@ -6,14 +6,14 @@ import solara
 
 from ...experiments.user_code.model_types import has_network
 from ..labels import party_name
-from .allegiance import list_traitors
+from .allegiance import explain_traitor_limit, list_traitors
 from .playback import Playback
 
 __all__ = ["NodePicker"]
 
 
 @solara.component_vue("node_picker.vue")
-def _Picker(names: list[str], traitors: list[int], event_turn: Callable[[int], None]) -> None: ...
+def _Picker(names: list[str], traitors: list[int], limit: str, event_turn: Callable[[int], None]) -> None: ...
 
 
 @solara.component
@@ -22,7 +22,8 @@ def NodePicker(playback: Playback, turn: Callable[[int], None]) -> None:
     model = playback.model
     assert has_network(model)
     names = solara.use_memo(lambda: _name_nodes(model.network.node_labels), [playback])
-    _Picker(names=names, traitors=list_traitors(playback), event_turn=turn)
+    limit = solara.use_memo(lambda: explain_traitor_limit(playback), [playback])
+    _Picker(names=names, limit=limit, traitors=list_traitors(playback), event_turn=turn)
 
 
 def _name_nodes(labels: Iterable[object]) -> list[str]:

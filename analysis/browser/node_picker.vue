@@ -3,13 +3,16 @@
     <select ref="menu" v-model="node" aria-label="Node that changes sides" @change="mark(node)">
       <option v-for="(name, at) in names" :value="at">{{ name }}{{ traitors.includes(at) ? " (traitor)" : "" }}</option>
     </select>
-    <button ref="button" type="submit">{{ traitors.includes(node) ? "Make honest" : "Make a traitor" }}</button>
+    <button ref="button" type="submit" :disabled="!!refusal" :title="refusal" :style="{ opacity: refusal ? 0.45 : 1 }">{{ traitors.includes(node) ? "Make honest" : "Make a traitor" }}</button>
   </form>
 </template>
 
 <script>
 module.exports = {
   data() { return { node: 0 }; },
+  computed: {
+    refusal() { return this.traitors.includes(this.node) ? "" : this.limit; },
+  },
   mounted() {
     // Each run has a new picker, which takes over the choice and the focus of the previous one.
     if (window.accordTurnedNode < this.names.length) {

@@ -4,6 +4,7 @@ They are the same runs as those of the command ``accord sweep``, which the page 
 """
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from html import escape
 from typing import Any, NamedTuple
 
@@ -40,10 +41,12 @@ from ..statistics.summary import summarise
 from .address import Address
 from .allowance import without_answers
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, describe_tally_of_cells, is_share, run_texts
+from .controls import find_implied_edits
 from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
 from .sweep_charts import draw_curve, draw_heat_map
+from .traitor_settings import drop_named_nodes
 
 __all__ = ["SmallSweep", "Watched", "results_of"]
 
@@ -347,7 +350,14 @@ def _held(playback: Playback, varied: Mapping[str, str]) -> dict[str, str]:
     A sweep sets each parameter in one place. If a parameter of a part varies, such as `network.n`, the part is
     written without this parameter. The number and the share of traitors replace each other.
     """
-    held = dict(playback.canonical.settings)
+    held = dict(playback.canonical.settings) | drop_named_nodes(playback.scenario, varied)
+    varies_conduct = any(path.partition(".")[0] == "conduct" for path in varied)
+    if "conduct" not in held and not varies_conduct and not RIVALS.keys().isdisjoint(varied):
+        with suppress(InputError):  # the plan reports invalid levels
+            implied = find_implied_edits(playback.scenario, {"traitors": "1"})
+            if "conduct" in implied:
+                held["conduct"] = implied["conduct"]
+
     if has_traitor_share(type(playback.scenario)):
         if not RIVALS.keys().isdisjoint(varied):
             held = {name: text for name, text in held.items() if name not in RIVALS}

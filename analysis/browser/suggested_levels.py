@@ -13,11 +13,13 @@ from ...models.networks.topologies import Topology, topologies
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .controls import Control, changed
+from .traitor_settings import explain_idle_conduct
 
 __all__ = ["suggest_levels"]
 
 # these networks exist in most sizes
 _NETWORKS = ("watts-strogatz", "barabasi-albert", "complete", "ring", "wheel", "star", "path")
+_MAX_NODES_OF_TWINS = 6  # with more nodes, these networks all differ
 
 
 def suggest_levels(control: Control, scenario: Scenario, *, only_names: bool = False) -> str:
@@ -53,10 +55,23 @@ def _propose_parts(control: Control, scenario: Scenario) -> Iterator[str]:
         return
 
     nodes = _count_nodes(present) if isinstance(present, Topology) else scenario.count_parties()
+    seen = [_identify_graph(present, nodes)] if isinstance(present, Topology) else []
     for name in networks:
         with suppress(InputError):  # for example, a complete network can be too large for the browser
             if network := topologies.choose(name).sized(nodes):
-                yield written(network.but(n=nodes))
+                network = network.but(n=nodes)
+                graph = _identify_graph(network, nodes)
+                if graph not in seen:
+                    seen.append(graph)
+                    yield written(network)
+
+
+def _identify_graph(network: Topology, nodes: int) -> str | list[int]:
+    """Return the text of a network, or the sorted degrees of a tiny one, which can have several names."""
+    if nodes > _MAX_NODES_OF_TWINS:
+        return written(network)
+    built = build(network, np.random.default_rng(0), changing=True)
+    return sorted(np.diff(built.adjacency.indptr).tolist())
 
 
 def _count_nodes(network: Topology) -> int:
@@ -90,11 +105,11 @@ def _list_nearby_levels(control: Control) -> list[str]:
 
 
 def _fits(scenario: Scenario, path: str, text: str) -> bool:
-    """Return whether a value is valid together with the other settings."""
+    """Return whether a value is valid together with the other settings, and does not make the conduct idle."""
     if text == "attribute":  # it needs data of the nodes, which only the built network can confirm
         return False
     try:
-        changed(scenario, {path: text})
+        other = changed(scenario, {path: text})
     except InputError:
         return False
-    return True
+    return not explain_idle_conduct(other) or bool(explain_idle_conduct(scenario))

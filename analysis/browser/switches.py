@@ -14,13 +14,14 @@ from ...core.parameters import has_own_code
 from ...core.text_form import text_to_value
 from ...experiments.user_code.model_types import has_network
 from ...models.catalogue import models
-from ...models.placements.given import Given
+from ...models.scenario import Scenario
 from ..labels import heading
 from .address import Address
 from .controls import changed
 from .error_messages import message_of
 from .game import has_person
 from .playback import Playback
+from .traitor_settings import explain_idle_conduct
 
 __all__ = ["SWITCHES", "Switch", "Switches", "list_switches"]
 
@@ -90,7 +91,7 @@ SWITCHES = {
             "institution",
             {
                 "Double auction": "continuous-double-auction",
-                "Call auction": "call-auction",
+                "Call auction": "call-auction(price_rule=pairs)",
                 "Posted prices": "posted-prices",
             },
         ),
@@ -152,23 +153,23 @@ def list_switches(playback: Playback) -> list[Switch]:
 def Switches(
     playback: Playback, show: Callable[[Playback], None], own_parts: dict[str, str] | None = None
 ) -> None:
-    """Show the switches of a run's model. If a value does not fit the other settings, an error appears.
+    """Show the switches of a run's model. A value that does not fit the other settings is disabled, with its reason.
 
     A class of the user has the first button. `own_parts` remembers it by field, so that the user can return to it.
     """
     wrong, set_wrong = solara.use_state("")
+    reason, set_reason = solara.use_state("")
     address, scenario = playback.address, playback.scenario
     own = {} if own_parts is None else own_parts
     own.update({field: str(part) for field, part in scenario if has_own_code(part)})
+    switches = solara.use_memo(lambda: list_switches(playback), [playback])
+    explain = solara.use_memo(lambda: cache(partial(_explain_refusal, scenario)), [playback])
 
     def choose(field: str, value: str) -> None:
-        edits = {field: value}
-        if (
-            field == "traitors" and hasattr(scenario, "placement") and isinstance(scenario.placement, Given)
-        ):  # a number replaces the clicked nodes
-            edits["placement"] = str(scenario.default_of("placement"))
         try:
-            new = Address.of(address.model, changed(scenario, edits), address.seed, address.replicate)
+            new = Address.of(
+                address.model, changed(scenario, {field: value}), address.seed, address.replicate
+            )
             made = Playback(playback.kind, new)
         except Exception as error:  # invalid input, or a bug in the model
             set_wrong(message_of(error))
@@ -179,16 +180,29 @@ def Switches(
         return _canonical(address.model, field, value) == str(getattr(scenario, field))
 
     with solara.Div(classes=["accord-switches"]):
-        for label, field, values in list_switches(playback):
+        for label, field, values in switches:
             with rv.Html(tag="div", attributes={"role": "group", "aria-label": label}):
                 rv.Html(tag="span", children=[label])
                 if field in own:
                     is_own = own[field] == str(getattr(scenario, field))
                     _Button(_name_classes(own[field]), is_own, partial(choose, field, own[field]))
                 for text, value in values.items():
-                    _Button(text, is_chosen(field, value), partial(choose, field, value))
+                    refusal = explain(field, value)
+                    press = partial(set_reason, refusal) if refusal else partial(choose, field, value)
+                    _Button(text, is_chosen(field, value), press, refusal)
+        if reason:  # a touch screen shows no tooltips
+            solara.Info(reason, dense=True)
         if wrong:
             solara.Error(wrong, dense=True)
+
+
+def _explain_refusal(scenario: Scenario, field: str, value: str) -> str:
+    """Return why a value does not fit the other settings. The text is empty if it fits."""
+    try:
+        other = changed(scenario, {field: value})
+        return "" if explain_idle_conduct(scenario) else explain_idle_conduct(other)
+    except Exception as error:  # invalid input, or a bug in a class of the user
+        return message_of(error)
 
 
 def _name_classes(text: str) -> str:
@@ -210,6 +224,10 @@ def _canonical(model: str, field: str, value: str) -> str:
 
 
 @solara.component
-def _Button(text: str, is_chosen: bool, choose: Callable[[], None]) -> None:
-    button = rv.Html(tag="button", attributes={"aria-pressed": str(is_chosen).lower()}, children=[text])
+def _Button(text: str, is_chosen: bool, choose: Callable[[], None], refusal: str = "") -> None:
+    attributes = {"aria-pressed": str(is_chosen).lower()}
+    if refusal:
+        attributes |= {"aria-disabled": "true", "title": refusal}
+    style = "opacity: 0.45; cursor: not-allowed" if refusal else ""
+    button = rv.Html(tag="button", attributes=attributes, style_=style, children=[text])
     rv.use_event(button, "click", lambda *_: None if is_chosen else choose())

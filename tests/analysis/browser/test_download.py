@@ -138,3 +138,9 @@ def test_a_society_has_its_deals_and_gains() -> None:
         deals, gains = (pd.read_csv(archive.open(name)) for name in ("deals.csv", "gains.csv"))
     assert deals["seller"].tolist() == [2, 3]
     assert gains["2"].tolist() == pytest.approx([0, deals["price"][0] - 10, deals["price"][0] - 10])
+
+
+def test_undecided_generals_have_no_decision() -> None:
+    frames, _ = unpacked(Playback(models["generals"], Address("generals", seed=1, step=200)))
+    counts = frames["decisions"].drop(columns="step").count(axis=1).tolist()
+    assert (counts[0], counts[-1]) == (0, 4)

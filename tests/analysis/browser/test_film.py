@@ -4,6 +4,7 @@ import gzip
 import json
 import re
 from base64 import b64decode
+from html import escape
 
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.film import film
@@ -23,6 +24,7 @@ def test_a_film_has_the_charts_of_all_steps() -> None:
     playback = Playback(models["generals"], scene.side.address.at(2))
     page = film(playback)
     assert scene.title.encode() in page
+    assert escape(f"{scene.side.happens} {scene.explains}").encode() in page
     assert b"{{" not in re.sub(rb"<script>.*?</script>", b"", page, flags=re.DOTALL)
     shown = content(page)
     assert [each["step"] for each in shown["frames"]] == [0, 1, 2, 3, 4, 5, 6]

@@ -33,6 +33,7 @@ def test_a_value_that_does_not_fit_the_other_settings_is_explained(rendered: Cal
         list[Playback](),
     )
     every = rendered(Switches(playback, shown.append))
+    assert buttons(every)["18"].attributes["aria-disabled"] == "true"
     buttons(every)["18"].fire_event("click", {})
     assert not shown
     assert any("traitors=18" in str(getattr(widget, "children", "")) for widget in every())
