@@ -175,7 +175,7 @@ def _join_runs(playback: Playback, pinned: Playback | None) -> Together:
 def _choose_scene_speed(scene: Scene, model: AgreementModel) -> int:
     """Return the speed at which a scene shows its idea after about ten seconds. Short runs show each message."""
     if Feature.MESSAGES in features(model) and Feature.STORE not in features(model):
-        return _BY_MESSAGE
+        return 10 if scene.picture == "Network" else _BY_MESSAGE  # the network shows no messages
     if isinstance(model, PriceLedger):  # a switch can change the length of the run a hundredfold
         return 10 if model.scenario.mechanism.converges else 1
     return next((speed for speed in SPEEDS if speed * _SCENE >= scene.step), SPEEDS[-1])

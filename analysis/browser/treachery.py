@@ -24,7 +24,7 @@ _IN_QUOTES = _ANYWHERE | {
     "extreme": "always quotes an extremely {side} value",
     "plausible": "quotes the {side}est value that an honest party holds",
     "random": "quotes random values",
-    "stubborn": "always quotes the same value, whatever the others say",
+    "stubborn": "never changes the value that it quotes, whatever the others say",
 }
 _IN_LEDGERS = _IN_QUOTES | {
     "forging": "overstates the prices, and forges any signatures or proofs",
@@ -66,13 +66,18 @@ _ACTS_BY_MODEL = {
 def describe_traitors(model: AgreementModel) -> str:
     """Return the sentence for a core model or a society; empty for other models, and without traitors."""
     acts = next((acts for name, acts in _ACTS_BY_MODEL.items() if is_model(model, name)), {})
-    if not (acts or is_society(model)) or not len(model.traitors):
+    if not (acts or is_society(model)):
         return ""
 
     assert has_network(model)
-    conduct: Conduct = dict(model.scenario)["conduct"]
     labels = model.network.node_labels
-    subject = _name_traitors([labels[node] for node in model.traitors])
+    # faulty clients come after the nodes, and have another conduct
+    names = [labels[node] for node in model.traitors if node < len(labels)]
+    if not names:
+        return ""
+
+    subject = _name_traitors(names)
+    conduct: Conduct = vars(model.scenario)["conduct"]
     if isinstance(conduct, Several):
         return f"{subject} has its own conduct ({', '.join(map(str, conduct.kinds)) or conduct})."
     if is_society(model):  # the user's code decides where a conduct acts, and can replace it
@@ -95,7 +100,7 @@ def _describe_act(conduct: Conduct, acts: dict[str, str]) -> str:
             return f"signs deals, and chooses which to break according to {conduct}"
         if conduct.p < 1:
             return f"signs deals, and breaks each with a probability of {share(conduct.p, short=True)}"
-        return "signs deals, and then breaks them"
+        return "breaks every deal that it signs"
     if type(conduct) is Crash:
         crash = f"follows the rules until it crashes, in round {conduct.at:g} at the earliest"
         return crash if conduct.recover is None else f"{crash}, and later restarts"
@@ -104,5 +109,5 @@ def _describe_act(conduct: Conduct, acts: dict[str, str]) -> str:
 
     for name, act in acts.items():
         if type(conduct) is conducts[name]:
-            return act.format_map(dict(conduct))
+            return act.format_map(vars(conduct))
     return f"has the conduct {conduct}"

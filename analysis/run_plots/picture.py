@@ -1,8 +1,10 @@
 """One run: a picture with the one or two panels that tell most about its model."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from logging import getLogger
+from textwrap import fill
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
 
 from matplotlib.axes import Axes
@@ -13,10 +15,10 @@ from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
-from ..labels import plural
+from ..labels import plural, shortened
 from ..styles.fitting import fit, keep_width
 from ..styles.lettering import formulas_in, keep_as_text
-from ..styles.style import PAGE, Page, recolour, style
+from ..styles.style import PAGE, Page, font_size, recolour, style
 from ..subjects.held_values import Trail
 from ..subjects.mesa_model import agents_in, space_of
 from .diagrams import main_diagrams
@@ -36,6 +38,8 @@ Paint = Callable[[Axes, Any], None]
 """A function that draws one panel of a run at its present step."""
 
 _FEW = 10  # largest number of parties that fit a panel of the usual size
+_MAX_CONDUCT_LENGTH = 120
+_LETTERS_PER_INCH = 15
 _NODES = 500  # largest network that is drawn
 _SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
 
@@ -75,6 +79,8 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
         for place, paint in enumerate(panels, start=1):
             grid.append(page.add_subplot(len(panels) // across, across, place))
             paint(grid[-1], run)
+        if conducts := _name_conducts(model):
+            page.suptitle(fill(conducts, int(_LETTERS_PER_INCH * inches)), fontsize=font_size(8))
         recolour(page)
         keep_as_text(page)
         if width is not None:
@@ -99,6 +105,16 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
         recolour(ax.figure, but=earlier)
         keep_as_text(ax.figure, but=formulas)
     return ax
+
+
+def _name_conducts(model: "mesa.Model") -> str:
+    """Return a sentence with the conduct of each kind of traitors; empty without traitors."""
+    if not isinstance(model, AgreementModel):
+        return ""
+    return " ".join(
+        f"Conduct of the {kind.noun}s: {shortened(kind.conduct, _MAX_CONDUCT_LENGTH)}."
+        for kind in model.scenario.traitors_by_kind()
+    )
 
 
 def _paint(plot: Plot, ax: Axes, model: "mesa.Model") -> None:
@@ -144,6 +160,7 @@ def _build_content(model: "mesa.Model") -> _Content:
     """Return all panels of a run's picture. This can repeat the run."""
     if _has_chart(model):
         chart = SequenceChart.of(model).cut()
+        chart = replace(chart, title=f"{_name_conducts(model)} {chart.title}".lstrip())
         return _Content([partial(_draw_chart, chart)], [], chart)
 
     diagrams, plots = [], []

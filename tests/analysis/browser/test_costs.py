@@ -1,0 +1,42 @@
+"""The tiles with the first headline of a run, and with the gains of a society."""
+
+import accord
+import pytest
+from accord.analysis.browser.costs import list_cost_tiles
+from accord.analysis.browser.scenes import scenes_of
+from accord.models.catalogue import models
+
+
+@pytest.mark.parametrize(
+    ("name", "title", "values"),
+    [
+        ("price-ledger", "True entries", ["65 %", "100 %"]),
+        ("generals", "Succeeded within the limit", ["No", "Yes"]),
+        ("servers", "Commands served within the limit", ["0 %", "100 %"]),
+    ],
+)
+def test_the_first_headline_appears_at_the_end(name: str, title: str, values: list[str]) -> None:
+    scene = scenes_of(name)[0]
+    for side, value in zip((scene.side, scene.counterpart), values, strict=True):
+        model = models[name](side.run.scenario(models[name]), rng=side.run.seed)
+        assert list_cost_tiles(model) == []
+        assert list_cost_tiles(model.run()) == [(title, value)]
+
+
+def test_a_stubborn_traitor_costs_its_distance_from_the_honest_mean() -> None:
+    traitor = {"traitors": 1, "placement": "last", "conduct": "stubborn(value=2)"}
+    model = models["averaging"](network="complete(n=3)", initial="ramp", **traitor, rng=1).run()
+    assert list_cost_tiles(model) == [("Distance from the honest mean", "1.75")]
+
+
+class Tolls(accord.Society):
+    def step(self) -> None:
+        for agent in self.at:
+            agent.gain += 7 if agent.is_traitor else -2
+
+
+def test_a_society_shows_its_own_gains() -> None:
+    model = accord.sweep(
+        Tolls, {"traitors": 1, "conduct": "honest"}, max_steps=2, replicates=1, seed=1
+    ).replay(0)
+    assert list_cost_tiles(model) == [("Gain per honest agent", "-4"), ("Gain per traitor", "14")]
