@@ -24,7 +24,6 @@ from .packet import RunStatus
 from .rehearsal import preview_requests, rehearse_requests
 
 __all__ = [
-    "STOPPED_TEXT",
     "find_shared_answer_folder",
     "open_request_meter",
     "preview_missing_requests",
@@ -33,7 +32,6 @@ __all__ = [
 ]
 
 _LOG = getLogger(__name__)
-STOPPED_TEXT = "; the sweep stopped after "
 
 
 @contextmanager
@@ -104,6 +102,6 @@ def raise_if_requests_halted(store: Store, plan: Plan, meter: Meter | None) -> N
     missing = int((wanted & ~store.done).sum())
     if missing:
         raise HaltError(
-            f"{meter.halt}{STOPPED_TEXT}{wanted.sum() - missing} of {wanted.sum()} runs, and keeps its answers; "
-            f"the same call continues it in {store.folder}"
-        )
+            f"{meter.halt}; the sweep stopped after {wanted.sum() - missing} of {wanted.sum()} runs, "
+            f"and keeps its answers; the same call continues it in {store.folder}"
+        ) from HaltError(meter.halt)

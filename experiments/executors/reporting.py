@@ -23,16 +23,17 @@ _PYTHON_WARNINGS = (
 )
 
 
-def report_cautions(result: Result) -> None:
+def report_cautions(result: Result, *, is_temporary: bool) -> None:
     """Issue the cautions of a finished sweep, apart from those that the user has seen before its runs."""
     of_plan = read_plan_cautions(result.manifest)
     reported_kinds = {CautionKind.OUTDATED_RUNS}  # when the folder was opened
     if result.manifest["sessions"][-1].get("repeat_differed"):
         reported_kinds.add(CautionKind.DIFFERING_REPEAT)
 
-    # the copy takes the frame of runs with it when it is freed
+    # Another call can still change a named folder, so its result should not keep the frame of runs yet.
+    examined = result if is_temporary else copy(result)
     is_large = sum(result.manifest["counts"].values()) > _MAX_RUNS_IN_MEMORY
-    for caution in copy(result)._list_cautions(saves_memory=is_large):
+    for caution in examined._list_cautions(saves_memory=is_large):
         if caution in of_plan or caution.kind in reported_kinds:
             continue
         if caution.kind in _PYTHON_WARNINGS:

@@ -45,7 +45,6 @@ from ..maintenance.meanings import describe_changed_meanings, read_column_meanin
 from ..maintenance.mixtures import check_same_corrections
 from ..result import Result
 from .answers import (
-    STOPPED_TEXT,
     find_shared_answer_folder,
     open_request_meter,
     preview_missing_requests,
@@ -178,7 +177,7 @@ def _run_in_temporary_folder(plan: Plan, options: _Options) -> Result:
     """Run a plan in a folder that is deleted together with the result, or after an error."""
     folder = Path(mkdtemp(prefix="accord-"))
     try:
-        result = _run_all_rounds(folder, plan, replace(options, retry=(), overwrite=False))
+        result = _run_all_rounds(folder, plan, replace(options, retry=(), overwrite=False), is_temporary=True)
         result._make_folder_temporary()
         return result
     except BaseException as error:
@@ -188,7 +187,7 @@ def _run_in_temporary_folder(plan: Plan, options: _Options) -> Result:
                 "stopped; no results are kept; to keep them, give a folder for the argument `out`"
             ) from None
         if isinstance(error, HaltError):
-            reason = str(error).rpartition(STOPPED_TEXT)[0] or error
+            reason = error.__cause__ if isinstance(error.__cause__, HaltError) else error
             raise HaltError(f"{reason}; no results are kept; to keep them, give a folder for `out`") from None
         raise
 
@@ -203,7 +202,7 @@ def check_options(workers: object, time_limit: object, overwrite: object) -> Non
         raise InputError(f"overwrite={overwrite!r:.80} must be True or False")
 
 
-def _run_all_rounds(folder: Path, plan: Plan, options: _Options) -> Result:
+def _run_all_rounds(folder: Path, plan: Plan, options: _Options, *, is_temporary: bool = False) -> Result:
     """Run all rounds. Their requests to language models share one meter, also in worker processes."""
     run_rounds = _run_one_round if plan.until is None else _run_until_precise
     metering = open_request_meter(folder, plan, options.budget) if plan.points.speakers else nullcontext()
@@ -212,7 +211,7 @@ def _run_all_rounds(folder: Path, plan: Plan, options: _Options) -> Result:
 
     result = rounds.result
     result._earlier_failures = rounds.failures_before
-    report_cautions(result)
+    report_cautions(result, is_temporary=is_temporary)
     return result
 
 

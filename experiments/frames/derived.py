@@ -31,11 +31,13 @@ def add_derived_columns(runs: "pd.DataFrame", derived: Mapping[str, Quantity]) -
         if name in runs.columns or not all(is_property(runs, judged) for judged in quantity.properties):
             continue
         values, gaps = decide_quantity(runs, quantity)
+        columns[name] = values.to_numpy(copy=True)
         for is_undecided in gaps.values():
-            values = values.mask(is_undecided)
-        columns[name] = values
+            columns[name][is_undecided.to_numpy()] = float("nan")
     if not columns:
         return runs
 
     place = list(runs.columns).index("seconds")
-    return pd.concat([runs.iloc[:, :place], pd.DataFrame(columns), runs.iloc[:, place:]], axis=1)
+    return pd.concat(
+        [runs.iloc[:, :place], pd.DataFrame(columns, index=runs.index), runs.iloc[:, place:]], axis=1
+    )

@@ -4,9 +4,10 @@
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from functools import reduce
-from operator import or_
 from typing import TYPE_CHECKING, Any
+
+import numpy as np
+from numpy.typing import NDArray
 
 from ...core.errors import InputError, SettingWarning, UnknownNameError
 from ...core.generator_states import STATE_COLUMNS
@@ -245,17 +246,26 @@ def decide_properties(
     A run fails if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them is, and
     untested if it did not test the first one.
     """
-    verdicts = [runs[each] for each in properties]
-    failed, is_open = (
-        reduce(or_, (marks(each == status) for each in verdicts)) for status in ("violated", "inconclusive")
+    import pandas as pd
+
+    # Every sweep decides several properties when it ends, and each operation on a Series takes long, so use arrays.
+    failed = (
+        np.zeros(len(runs), dtype=bool)
+        if fails is None
+        else marks(fails.reindex(runs.index)).to_numpy(copy=True)
     )
-    if fails is not None:
-        failed |= marks(fails)
-    is_judged = runs[properties[0]].notna() & is_ok(runs)
+    is_open = np.zeros(len(runs), dtype=bool)
+    for name in properties:
+        verdicts = runs[name]
+        failed |= (verdicts == "violated").to_numpy(dtype=bool, na_value=False)
+        is_open |= (verdicts == "inconclusive").to_numpy(dtype=bool, na_value=False)
+
+    is_judged = runs[properties[0]].notna().to_numpy() & is_ok(runs).to_numpy()
     is_open &= is_judged & ~failed
-    untested = _names(runs, properties[0]) & is_judged & ~failed & ~is_open
-    values = (~failed).astype(float).where(is_judged & ~is_open & ~untested)
-    return values, {"untested": untested, "inconclusive": is_open}
+    untested = _mark_vacuous(runs, properties[0]) & is_judged & ~failed & ~is_open
+    values = np.where(is_judged & ~is_open & ~untested, ~failed, np.nan)
+    gaps = {"untested": pd.Series(untested, runs.index), "inconclusive": pd.Series(is_open, runs.index)}
+    return pd.Series(values, runs.index), gaps
 
 
 def decide_quantity(runs: "pd.DataFrame", quantity: Quantity) -> "tuple[pd.Series[float], dict[str, Marks]]":
@@ -265,7 +275,7 @@ def decide_quantity(runs: "pd.DataFrame", quantity: Quantity) -> "tuple[pd.Serie
         values, gaps = decide_properties(
             runs, quantity.properties, quantity.fails(runs) if quantity.fails else None
         )
-        return values.mask(gaps["inconclusive"], 0), gaps
+        return values.mask(gaps["inconclusive"], 0) if gaps["inconclusive"].any() else values, gaps
 
     ok = is_ok(runs)
     given = quantity.of(runs[ok]) if ok.any() else ok[ok]
@@ -284,7 +294,7 @@ def find_quantity(runs: "pd.DataFrame", name: str) -> Quantity | None:
         return None
     judged = name.removesuffix("_held")
     quantity = combine_properties(name, judged) if is_property(runs, judged) else COMBINED.get(name)
-    if quantity is None or not {*quantity.needs} <= {*runs.columns}:
+    if quantity is None or not all(needed in runs for needed in quantity.needs):
         return None
     is_built_in = "model" in runs.columns and not any(":" in str(model) for model in runs["model"].unique())
     if is_built_in and name not in UNRESERVED:
@@ -302,7 +312,9 @@ def with_failed_negotiations(runs: "pd.DataFrame", verdict: str = "violated") ->
 
     The stored verdict of such a run is inconclusive, because no protocol guarantees a deal.
     """
-    is_bargaining = {"deals", "tables"} <= {*runs} or {"proposals", "proposer_share"} <= {*runs}
+    is_bargaining = ("deals" in runs and "tables" in runs) or (
+        "proposals" in runs and "proposer_share" in runs
+    )
     if not (is_bargaining and is_property(runs, "agreement") and judges_termination(runs)):
         return runs
     has_failed = marks(runs["agreement"] == "inconclusive") & marks(runs["termination"] == "held")
@@ -347,13 +359,12 @@ def marks(flags: "Marks") -> "Marks":
     return pd.Series(plain, index=flags.index)
 
 
-def _names(runs: "pd.DataFrame", name: str) -> "Marks":
+def _mark_vacuous(runs: "pd.DataFrame", name: str) -> NDArray[np.bool_]:
     """Mark the runs whose column `vacuous` names a property."""
-    import pandas as pd
-
     if "vacuous" not in runs.columns:
-        return pd.Series(False, index=runs.index)
-    return runs["vacuous"].isin([each for each in runs["vacuous"].unique() if name in str(each).split()])
+        return np.zeros(len(runs), dtype=bool)
+    codes, distinct = runs["vacuous"].array.factorize()
+    return np.isin(codes, [code for code, cell in enumerate(distinct) if name in str(cell).split()])
 
 
 def fill_idle_runs(runs: Any, *, has_means: bool) -> Any:

@@ -171,10 +171,11 @@ def widgets(widget: Any) -> Iterator[Any]:
             yield from widgets(child)
 
 
-def check_page(element: Any) -> None:
+def check_page(element: Any, cautions=()) -> None:
     box, page = solara.render(element, handle_error=False)
     every = list(widgets(box))
-    assert not [each.children for each in every if type(each).__name__ == "Alert"]
+    alerts = [widget.children for widget in every if type(widget).__name__ == "Alert"]
+    assert alerts == [[f"Caution: {caution}."] for caution in cautions]
     check_html(" ".join(getattr(each, "unsafe_innerHTML", None) or "" for each in every))
     charts = [json.dumps(json.loads(each.option)) for each in every if hasattr(each, "option")]
     assert any(PRICE in chart for chart in charts)
@@ -239,7 +240,7 @@ def test_notebooks_show_the_names(result: Result, report: Path) -> None:
 
 def test_the_page_of_a_sweep_shows_the_names(result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(SITE, "results", result.folder)
-    check_page(ResultsPage("?results"))
+    check_page(ResultsPage("?results"), result.cautions)
 
 
 def test_a_bundle_has_legal_names_and_opens(result: Result, report: Path, tmp_path: Path) -> None:
