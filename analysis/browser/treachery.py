@@ -24,20 +24,42 @@ _IN_QUOTES = _ANYWHERE | {
     "extreme": "always quotes an extremely {side} value",
     "plausible": "quotes the {side}est value that an honest party holds",
     "random": "quotes random values",
-    "stubborn": "never changes the value that it quotes, whatever the others say",
+    "stubborn": "always quotes the same value, whatever the others say",
 }
 _IN_LEDGERS = _IN_QUOTES | {
     "forging": "overstates the prices, and forges any signatures or proofs",
     "misreport": "reports {factor:g} times the true price",
     "replaying": "passes off the price of another deal as this one, or is silent if there is only one deal",
 }
-_IN_DEALS = _IN_QUOTES | {
+_IN_DEALS = _ANYWHERE | {
     "bluff": "bluffs about the worst deal that it would accept",
-    "inventing": "invents a better offer from a rival",
-    "misreport": "misstates its value or cost by a factor of {factor:g}",
-    "ring": "belongs to a cartel whose members avoid competing with each other",
     "shill": "makes attractive offers, and breaks every deal that it signs",
-    "slander": "looks for chances to accuse honest traders of breaking deals",
+}
+# Here, a quote is the utility that the traitor demands, between its own reservation value and its best outcome.
+_IN_NEGOTIATIONS = _IN_DEALS | {
+    "colluding": "demands the most after a generous offer, and otherwise the least",
+    "drift": "demands the utility of its best deal, plus a drift of {rate:g} per round",
+    "equivocating": "demands the least from its first partner, and more from any others",
+    "extreme": "always makes the {side}est possible demand",
+    "inventing": "invents a better offer from a rival",
+    "misreport": "misstates its reservation value by a factor of {factor:g}",
+    "plausible": "always makes the {side}est possible demand",
+    "random": "makes random demands",
+    "ring": "belongs to a cartel that demands the most in all but {active} of its negotiations",
+    "stubborn": "repeats the same demand, whatever the others offer",
+}
+# An auctioneer is the only listener of a sealed order.
+_IN_MARKETS = _IN_DEALS | {
+    "colluding": "quotes either the highest or the lowest reservation price of the honest traders",
+    "drift": "quotes a price that drifts by {rate:g} per period, within the permitted range",
+    "equivocating": "quotes a low price to its first listener, and higher ones to any others",
+    "extreme": "always quotes an extremely {side} price",
+    "misreport": "misstates its value or cost by a factor of {factor:g}",
+    "plausible": "quotes the {side}est reservation price of the honest traders",
+    "random": "quotes random prices",
+    "ring": "belongs to a cartel whose members avoid competing with each other",
+    "slander": "belongs to a group that tries to accuse honest traders of breaking deals",
+    "stubborn": "repeats the same price, whatever the others offer",
 }
 _IN_MESSAGES = _ANYWHERE | {
     "adaptive": "is corrupted just before it addresses many parties, and then has the conduct {conduct}",
@@ -51,12 +73,12 @@ _IN_MESSAGES = _ANYWHERE | {
     "replaying": "repeats the messages of others as its own",
     "selective": "withholds its messages from selected parties",
     "stale": "answers from an outdated state after round {at:g}",
-    "stubborn": "puts the same value into all its messages",
+    "stubborn": "puts the same value into all its messages that carry one",
 }
 _ACTS_BY_MODEL = {
     "price-ledger": _IN_LEDGERS,
-    "negotiation": _IN_DEALS,
-    "market": _IN_DEALS,
+    "negotiation": _IN_NEGOTIATIONS,
+    "market": _IN_MARKETS,
     "averaging": _IN_QUOTES,
     "generals": _IN_MESSAGES,
     "servers": _IN_MESSAGES,
@@ -102,7 +124,7 @@ def _describe_act(conduct: Conduct, acts: dict[str, str]) -> str:
             return f"signs deals, and breaks each with a probability of {share(conduct.p, short=True)}"
         return "breaks every deal that it signs"
     if type(conduct) is Crash:
-        crash = f"follows the rules until it crashes, in round {conduct.at:g} at the earliest"
+        crash = "follows the rules until it crashes"
         return crash if conduct.recover is None else f"{crash}, and later restarts"
     if type(conduct) is Stubborn and acts is _IN_QUOTES and isinstance(conduct.value, float):
         return f"always quotes {conduct.value:g}, whatever the others say"

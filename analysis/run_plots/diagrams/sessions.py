@@ -46,7 +46,7 @@ def sessions(model: "Negotiation") -> Plot:
         terms = [(where[list(table.nodes)].mean(axis=0), _terms(model, table)) for table in signed]
         terms += _last_offers(model, where, {node for table in signed for node in table.nodes})
     elif signed:
-        title += " (no room for the terms)"
+        title += " (too many to show their terms)"
     notes = {}
     for table in model.tables:
         for node, true, claimed in zip(table.nodes, table.bargain.profiles, table.profiles, strict=True):

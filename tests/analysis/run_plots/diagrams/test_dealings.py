@@ -50,7 +50,7 @@ def test_terms_that_do_not_fit_are_counted_or_left_out() -> None:
     plot = sessions(Negotiation(network="path(n=21)", **PIE).run())
     assert len(links(plot, "Deal")) == 20
     assert not terms(plot)
-    assert "no room for the terms" in plot.title
+    assert "too many to show their terms" in plot.title
 
 
 def test_each_share_of_a_pair_is_at_the_end_of_its_owner() -> None:
