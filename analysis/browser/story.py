@@ -15,7 +15,7 @@ from ...models.catalogue.exchange import Exchange
 from ...models.catalogue.price_ledger import PriceLedger
 from ...models.verdict import Kind, Status
 from ..run_plots.diagrams.accusations import Accusations, has_accusations
-from ..runs.deal_results import honest_settings, in_words, tiles, without_lies
+from ..runs.deal_results import Tile, honest_settings, in_words, tiles, without_lies
 from .costs import list_cost_tiles
 from .own_runs import runs_user_code
 from .playback import Playback
@@ -40,7 +40,7 @@ _REST = 0.5  # seconds without a step, after which the run without lies is compu
 _CHANCE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
 
 
-def happened(model: AgreementModel, shown: list[tuple[str, ...]] | None = None) -> str:
+def happened(model: AgreementModel, shown: list[Tile] | None = None) -> str:
     """Return the results of the deals so far, which are `shown` as tiles, and the most important event, if any."""
     shown, event = shown or tiles(model), _event(model)
     return f"{in_words(model, shown)} {event}".strip() if shown else event
@@ -160,7 +160,7 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
         solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)
 
 
-def _above_tiles(model: AgreementModel, shown: list[tuple[str, ...]]) -> str:
+def _above_tiles(model: AgreementModel, shown: list[Tile]) -> str:
     if not shown[0][0].startswith("Deals"):  # the only deal of a dispatch is its final schedule
         return "If this schedule were delivered:"
     return "Results so far:" if model.running else "Final results:"

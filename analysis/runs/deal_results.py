@@ -4,7 +4,7 @@ from contextlib import suppress
 from math import isfinite, nan
 from threading import Event
 from time import thread_time
-from typing import TYPE_CHECKING, Any, TypeGuard
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
 
 from ...agents.language.speaker import find_language_model_parts
 from ...core.side_effects import guard_repeat
@@ -20,14 +20,22 @@ if TYPE_CHECKING:
     from ...models.settlement.scenario import SettlementScenario
 
 
-__all__ = ["honest_settings", "in_words", "tiles", "without_lies"]
+__all__ = ["Tile", "honest_settings", "in_words", "tiles", "without_lies"]
 
-_EFFORT = 10.0  # longest computing time for a comparison, in seconds
-_SIDES = 4  # largest number of parties or roles that have their own tiles
+_MAX_SECONDS = 10.0  # longest computing time for a comparison, in seconds
+_MAX_SIDES = 4  # largest number of parties or roles that have their own tiles
 _SHARES = dict.fromkeys(("efficiency", "realised_efficiency", "welfare"), "Efficiency")
 _SHARES |= {"excess_cost": "Excess cost", "due": "Share of predicted gains"}
 _TITLES = {"kept": "Deals kept", "broken": "Deals broken", **_SHARES, "stolen": "Stolen"}
 _TITLES |= {"honest": "Gain per honest party", "traitors": "Gain per liar"}
+
+
+class Tile(NamedTuple):
+    """One result as texts. `usual` is its value without lies, or empty if this is unknown."""
+
+    title: str
+    value: str
+    usual: str
 
 
 def _has_gains(model: AgreementModel) -> TypeGuard["DealingModel"]:
@@ -44,7 +52,8 @@ def _has_servers(scenario: object) -> TypeGuard["SettlementScenario"]:
 
 def honest_settings(model: AgreementModel) -> dict[str, Any]:
     """Return the settings that make all liars honest; none if a speaker, a player or a schedule decides."""
-    scenario, changes = model.scenario, dict[str, Any]()
+    scenario = model.scenario
+    changes = dict[str, Any]()
     if _has_gains(model) and len(model.traitors) and model.scenario.conduct.lies:
         # the traitors remain, because their number also sets the defences
         changes = {"conduct": "honest", **model.scenario.seats()}
@@ -52,6 +61,7 @@ def honest_settings(model: AgreementModel) -> dict[str, Any]:
             changes["placement"] = Given.at(map(int, model.traitors), model.network)
     if _has_servers(scenario) and scenario.voting.traitors and scenario.server_conduct.lies:
         changes["server_conduct"] = "honest"
+
     is_steered = (
         getattr(model, "_awaited", None)
         or getattr(model, "schedule", None)
@@ -64,11 +74,14 @@ def without_lies(
     model: AgreementModel, cancelled: Event | None = None, *, runs_own_code: bool = True
 ) -> dict[str, float]:
     """Return the results without lies at the same step, or at the end if the run has ended; none if unknown."""
-    step, has_ended, end = model.clock, not model.running, thread_time() + _EFFORT
+    step = model.clock
+    has_ended = not model.running
+    end = thread_time() + _MAX_SECONDS
     with suppress(Exception):  # a limit, or a bug in a user's code, must not hide the run itself
         changes = honest_settings(model)
         if not changes:
             return {}
+
         scenario = model.scenario.but(**changes)
         if runs_own_code or not model.involves_user_code(scenario):
             with guard_repeat(type(model), scenario):
@@ -79,48 +92,62 @@ def without_lies(
                     assert has_network(twin)
                     DEALING_STEPS.require((twin.clock + 1) * twin.network.n)
                     twin.step()
-            return _results(twin)
+            return _collect_results(twin)
     return {}
 
 
-def tiles(model: AgreementModel, usual: dict[str, float] | None = None) -> list[tuple[str, ...]]:
+def tiles(model: AgreementModel, usual: dict[str, float] | None = None) -> list[Tile]:
     """Return the title, the value and the `usual` value of each result so far; none without deals."""
-    runs = _results(model) if model.count_deals() else {}, usual or {}
-    sides = {title: title for title in _sides(model)}
-    price = {name: heading(name.removeprefix("issue_")) for name in find_price_column(runs[0])}
+    results = _collect_results(model) if model.count_deals() else {}
+    usual = usual or {}
+
+    sides = {title: title for title in _find_sides(model)}
+    price = {name: heading(name.removeprefix("issue_")) for name in find_price_column(results)}
     titles = _TITLES | price | sides
-    if "traitors" not in runs[0]:
+    if "traitors" not in results:
         del titles["honest"]
         titles |= sides or {"honest": "Gain per party"}
-    return [
-        (title, *((share if name in _SHARES else number)(run.get(name, nan), short=True) for run in runs))
-        for name, title in titles.items()
-        if name in runs[0] and (name != "stolen" or runs[0][name])
-    ]
+
+    shown = []
+    for name, title in titles.items():
+        if name not in results or (name == "stolen" and not results[name]):
+            continue
+        write = share if name in _SHARES else number
+        shown.append(Tile(title, write(results[name], short=True), write(usual.get(name, nan), short=True)))
+    return shown
 
 
-def in_words(model: AgreementModel, shown: list[tuple[str, ...]]) -> str:
+def in_words(model: AgreementModel, shown: list[Tile]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
-    told = ", ".join(
-        f"{_in_sentence(title)} {value}" + ("" if usual in ("", value) else f" instead of {usual}")
-        for title, value, usual in shown
-        if not title.startswith("Deals")
-    )
-    (title, kept, usual), deals = shown[0], str(model.count_deals())
-    if title != _TITLES["kept"]:
-        return f"If the schedule of step {model.clock} were delivered: {told}."
-    deals = deals.replace("no deal", "no deal yet") if model.running else deals
-    deals += "" if usual in ("", kept) else f" (without lies: {usual} kept)"
-    return f"By step {model.clock}, {deals}." + (told and f" {told[0].upper()}{told[1:]}.")
+    results = ", ".join(_describe_tile(tile) for tile in shown if not tile.title.startswith("Deals"))
+    first = shown[0]
+    if first.title != _TITLES["kept"]:
+        return f"If the schedule of step {model.clock} were delivered: {results}."
+
+    deals = str(model.count_deals())
+    if model.running:
+        deals = deals.replace("no deal", "no deal yet")
+    if first.usual not in ("", first.value):
+        deals += f" (without lies: {first.usual} kept)"
+
+    text = f"By step {model.clock}, {deals}."
+    if results:
+        text += f" {results[0].upper()}{results[1:]}."
+    return text
 
 
-def _in_sentence(title: str) -> str:
+def _describe_tile(tile: Tile) -> str:
+    text = f"{_introduce_value(tile.title)} {tile.value}"
+    return text if tile.usual in ("", tile.value) else f"{text} instead of {tile.usual}"
+
+
+def _introduce_value(title: str) -> str:
     """Return the words before the value of a tile. Names keep their capitals, and a verb separates two numbers."""
     party = title.removeprefix("Gain of ")
     return title[0].lower() + title[1:] if party == title else f"{party} gains"
 
 
-def _sides(model: AgreementModel) -> dict[str, list[int]]:
+def _find_sides(model: AgreementModel) -> dict[str, list[int]]:
     """Return the nodes of each role of a negotiation, or else each party, by the title of their gain.
 
     The result is empty if there are too many, or if the gains of honest parties and liars already show the split.
@@ -130,19 +157,22 @@ def _sides(model: AgreementModel) -> dict[str, list[int]]:
     sides: dict[str, list[int]] = {}
     for node, name in enumerate(model.node_roles or map(party_name, model.network.node_labels)):
         sides.setdefault(name, []).append(node)
-    if len(sides) > _SIDES:
+    if len(sides) > _MAX_SIDES:
         return {}
     return {f"Gain {'of' if len(nodes) == 1 else 'per'} {name}": nodes for name, nodes in sides.items()}
 
 
-def _results(model: AgreementModel) -> dict[str, float]:
-    """Return the known results by the keys of `_TITLES` and `_sides`, and the price. Most are columns of `runs`."""
+def _collect_results(model: AgreementModel) -> dict[str, float]:
+    """Return the results by the keys of `_TITLES` and `_find_sides`, and the price. Most are columns of `runs`."""
     counts = model.count_deals()
     assert counts is not None
     row = {} if counts.sessions and model.running else model.outcome()  # open sessions have no efficiency
-    # these would leave out sessions without a deal, be no share of one dollar, or call a shortage a saving
-    hidden = {"efficiency": counts.sessions, "welfare": "proposer_share" not in row}
-    hidden["excess_cost"] = "excess_cost" in row and row.get("mismatch", 0) < -0.05
+
+    hidden = {
+        "efficiency": counts.sessions,  # it would leave out sessions without a deal
+        "welfare": "proposer_share" not in row,  # it would be no share of one dollar
+        "excess_cost": "excess_cost" in row and row.get("mismatch", 0) < -0.05,  # a shortage is no saving
+    }
     found = {
         name: row[name]
         for name in (*_TITLES, *find_price_column(row))
@@ -150,10 +180,11 @@ def _results(model: AgreementModel) -> dict[str, float]:
     }
     if not (model.running and "excess_cost" in row):  # the only deal of a dispatch is its final schedule
         found |= counts._asdict()
+
     if _has_gains(model):
         gains = model.gains()
-        sides = {"honest": [*model.honest], "traitors": [*model.traitors]} | _sides(model)
+        sides = {"honest": [*model.honest], "traitors": [*model.traitors]} | _find_sides(model)
         found |= {name: gains[nodes].mean() for name, nodes in sides.items() if len(nodes)}
         if not _SHARES.keys() & model.outcomes.keys() and (predicted := model.dues().sum()) > 1e-9:
             found["due"] = round(gains.sum() / predicted, 3)
-    return {key: round(got, 6) for key, got in found.items() if got is not None and isfinite(got)}
+    return {key: round(value, 6) for key, value in found.items() if value is not None and isfinite(value)}
