@@ -8,7 +8,7 @@
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal, overload
 
 import mesa
 import pandas as pd
@@ -19,10 +19,37 @@ from ..experiments.result import Result
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+    from matplotlib.figure import Figure
+    from seaborn import FacetGrid
 
 __all__ = ["plot"]
 
 
+@overload
+def plot(
+    drawn: Result | mesa.Model,
+    *columns: str | Sequence[str],
+    ax: "Axes",
+    width: float | None = None,
+    **options: Any,
+) -> "Axes": ...
+@overload
+def plot(
+    drawn: Result,
+    *columns: str | Sequence[str],
+    figure: Literal[""] = "",
+    ax: None = None,
+    width: float | None = None,
+    **options: Any,
+) -> "FacetGrid": ...
+@overload
+def plot(
+    drawn: Result | mesa.Model,
+    *columns: str | Sequence[str],
+    ax: None = None,
+    width: float | None = None,
+    **options: Any,
+) -> "Figure": ...
 def plot(
     drawn: Any,
     *columns: str | Sequence[str],

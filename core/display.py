@@ -6,7 +6,7 @@ their methods import `accord.analysis` when they are called. A class that users 
 
 from collections.abc import Mapping, Sequence
 from importlib import import_module
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal, overload
 
 from .cautions import Caution
 from .notebook_errors import mark_as_refusal
@@ -16,6 +16,15 @@ if TYPE_CHECKING:
 
     import pandas as pd
     from matplotlib.axes import Axes
+    from matplotlib.figure import Figure
+    from seaborn import FacetGrid
+
+    class Summary(pd.DataFrame):
+        """The table of `summary`, as editors see it. Its class is in `analysis`, which this layer cannot import."""
+
+        def to_pandas(self) -> pd.DataFrame:
+            """Return a plain DataFrame whose factors have the labels of `Result.to_pandas`, for a merge with it."""
+
 
 __all__ = ["Displayed", "Summarised"]
 
@@ -43,6 +52,19 @@ def _describe_missing_attribute(result: object, name: str) -> str:
 class Displayed:
     """Gives a class the method `plot`, and a display in notebooks."""
 
+    @overload
+    def plot(
+        self,
+        *columns: Any,
+        ax: None = None,
+        width: float | None = None,
+        panel: int | None = None,
+        **options: Any,
+    ) -> "Figure": ...
+    @overload
+    def plot(
+        self, *columns: Any, ax: "Axes", width: float | None = None, panel: int | None = None, **options: Any
+    ) -> "Axes": ...
     def plot(
         self,
         *columns: Any,
@@ -50,7 +72,7 @@ class Displayed:
         width: float | None = None,
         panel: int | None = None,
         **options: Any,
-    ) -> Any:
+    ) -> "Figure | Axes":
         """Draw this run at its present step. Fonts, sizes and colours that you have set in matplotlib are used.
 
         Many models have a main picture. Other runs have up to two panels: the parties, and values over time.
@@ -76,7 +98,10 @@ class Displayed:
         InputError
             If the picture does not fit on `ax`. The message says what to do.
         """
-        return _analysis("plotting").plot(self, *columns, ax=ax, width=width, panel=panel, **options)
+        picture: Figure | Axes = _analysis("plotting").plot(
+            self, *columns, ax=ax, width=width, panel=panel, **options
+        )
+        return picture
 
     def _repr_html_(self) -> str:
         """Return the display in a notebook."""
@@ -115,6 +140,48 @@ class Summarised(Displayed):
         cautions: list[Caution] = _analysis("runs.cautions").list_cautions(self, saves_memory=saves_memory)
         return cautions
 
+    @overload  # type: ignore[override]  # a result has a grid where a run has a figure
+    def plot(
+        self,
+        y: str | Sequence[str] = "",
+        *more: str,
+        x: str = "",
+        by: str = "",
+        against: Mapping[str, Any] | None = None,
+        figure: str = "",
+        ax: "Axes",
+        width: float | None = None,
+        interval: str = "auto",
+        **options: Any,
+    ) -> "Axes": ...
+    @overload
+    def plot(
+        self,
+        y: str | Sequence[str] = "",
+        *more: str,
+        x: str = "",
+        by: str = "",
+        against: Mapping[str, Any] | None = None,
+        figure: Literal[""] = "",
+        ax: None = None,
+        width: float | None = None,
+        interval: str = "auto",
+        **options: Any,
+    ) -> "FacetGrid": ...
+    @overload
+    def plot(
+        self,
+        y: str | Sequence[str] = "",
+        *more: str,
+        x: str = "",
+        by: str = "",
+        against: Mapping[str, Any] | None = None,
+        figure: str,
+        ax: None = None,
+        width: float | None = None,
+        interval: str = "auto",
+        **options: Any,
+    ) -> "Figure": ...
     def plot(
         self,
         y: str | Sequence[str] = "",
@@ -127,7 +194,7 @@ class Summarised(Displayed):
         width: float | None = None,
         interval: str = "auto",
         **options: Any,
-    ) -> Any:
+    ) -> "FacetGrid | Figure | Axes":
         """Draw the means of a result with their 95 % intervals against the factors. The numbers are those of `summary`.
 
         A note above the panels counts the runs that did not end normally. Fonts, sizes and colours that you have set in
@@ -173,7 +240,7 @@ class Summarised(Displayed):
             picture with several panels.
         """
         columns = (y, *more) if more else (y,)
-        return _analysis("plotting").plot(
+        picture: FacetGrid | Figure | Axes = _analysis("plotting").plot(
             self,
             *columns,
             x=x,
@@ -185,6 +252,7 @@ class Summarised(Displayed):
             interval=interval,
             **options,
         )
+        return picture
 
     def summary(
         self,
@@ -192,7 +260,7 @@ class Summarised(Displayed):
         against: Mapping[str, Any] | None = None,
         versus: Mapping[str, Any] | None = None,
         interval: str = "auto",
-    ) -> "pd.DataFrame":
+    ) -> "Summary":
         """Return the means of some results with their 95 % intervals, in one row for each setting.
 
         Parameters
@@ -240,7 +308,7 @@ class Summarised(Displayed):
         periods=5, shouts=200, escrow=True, placement=random.
         Each value is the change from traitors = 0.
         """
-        table: pd.DataFrame = _analysis("reports.short_summary").printable_summary(
+        table: Summary = _analysis("reports.printed_summary").build_printed_summary(
             self, columns, against, versus, interval
         )
         return table
@@ -304,7 +372,7 @@ class Summarised(Displayed):
         InputError
             For the same reasons as `summary`, or if LaTeX cannot read the label.
         """
-        text: str = _analysis("reports.short_summary").latex_of(
+        text: str = _analysis("reports.latex_summary").format_latex_summary(
             self, columns, against, versus, caption=caption, label=label, interval=interval
         )
         return text
