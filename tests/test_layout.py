@@ -69,10 +69,10 @@ def test_layers_import_no_layer_above() -> None:
 
 
 @cache
-def subjects_used(file: Path) -> set[str]:
-    """Return the folders and files of the same layer that a file imports at run time."""
+def subjects_used(file: Path, *, typing: bool = False) -> set[str]:
+    """Return the folders and files of the same layer that a file imports, by default only at run time."""
     layer = file.relative_to(ROOT).parts[0]
-    names = {path[2] for path in imports(file, typing=False) if path[:2] == ("accord", layer) and path[2:]}
+    names = {path[2] for path in imports(file, typing=typing) if path[:2] == ("accord", layer) and path[2:]}
     # `from accord.models import Topology` imports the subject that defines `Topology`
     public = public_names(ROOT / layer / "__init__.py")
     return {subject_of(public.get(name, f".{name}").split(".")[1]) for name in names}
@@ -122,6 +122,25 @@ def test_few_files_of_models_are_outside_the_subjects_and_they_import_no_subject
     assert len(files) <= 8
     files += (ROOT / "models/mesa_bridge").glob("*.py")
     assert [file for file in files if subjects_used(file) & subjects] == []
+
+
+def test_shared_code_of_models_names_no_subject_even_in_annotations() -> None:
+    folders = {
+        "deals",
+        "files",
+        "mesa_bridge",
+        "networks",
+        "openings",
+        "parties",
+        "placements",
+        "spreadsheets",
+    }
+    subjects = {file.parent.name for file in (ROOT / "models").glob("*/__init__.py")} - folders
+    files = [file for file in (ROOT / "models").glob("*.py") if file.name != "__init__.py"]
+    for folder in folders:
+        files += (ROOT / "models" / folder).rglob("*.py")
+    named = {str(file.relative_to(ROOT)): subjects_used(file, typing=True) & subjects for file in files}
+    assert {file: names for file, names in named.items() if names} == {}
 
 
 def test_each_subject_exports_its_models() -> None:

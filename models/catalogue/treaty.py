@@ -301,7 +301,14 @@ class Treaty(MessageModel[TreatyScenario]):
         times = [decision.time for decision in self.collect_decisions().first.values()]
         only = deals[0].outcome if len(deals) == 1 else np.nan
         return {
-            **run_gains(self),
+            **run_gains(
+                self.network,
+                gains=self.gains(),
+                dues=self.dues(),
+                honest=np.asarray(self.honest, dtype=np.intp),
+                traitors=self.traitors,
+                traitor_names=self.format_party_names(self.traitors.tolist()),
+            ),
             "connectivity": self.connectivity,
             "proposer": "traitor" if 0 in self._traitors else "honest",
             "needed": setup.needed,
@@ -342,7 +349,14 @@ class Treaty(MessageModel[TreatyScenario]):
         """Return each party's gain, approval, ratified deal and number of messages, at the current step."""
         decisions = self.simulation.decisions
         return {
-            **party_gains(self),
+            **party_gains(
+                self.network,
+                step=self.clock,
+                gains=self.gains(),
+                dues=self.dues(),
+                traitors=self.traitors,
+                caught=self.caught,
+            ),
             "approves": self.party_setup.surplus[0] >= 0,
             "deal": self.opinions,
             "time": np.array([made[0].time if made else np.nan for made in decisions], dtype=np.float64),

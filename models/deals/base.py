@@ -7,9 +7,9 @@ reports how traitors were caught.
 """
 
 from abc import abstractmethod
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from math import inf
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Self
+from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -38,9 +38,6 @@ from ..records import TRAITOR_NODES, Column
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 from .default_conduct import HARMED_RESULTS
-
-if TYPE_CHECKING:
-    from ..catalogue.treaty import Treaty
 
 __all__ = ["DealingModel", "DealingScenario", "party_gains", "run_gains"]
 
@@ -343,7 +340,14 @@ class DealingModel(AgreementModel[_Scenario_co]):
     def shared(self) -> dict[str, Any]:
         """Return the values of the columns in `shared_outcomes`."""
         return {
-            **run_gains(self),
+            **run_gains(
+                self.network,
+                gains=self.gains(),
+                dues=self.dues(),
+                honest=np.asarray(self.honest, dtype=np.intp),
+                traitors=self.traitors,
+                traitor_names=self.format_party_names(self.traitors.tolist()),
+            ),
             "breached": self.breached,
             "caught": len(self.caught),
             "caught_by": " ".join(sorted(set(self.caught.values()))),
@@ -351,20 +355,33 @@ class DealingModel(AgreementModel[_Scenario_co]):
 
     def build_shared_party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the current values of the columns in `shared_party_outcomes`, and the step."""
-        return party_gains(self)
+        return party_gains(
+            self.network,
+            step=self.clock,
+            gains=self.gains(),
+            dues=self.dues(),
+            traitors=self.traitors,
+            caught=self.caught,
+        )
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return () if self.stage is None else self.stage.cautions
 
 
-def run_gains(model: "DealingModel[Any] | Treaty") -> dict[str, Any]:
-    """Return a run's columns about nodes, traitors and gains."""
-    gains, dues, traitors = model.gains(), model.dues(), model.traitors
-    honest = np.asarray(model.honest, dtype=np.intp)
+def run_gains(
+    network: Network,
+    *,
+    gains: Values,
+    dues: Values,
+    honest: NDArray[np.intp],
+    traitors: NDArray[np.intp],
+    traitor_names: str,
+) -> dict[str, Any]:
+    """Return a run's columns about nodes, traitors and gains. `gains` and `dues` have a value for each node."""
     return {
-        "nodes": model.network.n,
-        "edges": model.network.m,
-        "traitor_nodes": model.format_party_names(traitors.tolist()),
+        "nodes": network.n,
+        "edges": network.m,
+        "traitor_nodes": traitor_names,
         "honest_gain": _mean(gains[honest]),
         "honest_due": _mean(dues[honest]),
         "traitor_gain": _mean(gains[traitors]),
@@ -372,17 +389,25 @@ def run_gains(model: "DealingModel[Any] | Treaty") -> dict[str, Any]:
     }
 
 
-def party_gains(model: "DealingModel[Any] | Treaty") -> dict[str, NDArray[Any]]:
+def party_gains(
+    network: Network,
+    *,
+    step: int,
+    gains: Values,
+    dues: Values,
+    traitors: NDArray[np.intp],
+    caught: Mapping[int, Catch],
+) -> dict[str, NDArray[Any]]:
     """Return the step and the shared columns of parties."""
-    nodes = np.arange(model.network.n)
+    nodes = np.arange(network.n)
     return {
-        "step": np.full(len(nodes), model.clock),
+        "step": np.full(len(nodes), step),
         "party": nodes,
-        "label": np.array(model.network.node_labels, dtype=object),
-        "traitor": np.isin(nodes, model.traitors),
-        "gain": model.gains(),
-        "due": model.dues(),
-        "caught": np.array([str(model.caught.get(node, "")) for node in nodes.tolist()], dtype=object),
+        "label": np.array(network.node_labels, dtype=object),
+        "traitor": np.isin(nodes, traitors),
+        "gain": gains,
+        "due": dues,
+        "caught": np.array([str(caught.get(node, "")) for node in nodes.tolist()], dtype=object),
     }
 
 

@@ -1,22 +1,23 @@
 """The attribute `grid`, in which Mesa's drawings look for the space of a model."""
 
 from inspect import getattr_static
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from ...core.notebook_errors import mark_as_refusal
 
-if TYPE_CHECKING:
-    from ..mesa_model.society import Society
-    from .model import MesaBridge
-
 __all__ = ["DefaultGrid", "MissingGraph", "find_own_space"]
+
+
+class _GridOwner(Protocol):
+    def _update_default_grid(self) -> object:
+        """Return the present network as a space of Mesa; None if there is no network."""
 
 
 class DefaultGrid:
     """The network as a space of Mesa, for drawings. It gives way to the model's own `grid` or `space`."""
 
     # Without `__set__`, an assignment replaces this attribute.
-    def __get__(self, model: "MesaBridge | Society[Any] | None", owner: type) -> Any:
+    def __get__(self, model: _GridOwner | None, owner: type) -> Any:
         for base in owner.__mro__:  # a mixin can follow accord's class among the bases
             own = vars(base).get("grid", self)
             if own is not self:
