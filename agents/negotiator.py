@@ -13,10 +13,47 @@ __all__ = ["Bargainer", "Holder", "Legislator", "Negotiator"]
 
 
 class Negotiator(Party):
-    """A party that tells others its opinion.
+    """An agent that seeks agreement with its neighbours, by bargaining over a deal or by revising its opinion.
 
-    In `Averaging` and `Dispatch`, this is the class of the honest parties, while the dishonest ones are of the class
-    `Traitor`. A subclass that defines ``answer_offer(turn)`` can serve as a tactic in `Negotiation`.
+    Write a subclass with one of these methods, and give the class to a model, which creates the agents:
+
+    - ``answer_offer(turn)`` returns an offer such as ``{"price": 40}``, "accept" or "leave". Give the class to
+      `Negotiation` as `tactic` for the first party of each session, or as `rivals` for the others.
+    - ``step()`` reads `heard` and sets `opinion`. Give the class to `Averaging` as `rule`.
+
+    The argument `turn` describes the negotiation. Its gains are measured from the outcome without a deal:
+
+    - ``turn.offer`` is the offer to answer, or None if this agent begins;
+    - ``turn.time`` runs from 0 to 1 at the deadline;
+    - ``turn.best`` is the agent's greatest possible gain;
+    - ``turn.gain(offer)`` is its gain from an offer, or minus infinity for None;
+    - ``turn.asking(gain)`` is the most modest offer that gives it at least this gain.
+
+    To give the class parameters that a sweep can vary, add keywords to ``__init__(self, model)``, and call
+    ``super().__init__(model)`` first.
+
+    Attributes
+    ----------
+    node : int
+        The agent's place in the network, from 0.
+    opinion : float
+        In `Averaging`: the number that the agent holds, and quotes to its neighbours.
+    heard : dict
+        In `Averaging`: the opinion that each neighbour has quoted in this step, by node. It can be a lie.
+    f : int
+        In `Averaging`: the number of traitors that the agent should tolerate.
+
+    Examples
+    --------
+    This buyer values a good at 80, and insists on a gain of 35:
+
+    >>> import accord
+    >>> class Firm(accord.Negotiator):
+    ...     def answer_offer(self, turn):
+    ...         return "accept" if turn.gain(turn.offer) >= 35 else turn.asking(35)
+    >>> model = accord.models.Negotiation(tactic=Firm, domain="trade(value=80, cost=20)", rng=1).run()
+    >>> model.gains().tolist()
+    [35.0, 25.0]
     """
 
 

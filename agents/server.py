@@ -15,14 +15,33 @@ __all__ = ["Client", "Country", "General", "Server"]
 
 
 class Server(Host):
-    """An honest server, which stores its clients' data.
+    """An honest agent that exchanges messages to decide on a value, such as a price, although others may lie.
 
-    A subclass with a `step` can be the `protocol` of `Generals`, or the `mechanism` of `PriceLedger` and
-    `Society.spread`. As a mechanism, its first `opinion` is the observed price if it is a witness, and otherwise
-    its guess.
+    Write a subclass with the method ``step()``. Give the class to `Generals` as `protocol`, or to `PriceLedger` or
+    `Society.spread` as `mechanism`. In each step, the server reads its `inbox`, and can call these methods:
+
+    - ``say(value)`` sends a number to its neighbours and to itself, which arrives in a later step;
+    - ``send(to, value)`` sends a number to some of them, given as agents or nodes;
+    - ``decide(value)`` makes a number its final decision.
+
+    `accord.Votes` counts the votes in an inbox.
+    To give the class parameters that a sweep can vary, add keywords to ``__init__(self, model)``, and call
+    ``super().__init__(model)`` first.
 
     Attributes
     ----------
+    node : int
+        The server's place in the network, from 0.
+    neighbours : list
+        The agents with which it is linked.
+    inbox : tuple of Mail
+        The messages since the last step. Each has a `sender`, which is a node, and a `value`, which can be a lie.
+    opinion : float
+        Its input, until it decides. In a mechanism, this is the observed price for a witness, and otherwise a guess.
+    decision : number or None
+        The value that it has decided, if any.
+    f : int
+        The number of traitors that it should tolerate.
     is_witness : bool
         In `PriceLedger`: whether the server knows the price at the start.
     witnesses : frozenset of int
@@ -30,6 +49,20 @@ class Server(Host):
     root, proof
         In `PriceLedger`: the trusted Merkle root, and a witness's proof of the price; other servers have the proof
         None. ``Ledger.check(self.root, 0, price, proof)`` verifies a claim.
+
+    Examples
+    --------
+    These servers believe the first price that they hear, and pass it on. Without traitors, all learn the true price:
+
+    >>> import accord
+    >>> class Gossip(accord.Server):
+    ...     def step(self):
+    ...         if self.decision is None and (self.is_witness or self.inbox):
+    ...             price = self.opinion if self.is_witness else self.inbox[0].value
+    ...             self.decide(price)
+    ...             self.say(price)
+    >>> accord.models.PriceLedger(mechanism=Gossip, traitors=0, rng=1).run().outcome()["true_share"]
+    1.0
     """
 
     converges: ClassVar[bool] = False

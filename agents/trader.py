@@ -30,8 +30,82 @@ class Dealer(Negotiator):
 
 
 class Buyer(Dealer):
-    """A party that buys units of a good. Define ``name_price(turn)`` in a subclass, and pass it as `trader`."""
+    """An agent that bids for units of a good in a market, and gains their value minus the price.
+
+    Write a subclass, give it to `Market` as `trader`, and choose the other side with `sellers`. It needs only
+    the first of these methods:
+
+    - ``name_price(turn)`` returns a bid, or None for no quote.
+    - ``deals_with(partner)`` returns whether to trade with this node in this period.
+    - ``remember_deal(deal)`` learns from ``deal.partner``, ``deal.price``, ``deal.gain`` and ``deal.cheated``.
+
+    The argument `turn` describes the market:
+
+    - ``turn.value`` is the value of the next unit to the buyer;
+    - ``turn.low`` and ``turn.high`` are the ends of the price range;
+    - ``turn.best`` is the best standing ask, or None;
+    - ``turn.prices`` are the prices of the deals that the agent has heard of.
+
+    To give the class parameters that a sweep can vary, add keywords to ``__init__(self, model)``, and call
+    ``super().__init__(model)`` first.
+
+    Attributes
+    ----------
+    node : int
+        The agent's place in the network, from 0.
+    random : random.Random
+        Its own generator, which depends on the seed of the run.
+
+    Examples
+    --------
+    Buyers who bid 30 % below their values miss some profitable trades:
+
+    >>> import accord
+    >>> class Thrifty(accord.Buyer):
+    ...     def name_price(self, turn):
+    ...         return 0.7 * turn.value
+    >>> market = accord.models.Market(trader=Thrifty, sellers="truthful", rng=1).run()
+    >>> round(market.outcome()["efficiency"], 2)
+    0.89
+    """
 
 
 class Seller(Dealer):
-    """A party that sells units of a good. Define ``name_price(turn)`` in a subclass, and pass it as `sellers`."""
+    """An agent that offers units of a good in a market, and gains the price minus their cost.
+
+    Write a subclass, give it to `Market` as `sellers`, and choose the buyers with `trader`. It needs only
+    the first of these methods:
+
+    - ``name_price(turn)`` returns an ask, or None for no quote.
+    - ``deals_with(partner)`` returns whether to trade with this node in this period.
+    - ``remember_deal(deal)`` learns from ``deal.partner``, ``deal.price``, ``deal.gain`` and ``deal.cheated``.
+
+    The argument `turn` describes the market:
+
+    - ``turn.value`` is the seller's cost of the next unit;
+    - ``turn.low`` and ``turn.high`` are the ends of the price range;
+    - ``turn.best`` is the best standing bid, or None;
+    - ``turn.prices`` are the prices of the deals that the agent has heard of.
+
+    To give the class parameters that a sweep can vary, add keywords to ``__init__(self, model)``, and call
+    ``super().__init__(model)`` first.
+
+    Attributes
+    ----------
+    node : int
+        The agent's place in the network, from 0.
+    random : random.Random
+        Its own generator, which depends on the seed of the run.
+
+    Examples
+    --------
+    Sellers who ask 50 % more than their costs miss some profitable trades:
+
+    >>> import accord
+    >>> class Greedy(accord.Seller):
+    ...     def name_price(self, turn):
+    ...         return 1.5 * turn.value
+    >>> market = accord.models.Market(trader="truthful", sellers=Greedy, rng=1).run()
+    >>> round(market.outcome()["efficiency"], 2)
+    0.9
+    """

@@ -12,14 +12,42 @@ __all__ = ["Traitor"]
 
 
 class Traitor(Host):
-    """A dishonest or faulty party.
+    """An agent that lies, fails or breaks its deals, to test whether the honest agents can withstand it.
 
-    The traitor's conduct defines how it departs from the rule or the protocol. In opinion dynamics, it updates its own
-    opinion by the rule, while its conduct chooses what it tells others. In a message-passing model, it runs the faulty
-    state machine of its conduct, and only there does it have the attributes `machine` and `state`.
+    Write a subclass with some of these methods. Give the class to a model as `conduct`, and the number of such agents
+    as `traitors`:
 
-    A subclass can itself serve as a conduct. It may define `quote`, and a `step` that replaces the rule or the
-    protocol. For markets and negotiations, it defines ``honours(deal)`` or the methods of the honest agents.
+    - ``quote(listener)`` returns the number to tell another agent, or None for silence.
+    - ``step()`` replaces the honest rule or protocol, and is written as for a `Negotiator` or a `Server`.
+    - ``honours(deal)`` returns whether to keep a deal. The traitor gains ``deal.gain`` if both sides keep it, and
+      ``deal.loot`` if it alone breaks it.
+    - ``name_price(turn)`` and ``answer_offer(turn)`` replace the methods of a `Buyer`, `Seller` or `Negotiator`.
+
+    To give the class parameters that a sweep can vary, add keywords to ``__init__(self, model)``, and call
+    ``super().__init__(model)`` first.
+
+    Attributes
+    ----------
+    node : int
+        The traitor's place in the network, from 0.
+    neighbours : list
+        The agents with which it is linked.
+    opinion : float
+        In `quote`: the number that an honest agent would tell.
+    machine, state
+        Only in message-passing models: the faulty state machine of its conduct, and the state of this machine.
+
+    Examples
+    --------
+    One traitor that always quotes 7 draws all honest agents to this opinion:
+
+    >>> import accord
+    >>> class Preacher(accord.Traitor):
+    ...     def quote(self, listener):
+    ...         return 7
+    >>> model = accord.models.Averaging(network="complete(n=4)", traitors=1, conduct=Preacher, rng=1).run()
+    >>> round(model.outcome()["final_mean"], 2)
+    7.0
     """
 
     _is_dishonest = True

@@ -105,25 +105,18 @@ def sweep(
     budget: Mapping[str, float] | None = None,
     **levels: Any,
 ) -> Result:
-    """Run a model at every point of a design.
+    """Run a model at every combination of some settings, and return a `Result` with one row for each run.
 
-    If you give a folder as `out`, an interruption (Ctrl-C or a kill) loses only the runs in progress, and repeating the
-    call computes just the missing ones. The results depend neither on interruptions nor on the number of workers. A run
-    that fails, exceeds the time limit or crashes its process counts as finished, with the status "failed", "timeout" or
-    "crashed". At the end, the logger "accord" reports the number of such runs, their settings and the first error.
+    >>> import accord
+    >>> result = accord.sweep("averaging", {"network": ["petersen", "ring(n=8)"], "traitors": [0, 1]}, seed=1)
+    >>> result.runs[["network", "traitors", "status", "agreement"]]
+         network  traitors status agreement
+    0   petersen         0     ok      held
+    1   petersen         1     ok      held
+    2  ring(n=8)         0     ok      held
+    3  ring(n=8)         1     ok      held
 
-    Runs that use a language model wait for its answers in threads, and every answer is recorded in the folder. Before
-    they start, accord checks the server with a test request, and reports an estimate of the requests and tokens to the
-    logger "accord". A run that ends for lack of a valid answer has the status "invalid", "refused" or "filtered".
-
-    If you add levels or replicates to a stored sweep, only the new runs are computed, and the finished ones are
-    renumbered to match the larger sweep.
-
-    The logger "accord" reports the size of each network that you give, and how it was read.
-
-    You can finish a sweep with a later version of accord, Python or a package, and `Result.computed_by` tells you which
-    versions computed each run. If the runs use your own code, the call first repeats a few of them and compares
-    checksums, raising InputError if a change to that code can affect their results.
+    The manual explains designs in `docs/designs.md`, and interruptions and failed runs in `docs/resume.md`.
 
     Parameters
     ----------
@@ -131,102 +124,65 @@ def sweep(
         The name of a model, a class (also one of your own), or "file.py:Class".
     factors
         The levels of each factor: a list, a range, an array or a single value. A factor is a parameter of the model
-        ("traitors"), or a parameter of one of its parts ("network.n"). If a level is itself a list, such as a matrix,
-        put it in a list of levels.
+        ("traitors"), or of one of its parts ("network.n").
     design
-        The points of the sweep. "grid" runs every combination of levels, whereas "paired" runs the first levels of all
-        factors together, then the second levels, and so on. A sample such as "random", "latin-hypercube" or "sobol"
-        draws `points` points, and its factors can be ranges such as "0.1..0.9", or "1..1000..log" for a logarithmic
-        scale. You can also list the points in a DataFrame or a CSV file, with one column per factor.
+        The points to run: "grid" for all combinations, "paired" for the levels in parallel, or a DataFrame or CSV file
+        of points. The samples "random", "latin-hypercube" and "sobol" also take ranges such as "0.1..0.9".
     points
-        Number of points of a sample. The sample depends on `seed`.
+        Number of points of a sample.
     nested
-        Factors that only some points of the grid have. The keys are conditions in the syntax of `where`, and the values
-        are levels of factors: ``{"network == 'ring'": {"network.n": [8, 16]}}``. At all other points, these factors
-        have their defaults.
+        Factors that vary only where a condition holds: ``{"network == 'ring'": {"network.n": [8, 16]}}``.
     where
-        A condition on the factors, such as "traitors <= `network.n` - 2", that selects the points to run. As in
-        `DataFrame.query`, it can contain comparisons, `and`, `or`, `not`, `in`, arithmetic and string searches, and
-        dotted names need backquotes. `accord.models.spreadsheets.conditions` describes the syntax.
+        A condition that selects the points to run, such as "traitors <= `network.n` - 2".
     control
-        The control level of one or more factors, such as ``{"conduct": "honest"}``. Each point is then also run once
-        with these levels, regardless of `where`. The column `control` gives the number of each run's control, and
-        `Result.changes` returns the differences. A run and its control share their random numbers and their traitors,
-        unless the placement is `worst`; for this reason, a conduct given by name, role or column adds the factors
-        `traitors` and `placement`.
+        Levels with which each point is also run, such as ``{"conduct": "honest"}``. `Result.changes` returns the
+        differences from these runs.
     replicates
-        Number of runs at each point. Replicate k uses the same random numbers at every point (common random numbers),
-        except in a sample, where each point has its own.
+        Number of runs at each point. Replicate k uses the same random numbers at every point, except in a sample.
     seed
-        A non-negative integer. A Mesa model or a society also takes a list of different seeds, such as ``[3, 7]``.
-        Each of them makes one replicate and reaches Mesa unchanged. A list cannot be combined with `until` or a sample.
+        A non-negative integer. A Mesa model or a society also takes a list, with one seed for each replicate.
     workers
-        Number of parallel processes. With 1 and no time limit, all runs are computed in the current process, so a run
-        that crashes it ends the sweep.
+        Number of parallel processes. The results do not depend on it.
     cluster
-        A Dask cluster that computes the runs: the address of its scheduler, such as "tcp://10.0.0.1:8786", a `Client`,
-        or a cluster object, such as a `LocalCluster`. The results are the same as on one machine.
+        A Dask cluster that computes the runs: the address of its scheduler, a `Client` or a cluster object.
     out
-        Folder for the results, which also receives copies of your input files, such as networks, and of your own
-        model's code. With None, the folder is temporary and is deleted together with the result.
+        Folder for the results; by default a temporary one, which is deleted with the result. Another call with the same
+        folder computes only the missing runs.
     overwrite
-        What to do with a results folder that cannot be continued. By default, it is refused. With True, it is renamed
-        to OUT.old-1, OUT.old-2 and so on, the logger "accord" reports the new name, and the sweep starts afresh.
-        Nothing is ever deleted, and a folder that can be continued always is. If your model has its own parameter
-        `overwrite` that `factors` does not list, this argument gives its levels instead.
+        With True, a folder that cannot be continued is renamed to OUT.old-1, and the sweep starts afresh. By default,
+        such a folder is refused.
     record
-        Details to record in addition to one row for each run: "steps" (one row for each step), "parties" (one row for
-        each party, at the first and the last step), "trajectories" (one row for each party and step). Only `Averaging`,
-        `Exchange`, `Legislature`, `Matching`, `Negotiation` and `Vectors` record parties at several steps.
-        `PriceLedger` does so only for trajectories. The other models record them at the last step.
-        `Servers`, `Registers` and `Disks` also record "operations" (one row for
-        each command of a client), and `Servers` also "leaders" (one row for each new leader). `Settlement` also records
-        "evidence" (one row for each party that contradicted itself). Models with deals record "deals" (one row for each
-        deal), `Negotiation` records "offers" (one row for each offer and answer, with its text), `Market` records
-        "offers" (bids and asks) and "accusations", and Mesa models the "tables" of their DataCollector.
+        Further tables to record, such as "steps", "parties", "trajectories", "deals", "offers", or the "tables" of a
+        Mesa model. `docs/columns.md` says which models have them.
     time_limit
-        Seconds after which a run is killed. This needs a worker process, even with ``workers=1``.
+        Seconds after which a run is killed.
     progress
-        Whether to show a progress bar. With None, it appears if standard error is a terminal. Elsewhere, as in the log
-        of a cluster job, one line per minute reports the finished runs and the remaining time, and True adds the bar
-        after the last of these lines. With False, nothing is shown.
+        Whether to show a progress bar. By default, a terminal gets a bar, and a log gets one line per minute.
     part
-        Run only one of several parts of the sweep, such as "3/40", for example in a job array. Each part writes to its
-        own folder inside `out`, and `accord.experiments.merge` combines them.
+        The only part of the sweep to run, such as "3/40" in a job array. Each part has its own folder inside `out`, and
+        `accord.experiments.merge` combines them.
     until
-        Add replicates at each point until the 95 % intervals of the means are narrow enough. Give the maximum width for
-        each outcome, such as ``{"steps": 2, "agreement": 0.1}``. The first round has `replicates` runs per point, and
-        each further round doubles their number. `accord.experiments.estimates` returns the means and intervals, which
-        remain valid even though they are inspected after every round.
+        The greatest widths of 95 % intervals, such as ``{"steps": 2}``. The replicates at each point double until the
+        intervals, which `accord.experiments.estimates` returns, are this narrow.
     most
-        With `until`, the largest number of replicates at a point. Default: 1,000.
+        With `until`, the largest number of replicates at a point; by default 1,000.
     budget
-        Caps on the new "requests" to language models and on their "tokens", such as ``{"requests": 500}``. The call
-        raises InputError when it reaches a cap, but the folder keeps all answers, so repeating it resumes the sweep.
+        Caps on the new "requests" to language models and on their "tokens", such as ``{"requests": 500}``. At a cap,
+        the call raises InputError, and repeating it resumes the sweep.
     **levels
         Further factors, such as ``deadline=[10, 50]``. They follow those in `factors`.
 
     Returns
     -------
     Result
+        Its `runs` are a DataFrame, in which failed runs have a row too. `summary()` and `plot()` show the means.
 
     Raises
     ------
     InputError
-        If a name is unknown, if a level is invalid, or if the folder cannot be continued. All of this is checked before
-        any run starts.
+        Before any run starts, if a name is unknown, a level is invalid, or the folder cannot be continued.
     StorageError
-        If results cannot be written to the folder. Results that were written before remain there.
-
-    Examples
-    --------
-    >>> result = sweep("averaging", {"network": ["petersen", "ring(n=8)"], "traitors": range(2)}, seed=1)
-    >>> result.runs[["network", "traitors", "status", "agreement"]]
-         network  traitors status agreement
-    0   petersen         0     ok      held
-    1   petersen         1     ok      held
-    2  ring(n=8)         0     ok      held
-    3  ring(n=8)         1     ok      held
+        If results cannot be written to the folder. Earlier results remain there.
     """
     if overwrite is not None and _is_overwrite_a_factor(model, factors, overwrite):
         levels["overwrite"] = overwrite

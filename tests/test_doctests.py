@@ -22,7 +22,8 @@ MODULES = ["accord", "accord.compat.moved"] + [
 )
 def test_examples(name: str) -> None:
     flags = doctest.NORMALIZE_WHITESPACE | doctest.ELLIPSIS
-    failed, _ = doctest.testmod(import_module(name), optionflags=flags)
+    # as in a script, the classes of an example belong to the user, and not to accord
+    failed, _ = doctest.testmod(import_module(name), optionflags=flags, extraglobs={"__name__": "__main__"})
     assert not failed, f"{failed} examples of {name} failed; see the report above"
 
 

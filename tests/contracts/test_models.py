@@ -4,6 +4,7 @@ import gc
 import json
 import pickle
 import re
+from pathlib import Path
 from weakref import ref
 
 import networkx as nx
@@ -99,13 +100,14 @@ def test_the_frame_of_parties_has_the_columns_that_are_declared(model: type[Agre
 def test_the_documentation_names_the_models_that_record_parties_at_several_steps(
     model: type[AgreementModel],
 ) -> None:
-    text = str(sweep.__doc__).partition("    record\n")[2].partition("record parties at several steps")[0]
+    page = (Path(__file__).parents[2] / "docs/columns.md").read_text(encoding="utf-8")
+    text = page.partition("it records them at every step")[2].partition("record parties at several steps")[0]
     several = f"`{model.__name__}`" in text
     for record in ("parties", "trajectories"):
         run = model(rng=1, max_steps=4, record=[record]).run()
         steps = set(run.recorded().parties["step"].tolist())
         every = range(run.clock + 1) if record == "trajectories" else (0, run.clock)
-        has_trajectories = f"`{model.__name__}` does so only for {record}" in str(sweep.__doc__)
+        has_trajectories = f"`{model.__name__}` does so only for {record}" in page
         assert steps == (set(every) if several or has_trajectories else {run.clock})
 
 
