@@ -19,7 +19,7 @@ _MAX_NAMES = 9
 _ANYWHERE = {"honest": "follows the rules like everybody else", "silent": "says nothing to anybody"}
 _IN_QUOTES = _ANYWHERE | {
     "colluding": "quotes high values to one camp and low values to the other",
-    "drift": "quotes a value that drifts by {rate:g} in each step",
+    "drift": "quotes a value that drifts by {rate:g} per step on average",
     "equivocating": "quotes a different value to each listener",
     "extreme": "always quotes an extremely {side} value",
     "plausible": "quotes the {side}est value that an honest party holds",
