@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 import accord
 import numpy as np
 import pandas as pd
-from accord.analysis.statistics.endings import Outcome, outcome_of
-from accord.analysis.statistics.of_result import pairs_against
+from accord.analysis.statistics.endings import Outcome, read_outcome
+from accord.analysis.statistics.of_result import pair_with_baseline
 from accord.analysis.statistics.summary import summarise
 from accord.experiments.designs.precision import Precision
 from accord.experiments.frames.outcomes import outcome_ends
@@ -130,11 +130,11 @@ def resample_pool(pool: Pool, rng: np.random.Generator) -> Iterator[dict[str, An
     """Yield the scores for each share, kind of interval, setting and number of replicates."""
     factors = {"traitors": pool.traitors, pool.factor: pool.levels, **pool.constants}
     result = accord.sweep(pool.model, factors, replicates=POOL_SIZE, seed=1, record=())
-    against = pairs_against(result, {"traitors": 0})
-    versus = pairs_against(result, {pool.factor: pool.levels[0]}).restrict_to(against.treated)
+    against = pair_with_baseline(result, {"traitors": 0})
+    versus = pair_with_baseline(result, {pool.factor: pool.levels[0]}).restrict_to(against.treated)
 
     for share in pool.shares:
-        outcome = outcome_of(result.runs, share)
+        outcome = read_outcome(result.runs, share)
         change = against.difference(outcome)
         kinds = {"mean": outcome, "against": change, "versus": versus.difference(change), "until": outcome}
         for kind, shown in kinds.items():

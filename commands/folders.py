@@ -174,7 +174,7 @@ def compare(
 def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, second: Path) -> Iterator[str]:
     """Yield the lines about one column. `rows` are those of the column in the table of all differences."""
     from accord.analysis.labels import number, plural
-    from accord.analysis.statistics.summary import row_name
+    from accord.analysis.statistics.summary_tables import name_row
     from accord.experiments.folders.questions import QUESTION
     from accord.experiments.sharing.comparing import SUBFOLDER
 
@@ -207,7 +207,7 @@ def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, secon
     if len(rows):
         row = rows.iloc[int(rows["difference"].abs().to_numpy().argmax())]
         # the sweeps of a question can have different factors, so the name has only the sweep
-        place = row[SUBFOLDER] if SUBFOLDER in row else row_name(table, row, but=["column"])
+        place = row[SUBFOLDER] if SUBFOLDER in row else name_row(table, row, but=["column"])
         ends = f" [{number(row['low'])}, {number(row['high'])}]" if row["low"] == row["low"] else ""
         yield (
             f"mean {number(row['mean_a'])} | {number(row['mean_b'])}, difference {number(row['difference'])}{ends}"

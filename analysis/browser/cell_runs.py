@@ -13,10 +13,10 @@ from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ..labels import heading, number
-from ..runs.headlines import headlines
+from ..runs.headlines import find_headlines
 from ..runs.level_names import name_levels
-from ..runs.outcomes import properties
-from ..statistics.endings import title_of
+from ..runs.outcomes import list_properties
+from ..statistics.endings import find_result_title
 from .address import Address
 from .cell_texts import run_texts
 from .reopening import reopened
@@ -50,10 +50,12 @@ def listed(
     """Return one page of the list of the given runs. Pages are counted from 0."""
     shown = runs.iloc[page * MOST : (page + 1) * MOST]
     settings = [each for each in ("run", *result.factors, "replicate", "status") if _varies(result, each)]
-    names = [*headlines(result).names, *properties(result), "steps"]
+    names = [*find_headlines(result).names, *list_properties(result), "steps"]
     if "value" in runs.columns:
         names.append("value")
-    texts = {title_of(name, runs): _texts(result, shown, name) for name in names if name not in settings}
+    texts = {
+        find_result_title(name, runs): _texts(result, shown, name) for name in names if name not in settings
+    }
     levels = {name: name_levels(result, name, shown[name]) for name in settings}
     rows = []
     for place, row in enumerate(shown.assign(**levels).to_dict("records")):

@@ -8,7 +8,7 @@ from ...experiments.frames.outcomes import find_quantity
 from ..labels import number
 from ..questions.tally import describe_tally
 from ..runs.quantities import quantities
-from ..statistics.endings import outcome_of
+from ..statistics.endings import read_outcome
 
 __all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "describe_tally_of_cells", "is_share", "run_texts"]
 
@@ -65,7 +65,7 @@ def run_texts(runs: pd.DataFrame, name: str, index: "pd.Index[int]") -> list[str
     >>> run_texts(runs, "termination", runs.index), run_texts(runs, "steps", runs.index)
     (['not tested', 'inconclusive'], ['0', '≥ 9'])
     """
-    outcome = outcome_of(runs, name)
+    outcome = read_outcome(runs, name)
     words = ("violated", "held") if name in runs.columns and runs[name].dtype.kind != "b" else ("no", "yes")
     texts = []
     for place, value in outcome.values.loc[index].items():

@@ -6,7 +6,7 @@ from ...models.agreement import AgreementModel
 from ..labels import number, share
 from ..run_plots.diagrams import is_model
 from ..runs.quantities import quantities
-from ..statistics.endings import outcome_of
+from ..statistics.endings import read_outcome
 from ..subjects.mesa_model import is_society
 
 __all__ = ["list_cost_tiles"]
@@ -38,7 +38,7 @@ def _list_headline_tiles(model: AgreementModel) -> list[tuple[str, str]]:
     if name != "true_share" and name not in quantities:  # a subclass has its own headlines
         return []
 
-    value = outcome_of(runs, name).values.iloc[0]
+    value = read_outcome(runs, name).values.iloc[0]
     if pd.isna(value):
         return []
     if name == "true_share":

@@ -11,7 +11,7 @@ from typing import Any
 
 from ... import __version__
 from ..labels import heading
-from ..runs.deal_results import tiles, without_lies
+from ..runs.deal_results import build_tiles, repeat_without_lies
 from .curves import thinned
 from .playback import Playback
 from .scenes import side_of, views_in
@@ -41,7 +41,9 @@ def film(playback: Playback) -> bytes:
     for step in steps:
         run.go(step)
         run.trail.palette = palette
-        story = happened(run.model, tiles(run.model, without_lies(run.model) if step == steps[-1] else None))
+        story = happened(
+            run.model, build_tiles(run.model, repeat_without_lies(run.model) if step == steps[-1] else None)
+        )
         frames.append({"step": step, "story": story, "offers": len(said(run))})
         for view, drawn in zip(views, options, strict=True):
             drawn.append(view(run))

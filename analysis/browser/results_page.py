@@ -13,7 +13,7 @@ from ...experiments.result import Result
 from ..figures import figures
 from ..labels import heading, plural
 from ..runs.cautions import format_caution
-from ..runs.headlines import headlines
+from ..runs.headlines import find_headlines
 from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
@@ -95,7 +95,7 @@ def About(result: Result, reload: Callable[[], None]) -> None:
             solara.Warning(format_caution(caution), dense=True)
         for line in result.manifest["plan"].get("networks", ()):
             solara.Div(children=[solara.Text(line)])
-        note = solara.use_memo(lambda: headlines(result).note.replace("`", ""), [id(result)])
+        note = solara.use_memo(lambda: find_headlines(result).note.replace("`", ""), [id(result)])
         if note:
             solara.Info(note, dense=True)
         changed = solara.use_memo(lambda: changed_since(result), [id(result)])

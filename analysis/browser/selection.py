@@ -14,11 +14,11 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ..figures import Overview, figures
 from ..labels import heading
-from ..runs.headlines import headlines
-from ..runs.object_texts import spelled_out
-from ..runs.outcomes import properties
+from ..runs.headlines import find_headlines
+from ..runs.object_texts import spell_out_texts
+from ..runs.outcomes import list_properties
 from ..runs.quantities import quantities
-from ..statistics.endings import title_of
+from ..statistics.endings import find_result_title
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -198,10 +198,12 @@ def outcomes(result: Result) -> dict[str, str]:
     >>> list(outcomes(sweep("averaging", {"network": "petersen"})).items())[:3]
     [('tolerated', 'Agreed and stayed valid'), ('steps', 'Mean steps'), ('agreement held', 'Agreement held')]
     """
-    shares = [f"{name} {status}" for name in properties(result) for status in ("held", "violated")]
+    shares = [f"{name} {status}" for name in list_properties(result) for status in ("held", "violated")]
     columns = [*result.columns["runs"]]
     numbers = {
-        name: heading(name) if column.dtype in _FLAGS else f"Mean {title_of(name, result.runs).lower()}"
+        name: heading(name)
+        if column.dtype in _FLAGS
+        else f"Mean {find_result_title(name, result.runs).lower()}"
         for name, column in result.columns["runs"].items()
         if column.dtype in (*_NUMBERS, *_FLAGS) and name not in (*NO_OUTCOMES, *result.factors)
     }
@@ -211,7 +213,7 @@ def outcomes(result: Result) -> dict[str, str]:
         if each.fits_columns({*columns, *result.factors})
     }
     known = {each: heading(each) for each in shares} | combined | numbers
-    first = (_choose_shown_outcome(result, name) for name in headlines(result).names)
+    first = (_choose_shown_outcome(result, name) for name in find_headlines(result).names)
     return {name: known[name] for name in first if name in known} | known
 
 
@@ -230,7 +232,7 @@ def worst(result: Result, selection: Selection) -> tuple[str, ...]:
 def level_texts(result: Result, factor: str) -> dict[str, str]:
     """Return a text for each level of a factor. The text shows every parameter that differs between the levels."""
     kind = find_known_model(result.manifest["plan"]["model"])
-    return spelled_out(kind, factor, map(str, result.factors[factor])) | result._levels.get_names(factor)
+    return spell_out_texts(kind, factor, map(str, result.factors[factor])) | result._levels.get_names(factor)
 
 
 def places(result: Result, runs: pd.DataFrame) -> "dict[str, NDArray[np.intp]]":
@@ -240,7 +242,7 @@ def places(result: Result, runs: pd.DataFrame) -> "dict[str, NDArray[np.intp]]":
 
 def _choose_shown_outcome(result: Result, name: str) -> str:
     """Return the outcome that shows a result. For a property, it is the share of runs in which it held."""
-    return f"{name} held" if name in properties(result) else name
+    return f"{name} held" if name in list_properties(result) else name
 
 
 def _overview(result: Result, shown: str) -> Overview:

@@ -36,7 +36,7 @@ from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
 from ..runs.cautions import find_explained_cuts, list_frame_cautions
 from ..runs.quantities import quantities
-from ..statistics.endings import outcome_of, title_of
+from ..statistics.endings import find_result_title, read_outcome
 from ..statistics.summary import summarise
 from .address import Address
 from .allowance import without_answers
@@ -251,7 +251,7 @@ class SmallSweep:
             return f"Share of runs in which {heading(shown).lower()} held"
         types = {str(name): str(each) for name, each in self._frame()[0].dtypes.items()}
         types |= {name: column.dtype for name, column in outcomes.items()}
-        title = title_of(shown, self._frame()[0] if shown in UNRESERVED else list(types))
+        title = find_result_title(shown, self._frame()[0] if shown in UNRESERVED else list(types))
         if shown in types:
             is_flag = types[shown] in ("bool", "boolean")
         else:
@@ -266,7 +266,9 @@ class SmallSweep:
     def endings(self, shown: str) -> str:
         """Return how many runs did not end normally, or lack a result; empty if there are none."""
         runs, _ = self._frame()
-        return describe_tally_of_cells(tally_of(marks_of(runs, outcome_of(runs, shown)))) if len(runs) else ""
+        return (
+            describe_tally_of_cells(tally_of(marks_of(runs, read_outcome(runs, shown)))) if len(runs) else ""
+        )
 
     def option(self, judged: str) -> dict[str, Any]:
         """Return a chart with the share or the mean of one of the `results`. A click on a mark reports its cell.
@@ -289,14 +291,14 @@ class SmallSweep:
         levels = pd.Series({row: cell[0] for cell, rows in places.items() for row in rows})
         runs = runs.assign(_level=levels, replicate=levels.groupby(levels).cumcount())
         declare_shares(runs, self._columns)
-        table = summarise(runs, ["_level"], outcomes={"_result": outcome_of(runs, shown)})
+        table = summarise(runs, ["_level"], outcomes={"_result": read_outcome(runs, shown)})
         ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
         return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}
 
     def _items(self, shown: str) -> list[dict[str, Any]]:
         """Return the cells of the map, which also provide the points of a curve."""
         runs, places = self._frame()
-        outcome = outcome_of(runs, shown)
+        outcome = read_outcome(runs, shown)
         marks, (lower, upper), items = marks_of(runs, outcome), outcome.ends(), []
         for cell, own in sorted(places.items()):
             known, counts = lower.loc[own].dropna(), tally_of(marks.loc[own])

@@ -15,7 +15,7 @@ from ...models.catalogue.exchange import Exchange
 from ...models.catalogue.price_ledger import PriceLedger
 from ...models.verdict import Kind, Status
 from ..run_plots.diagrams.accusations import Accusations, has_accusations
-from ..runs.deal_results import Tile, honest_settings, in_words, tiles, without_lies
+from ..runs.deal_results import Tile, build_tiles, describe_tiles, find_honest_settings, repeat_without_lies
 from .costs import list_cost_tiles
 from .own_runs import runs_user_code
 from .playback import Playback
@@ -42,8 +42,8 @@ _CHANCE = "This is one seed, so a difference can be due to chance. “Compare ma
 
 def happened(model: AgreementModel, shown: list[Tile] | None = None) -> str:
     """Return the results of the deals so far, which are `shown` as tiles, and the most important event, if any."""
-    shown, event = shown or tiles(model), _event(model)
-    return f"{in_words(model, shown)} {event}".strip() if shown else event
+    shown, event = shown or build_tiles(model), _event(model)
+    return f"{describe_tiles(model, shown)} {event}".strip() if shown else event
 
 
 def _event(model: AgreementModel) -> str:
@@ -124,27 +124,27 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
 
         def compare() -> Callable[[], None]:  # no step waits for this, and only its result redraws the page
             def later() -> None:
-                if not left.wait(_REST) and (usual := without_lies(model, left)) and not left.is_set():
+                if not left.wait(_REST) and (usual := repeat_without_lies(model, left)) and not left.is_set():
                     set_compared(((model, step), usual))
 
             left = Event()
             if (
                 not is_playing
-                and honest_settings(model)
+                and find_honest_settings(model)
                 and not runs_user_code(playback.kind, playback.scenario)
             ):
                 Thread(target=later, daemon=True).start()
             return left.set
 
         solara.use_effect(compare, [model, is_playing, is_playing or step])
-        shown = tiles(model, compared if moment == (model, step) and not is_playing else None)
+        shown = build_tiles(model, compared if moment == (model, step) and not is_playing else None)
         story = _event(model)
         spoken = "" if is_playing else f"Step {playback.step}. "
         if is_told and story:
             spoken += f"{story} "
             story = ""
         if shown:  # the tiles show these numbers, so their sentence is only for screen readers
-            spoken += in_words(model, shown)
+            spoken += describe_tiles(model, shown)
             story = f"{story} {_above_tiles(model, shown)}".lstrip()
     live = "off" if shown and is_playing else "polite"
     with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):

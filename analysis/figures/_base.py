@@ -173,12 +173,12 @@ class Figure:
             If the frame has no rows, or lacks a column that the figure reads. Also if `ax` is given for a result that
             needs several panels.
         """
-        from ..runs.single import result_of
+        from ..runs.single import convert_to_result
         from ..styles.fitting import check_place
         from ..styles.pages import panels_of, split
 
         check_place(ax, width)
-        result = result_of(frame)
+        result = convert_to_result(frame)
         if result is None:
             return self._of_frame(cast("DataFrame", frame), ax, width, options)
         if ax is None:
@@ -203,9 +203,9 @@ class Figure:
         self, frame: "DataFrame", ax: "Axes | None", width: float | None, options: Mapping[str, Any]
     ) -> "Axes":
         from ..runs.frames import require
-        from ..runs.object_texts import legible, merged
-        from ..runs.separation import described_choice, unmixed
-        from ..runs.setting_columns import complete
+        from ..runs.object_texts import merge_object_texts, spell_out_objects
+        from ..runs.separation import describe_shown_levels, select_unmixed_runs
+        from ..runs.setting_columns import explain_missing_columns
         from ..styles.fitting import fit
         from ..styles.style import COLUMN, PAGE, axes, style
 
@@ -219,11 +219,11 @@ class Figure:
             if not each.cat.ordered and each.notna().all()
         }
         frame = frame.reset_index(drop=True).astype(plain)
-        with style(), complete(frame, f"figure {self._name}"):
-            runs = legible(merged(frame))
-            runs, thinned = unmixed(runs, self._places(runs), self.combines)
+        with style(), explain_missing_columns(frame, f"figure {self._name}"):
+            runs = spell_out_objects(merge_object_texts(frame))
+            runs, thinned = select_unmixed_runs(runs, self._places(runs), self.combines)
             self._panel(
-                runs, ax, described_choice(frame, frame.loc[runs.index], self.combines, thinned), options
+                runs, ax, describe_shown_levels(frame, frame.loc[runs.index], self.combines, thinned), options
             )
             if width is not None:
                 fit(cast("Page", ax.figure), [ax], self.aspect)
@@ -281,24 +281,24 @@ class Figure:
         """Return the frame that a page shows, and sentences that name the runs that are shown."""
         from pandas import DataFrame
 
-        from ..runs.frames import finished, require, require_model
-        from ..runs.object_texts import legible
-        from ..runs.scenarios import beside_runs, described
-        from ..runs.separation import described_choice, unmixed
-        from ..runs.setting_columns import complete
-        from ..statistics.endings import counts_in_words, is_cut
+        from ..runs.frames import require, require_model, select_finished_runs
+        from ..runs.object_texts import spell_out_objects
+        from ..runs.scenarios import described, join_run_settings
+        from ..runs.separation import describe_shown_levels, select_unmixed_runs
+        from ..runs.setting_columns import explain_missing_columns
+        from ..statistics.endings import describe_endings, is_cut
 
         name = f"figure {self._name}"
         require_model(result, self.features, self.theory, name)
-        every = finished(result.runs)
+        every = select_finished_runs(result.runs)
         require(every, (), name)
-        with complete(result.runs, name):
+        with explain_missing_columns(result.runs, name):
             runs = self._cases(result) if self._cases else described(every)
             require(runs, (), name)
-            runs = legible(runs.reset_index(drop=True))
+            runs = spell_out_objects(runs.reset_index(drop=True))
             panels = [each for each in (self.rows, self.columns) if each in runs.columns]
             places = runs[panels].join(self._places(runs).drop(columns=panels, errors="ignore"))
-            runs, thinned = unmixed(runs, places, self.combines)
+            runs, thinned = select_unmixed_runs(runs, places, self.combines)
             for each in panels:
                 if runs[each].nunique() > _PANELS:
                     runs = runs[runs[each].isin(runs[each].unique()[:_PANELS])]
@@ -306,7 +306,7 @@ class Figure:
             if self._record is not None:
                 frame = self._record(result, runs)
             elif self.frame != "runs":
-                frame = beside_runs(result, self.frame, runs)
+                frame = join_run_settings(result, self.frame, runs)
         require(frame, self.needs, name)
         numbers = [*runs["run"], *(runs["control"] if self._compares and "control" in runs.columns else ())]
         shown = every[every["run"].isin(numbers)]
@@ -316,19 +316,19 @@ class Figure:
             "cut": is_cut(every)[shown.index].sum(),
         }
         with _show_names_of(result):
-            choice = described_choice(every, shown, self.combines, thinned)
-        sentences = (choice, counts_in_words(DataFrame([counts])))
+            choice = describe_shown_levels(every, shown, self.combines, thinned)
+        sentences = (choice, describe_endings(DataFrame([counts])))
         return frame, " ".join(filter(None, sentences))
 
     def _places(self, frame: "DataFrame") -> "DataFrame":
         """Return the place of each row in a panel, with a column for each coordinate."""
-        from ..runs.setting_columns import recorded_model, settings
+        from ..runs.setting_columns import list_settings, recorded_model
 
         if callable(self.separates):
             return self.separates(frame)
         names = self.separates
         if names is None:
-            names = [*settings(recorded_model(frame), self.needs), "nodes"]
+            names = [*list_settings(recorded_model(frame), self.needs), "nodes"]
         return frame[[each for each in names if each in frame.columns]]
 
     def page(self, result: "Result", *, width: float | None = None, **options: Any) -> "Page":

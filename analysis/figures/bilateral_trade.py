@@ -6,7 +6,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..measures.bilateral_trade import bilateral_trade as measured
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.style import BLACK, BLUE, VERMILION
 from ..subjects.bargaining import auction_weight
 from ..theory import bilateral_trade as theory
@@ -17,7 +17,7 @@ __all__ = ["bilateral_trade"]
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs in which both parties play the equilibrium, or all runs if there are none."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     plays = auction_weight.of(runs).notna()
     return runs[plays] if plays.any() else runs
 

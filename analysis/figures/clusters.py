@@ -7,7 +7,7 @@ from pandas import DataFrame
 
 from ...core.errors import InputError
 from ..labels import level_labels
-from ..runs.stored_scenarios import values
+from ..runs.stored_scenarios import read_field_values
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 from ..subjects.opinions import with_clusters
 from . import Overview, figure
@@ -39,7 +39,9 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `role`, `opinion` and `rule`. Rules without a confidence bound are left out.
     """
     runs = parties.drop_duplicates("run")
-    given = [getattr(rule, "epsilon", None) for rule in values(runs, "rule")]  # also one for each party
+    given = [
+        getattr(rule, "epsilon", None) for rule in read_field_values(runs, "rule")
+    ]  # also one for each party
     bounds = np.array([each if isinstance(each, float) else np.nan for each in given], dtype=float)
     if np.isnan(bounds).all():
         raise InputError(

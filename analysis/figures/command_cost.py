@@ -12,7 +12,7 @@ from pandas import DataFrame, concat
 from ...experiments.result import Result
 from ..labels import heading, level_labels
 from ..measures.command_cost import command_cost as measured
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.levels import log_axis
 from ..styles.style import GREY, colour_of, marker_of
 from . import Overview, figure
@@ -29,7 +29,7 @@ _COLUMNS = {
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs without traitors three times, once for each kind of cost."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     runs = runs[runs["traitors"] == 0]
     return concat([runs.assign(cost=cost) for cost in _COLUMNS], ignore_index=True)
 

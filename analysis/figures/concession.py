@@ -11,9 +11,9 @@ from pandas import DataFrame, concat
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...experiments.result import Result
 from ..labels import plural
-from ..runs.scenarios import finished_runs
-from ..runs.stored_scenarios import values
-from ..statistics.endings import outcome_of
+from ..runs.scenarios import require_finished_runs
+from ..runs.stored_scenarios import read_field_values
+from ..statistics.endings import read_outcome
 from ..styles.undecided import cover_cells, note
 from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
@@ -26,7 +26,7 @@ _QUANTITIES = ("deals", "share-of-the-first", "time-of-the-deal")
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs three times, once for each row of panels."""
-    runs = finished_runs(result, ("tactic", "rivals"), "figure concession")
+    runs = require_finished_runs(result, ("tactic", "rivals"), "figure concession")
     require_two_sides(runs, "the figure concession")
     runs = runs[_betas(runs).notna().all(axis=1)]
     runs = runs.assign(deadline=runs["deadline"].astype(float)).sort_values("deadline", kind="stable")
@@ -67,7 +67,7 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
         "time-of-the-deal".
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "deals"
-    settled = outcome_of(runs, "settled")
+    settled = read_outcome(runs, "settled")
     shown = {
         "deals": settled.ends()[0],
         "share-of-the-first": runs["share"],
@@ -108,7 +108,10 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
 def _betas(runs: DataFrame) -> DataFrame:
     """Return the beta of each party, as `own` and `other`; NaN for tactics that are not time-dependent."""
     sides = {
-        side: [each.beta if isinstance(each, TimeDependent) else np.nan for each in values(runs, field)]
+        side: [
+            each.beta if isinstance(each, TimeDependent) else np.nan
+            for each in read_field_values(runs, field)
+        ]
         for side, field in (("own", "tactic"), ("other", "rivals"))
     }
     return DataFrame(sides, index=runs.index, dtype=float)

@@ -7,11 +7,11 @@ from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.scenarios import described, finished_runs
+from ..runs.scenarios import described, require_finished_runs
 from ..runs.verdicts import HARM, JUDGED
-from ..statistics.endings import outcome_of
+from ..statistics.endings import read_outcome
 from ..statistics.summary import summarise
-from ..statistics.tallies import gaps_in_words
+from ..statistics.tallies import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import mark_range, mark_undecided, note
 from ..subjects.messages import needed_connectivity
@@ -24,7 +24,7 @@ _APART = 0.11  # horizontal distance between the marks of two protocols
 
 
 def _select_relayed_runs(result: Result) -> DataFrame:
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     return runs[runs["relay"].astype(bool)] if "relay" in runs.columns else runs[:0]
 
 
@@ -58,7 +58,7 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
     point = ["protocol", "connectivity"]
     by = [*point, *(each for each in HARM if each in runs.columns)]
-    attacks = summarise(runs, by, shares={"solved": outcome_of(runs, "solved")})
+    attacks = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})
     points = [attacks[each] for each in point]
     if "solved_upper" in attacks.columns:  # another attack can be the worst if its inconclusive runs succeed
         attacks["solved_upper"] = attacks["solved_upper"].groupby(points).transform("min")
@@ -85,4 +85,4 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     ax.set_xlabel("Vertex connectivity")
     ax.set_ylabel("Runs solved, worst conduct and inputs")
-    note(ax, gaps_in_words(attacks, "solved"))
+    note(ax, describe_gaps(attacks, "solved"))

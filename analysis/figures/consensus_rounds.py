@@ -8,9 +8,9 @@ from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
-from ..statistics.tallies import duration, gap, gaps_in_words
+from ..statistics.tallies import build_duration, count_gaps, describe_gaps
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
 from ..subjects.messages import rounds as predicted
@@ -26,7 +26,7 @@ _THEORY: dict[str, dict[str, Any]] = {
 
 
 def _cases(result: Result) -> DataFrame:
-    runs = finished_runs(result, ("undecided", "f", "nodes"), "figure consensus-rounds")
+    runs = require_finished_runs(result, ("undecided", "f", "nodes"), "figure consensus-rounds")
     runs = runs[(runs["traitors"] == 0) & (runs["rounds"].notna() | (runs["undecided"] > 0))]
     runs = runs if runs["rounds"].notna().any() else runs[:0]  # the protocol has no rounds
     return runs.assign(nodes=runs["nodes"].astype(int))
@@ -56,8 +56,8 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
         `f`, `scheduler` and `rounds` of runs with one number of `nodes`. The lines also need `protocol` and `initial`.
     """
     waits = runs["rounds"].isna() | (runs.get("undecided", 0) > 0)
-    rounds = {"rounds": duration(runs["rounds"].mask(waits), waits)}
-    note(ax, gaps_in_words(summarise(runs, ["scheduler"], means=rounds), "rounds"))
+    rounds = {"rounds": build_duration(runs["rounds"].mask(waits), waits)}
+    note(ax, describe_gaps(summarise(runs, ["scheduler"], means=rounds), "rounds"))
     runs = runs.assign(f=to_numeric(runs["f"], errors="coerce").fillna(runs.get("traitors", 0)).astype(int))
     levels = level_labels(runs["scheduler"])
     for place, (scheduler, label) in enumerate(levels.items()):
@@ -66,7 +66,7 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
         x = means["f"].astype(float) + 0.1 * (place - (len(levels) - 1) / 2)
         ax.vlines(x, means["rounds_low"], means["rounds_high"], color=colour, linewidth=1.6)
         ax.plot(x, means["rounds"], marker, color=colour, markersize=3.5, label=label)
-        is_open = gap(means, "rounds", "unfinished") > 0
+        is_open = count_gaps(means, "rounds", "unfinished") > 0
         mark_undecided(ax, x, means["rounds"], is_open, marker, colour)
     fs = sorted(set(runs["f"]))
     first = runs.head(1)

@@ -6,7 +6,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame, to_numeric
 
 from ..statistics.summary import summarise
-from ..statistics.tallies import gaps_in_words, judge_awaited_event
+from ..statistics.tallies import describe_gaps, judge_awaited_event
 from ..styles.levels import log_axis
 from ..styles.style import BLACK, BLUE, VERMILION
 from ..styles.undecided import mark_range, note
@@ -42,7 +42,7 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
         `rounds`, `copies` and `attackers` of runs with one `strategy`, one `loss` and one `cut`.
     """
     runs = runs.assign(attackers=to_numeric(runs["attackers"]))
-    note(ax, gaps_in_words(summarise(runs, ["rounds"], outcomes=["both_attack"]), "both_attack"))
+    note(ax, describe_gaps(summarise(runs, ["rounds"], outcomes=["both_attack"]), "both_attack"))
     copies = sorted(set(runs["copies"]))
     for place, number in enumerate(copies):
         part = runs[runs["copies"] == number].sort_values("rounds")

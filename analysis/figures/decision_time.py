@@ -8,7 +8,7 @@ from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import level_labels, plural
 from ..runs.delay_bounds import stability
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
@@ -19,7 +19,7 @@ __all__ = ["decision_time"]
 
 
 def _cases(result: Result) -> DataFrame:
-    runs = finished_runs(result, ("channel", "termination", "last_decision"), "figure decision-time")
+    runs = require_finished_runs(result, ("channel", "termination", "last_decision"), "figure decision-time")
     return _select_stabilising_runs(runs)
 
 

@@ -12,10 +12,10 @@ from pandas import DataFrame, Series, concat
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import level_labels, plural
-from ..runs.object_texts import legible
-from ..runs.scenarios import finished_runs
-from ..runs.stored_scenarios import UNKNOWN, values
-from ..statistics.summary import ratio_terms, summarise
+from ..runs.object_texts import spell_out_objects
+from ..runs.scenarios import require_finished_runs
+from ..runs.stored_scenarios import UNKNOWN, read_field_values
+from ..statistics.summary import compute_ratio_terms, summarise
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure
@@ -32,7 +32,7 @@ _RANDOM, _CHOSEN = "Liars have random places", "Liars choose their places"
 def _cases(result: Result) -> DataFrame:
     """Return the runs of each panel. The columns `part` and `whole` have the terms of the ratio that it shows."""
     needs = ("honest_gain", "surplus", "price_bias", "stolen", "trades")
-    runs = with_lies(legible(finished_runs(result, needs, "figure defences")))
+    runs = with_lies(spell_out_objects(require_finished_runs(result, needs, "figure defences")))
     if (runs["faulty_servers"] == 0).any():
         runs = runs[runs["faulty_servers"] == 0]
     sets = [BY_NAME[name] for name in runs["defences"].unique()]
@@ -52,7 +52,7 @@ def _cases(result: Result) -> DataFrame:
 def _markets(runs: DataFrame) -> "Series[str]":
     """Return the title of the market of each run, with its network if this varies."""
     titles, first = level_labels(runs["valuation"]), runs.drop_duplicates("valuation")
-    for level, valuation in zip(first["valuation"], values(first, "valuation"), strict=True):
+    for level, valuation in zip(first["valuation"], read_field_values(first, "valuation"), strict=True):
         if valuation is not UNKNOWN:
             with suppress(InputError):  # the file of a market can be lost
                 market = valuation.build(np.random.default_rng(0))
@@ -82,7 +82,9 @@ def _summarise_ratio(runs: DataFrame, by: list[str]) -> DataFrame:
     if "part" not in runs.columns:
         return summarise(runs, by, means={"ratio": "efficiency"})
 
-    terms = ratio_terms(runs["part"].astype(float), runs["whole"].astype(float), [runs[name] for name in by])
+    terms = compute_ratio_terms(
+        runs["part"].astype(float), runs["whole"].astype(float), [runs[name] for name in by]
+    )
     return summarise(runs, by, means={"ratio": terms})
 
 

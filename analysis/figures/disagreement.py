@@ -11,10 +11,10 @@ from pandas import DataFrame, Index, concat
 from ...experiments.result import Result
 from ...models.declarations import Theory
 from ..labels import axis_label, plural
-from ..runs.frames import marked_rows
-from ..runs.scenarios import beside_runs, finished_runs
-from ..runs.setting_columns import origin, recorded_model
-from ..runs.starts import starts
+from ..runs.frames import select_marked_rows
+from ..runs.scenarios import join_run_settings, require_finished_runs
+from ..runs.setting_columns import list_origin_columns, recorded_model
+from ..runs.starts import generate_starts
 from ..styles.style import BLACK, colour_of
 from ..subjects.opinions import Decay, decay
 from . import figure
@@ -26,7 +26,7 @@ _POINTS = 250  # a line has at most 2 * _POINTS points; more points would not be
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with the two smallest numbers of traitors, and with linear averaging if the result has it."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     if "rule" in runs.columns and (runs["rule"] == "linear").any():
         runs = runs[runs["rule"] == "linear"]
     if "traitors" in runs.columns:
@@ -36,10 +36,10 @@ def _cases(result: Result) -> DataFrame:
 
 def _steps(result: Result, runs: DataFrame) -> DataFrame:
     """Return the steps of the runs with their settings. Millions of rows are usual, so the settings are categories."""
-    settings = runs[origin(runs.columns, recorded_model(runs))].set_index("run")
+    settings = runs[list_origin_columns(runs.columns, recorded_model(runs))].set_index("run")
     steps = result.only(runs["run"]).steps_with(["disagreement", *settings.columns])
     if "disagreement" not in steps.columns:
-        return beside_runs(result, "steps", runs)  # the error then lists all columns
+        return join_run_settings(result, "steps", runs)  # the error then lists all columns
     rows = settings.index.get_indexer(Index(steps["run"]))
     added = [each for each in settings.columns if each not in steps.columns]
     # with missing values, categories would turn integers into floats
@@ -108,7 +108,7 @@ def _by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:
         return [(None, steps)]
     counts = sorted(steps["traitors"].dropna().unique())
     return [
-        (each, marked_rows(steps, (steps["traitors"] == each).to_numpy(dtype=bool, na_value=False)))
+        (each, select_marked_rows(steps, (steps["traitors"] == each).to_numpy(dtype=bool, na_value=False)))
         for each in counts
     ]
 
@@ -135,5 +135,5 @@ def _theory(steps: DataFrame) -> list[Decay]:
     made = {"seed", "replicate"} <= set(steps.columns)
     if kind is None or Theory.SPECTRUM not in kind.theory or not made:
         return []
-    lines = map(decay, starts(steps.drop_duplicates("run")))
+    lines = map(decay, generate_starts(steps.drop_duplicates("run")))
     return [line for line in lines if line is not None]

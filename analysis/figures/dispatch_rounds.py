@@ -11,9 +11,9 @@ from ...agents.conducts.misreport import Misreport
 from ...experiments.result import Result
 from ..labels import level_labels, plural
 from ..runs.rebuilding import repeat_run
-from ..runs.scenarios import finished_runs
-from ..runs.separation import unmixed
-from ..runs.stored_scenarios import values
+from ..runs.scenarios import require_finished_runs
+from ..runs.separation import select_unmixed_runs
+from ..runs.stored_scenarios import read_field_values
 from ..runs.verdicts import ATTACK
 from ..styles.style import BLACK, VALUES, VERMILION
 from . import Overview, figure
@@ -34,10 +34,10 @@ def _cases(result: Result) -> DataFrame:
     One run has no traitors. The others have traitors: one with the first rule, one with the last rule, and one with the
     last rule on the last network.
     """
-    runs = finished_runs(result, ("excess_cost", "replicate"), "figure dispatch-rounds")
-    runs, _ = unmixed(runs, runs[["traitors", "rule", "network"]], ATTACK)
+    runs = require_finished_runs(result, ("excess_cost", "replicate"), "figure dispatch-rounds")
+    runs, _ = select_unmixed_runs(runs, runs[["traitors", "rule", "network"]], ATTACK)
     honest, attacked = runs[runs["traitors"] == 0], runs[runs["traitors"] > 0]
-    prices = attacked[[not isinstance(each, Misreport) for each in values(attacked, "conduct")]]
+    prices = attacked[[not isinstance(each, Misreport) for each in read_field_values(attacked, "conduct")]]
     attacked = attacked if prices.empty else prices
     picked = [honest.head(1)]
     if len(attacked):

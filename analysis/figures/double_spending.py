@@ -7,7 +7,7 @@ from pandas import DataFrame
 
 from ..labels import number
 from ..statistics.summary import summarise
-from ..statistics.tallies import gaps_in_words, judge_awaited_event
+from ..statistics.tallies import describe_gaps, judge_awaited_event
 from ..styles.levels import draw_means
 from ..styles.style import GREY, colour_of
 from ..styles.undecided import mark_range, note
@@ -36,7 +36,7 @@ def double_spending(runs: DataFrame, *, ax: Axes) -> None:
     """
     runs = runs.assign(double_spent=runs["double_spent"].astype(bool))
     spent = {"spent": judge_awaited_event(runs, runs["double_spent"])}
-    note(ax, gaps_in_words(summarise(runs, ["share"], shares=spent), "spent"))
+    note(ax, describe_gaps(summarise(runs, ["share"], shares=spent), "spent"))
     least = 1.0
     for place, level in enumerate(sorted(set(runs["share"]))):
         part = runs[runs["share"] == level].sort_values("confirmations")

@@ -7,9 +7,9 @@ from pandas import DataFrame, concat
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.object_texts import legible
-from ..runs.scenarios import finished_runs
-from ..statistics.summary import ratio_terms, summarise
+from ..runs.object_texts import spell_out_objects
+from ..runs.scenarios import require_finished_runs
+from ..statistics.summary import compute_ratio_terms, summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import Overview, figure
 
@@ -26,8 +26,8 @@ _INSTITUTIONS = ("institution", "matching", "procedure", "payment", "exchange", 
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs three times: with `gain` and `due` of all parties, of the honest parties, and of the liars."""
-    runs = legible(
-        finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
+    runs = spell_out_objects(
+        require_finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
     )
     field = next((each for each in _INSTITUTIONS if each in runs.columns), None)
     runs = runs[runs["honest_due"].notna()].assign(institution=runs[field] if field else "")
@@ -90,7 +90,7 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
             colour, marker, label = BLACK, "x", "Control: the same parties without lies"
         shift = 0.012 * width * (place - (len(conducts) - 1) / 2)
         part = runs[runs["conduct"] == conduct].sort_values("share", kind="stable")
-        terms = ratio_terms(part["gain"], part["due"], [part["share"]])
+        terms = compute_ratio_terms(part["gain"], part["due"], [part["share"]])
         marks = summarise(part, ["share"], means={"gain": terms})
         at = marks["share"] + shift * (marks["share"] > 0)
         ax.vlines(at, marks["gain_low"], marks["gain_high"], color=colour, linewidth=1.2)

@@ -10,7 +10,7 @@ from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import plural
 from ..runs.quantities import quantities
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..subjects import stores
@@ -24,7 +24,7 @@ _MARKERS = "sD^vP"
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with truncated hashes and one lie, or all runs if there are none."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     usable = stores.cut.of(runs).notna() & (runs["lies"] == 1)
     return runs[usable] if usable.any() else runs
 

@@ -6,7 +6,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.style import BLACK
 from ..subjects.bargaining import division, is_equilibrium
 from ..subjects.bargaining import first_share as predicted
@@ -18,7 +18,7 @@ _COLOURS = "cividis"
 
 
 def _cases(result: Result) -> DataFrame:
-    runs = finished_runs(result, ("tactic", "rivals", "procedure", "share"), "figure first-share")
+    runs = require_finished_runs(result, ("tactic", "rivals", "procedure", "share"), "figure first-share")
     runs = runs[is_equilibrium.of(runs).astype(bool)]
     runs = runs[division.of(runs).notna()]
     return runs.assign(deadline=runs["deadline"].fillna(np.inf))

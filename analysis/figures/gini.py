@@ -5,8 +5,8 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..runs.scenarios import beside_runs
-from ..statistics.tallies import by_step
+from ..runs.scenarios import join_run_settings
+from ..statistics.tallies import tabulate_steps
 from ..styles.levels import draw_curve
 from ..styles.style import BLACK, colour_of
 from ..subjects.exchange import economies, runs_with_wealth, wealth
@@ -17,7 +17,7 @@ __all__ = ["gini"]
 
 def _steps(result: Result, runs: DataFrame) -> DataFrame:
     """Return the steps with the settings of their runs, and with the outcomes that theory needs."""
-    steps = beside_runs(result, "steps", runs).drop(columns="nodes", errors="ignore")
+    steps = join_run_settings(result, "steps", runs).drop(columns="nodes", errors="ignore")
     return steps.merge(runs[["run", "nodes", "mean_wealth"]], on="run")
 
 
@@ -45,7 +45,7 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
         the other settings of the runs.
     """
     for place, (label, part) in enumerate(economies(steps)):
-        runs, colour = by_step(part, "gini"), colour_of(place)
+        runs, colour = tabulate_steps(part, "gini"), colour_of(place)
         draw_curve(ax, runs.index, runs.mean(axis=1), place, label)
         low, high = runs.quantile([0.1, 0.9], axis=1).to_numpy()
         ax.fill_between(runs.index, low, high, color=colour, alpha=0.2, linewidth=0)

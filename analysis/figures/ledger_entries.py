@@ -9,8 +9,8 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..runs.object_texts import legible
-from ..runs.scenarios import finished_runs
+from ..runs.object_texts import spell_out_objects
+from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.price_ledger import mechanism_names, topology_names
@@ -38,7 +38,7 @@ _OTHER_LOOKS = [
 
 def _cases(result: Result) -> DataFrame:
     """Return each run twice, for the panels of the true and of the false price."""
-    runs = legible(finished_runs(result, _SHARES.values(), "figure ledger-entries"))
+    runs = spell_out_objects(require_finished_runs(result, _SHARES.values(), "figure ledger-entries"))
     runs = _with_lines(runs).assign(
         topology=topology_names(runs).str.replace(r", (?!\w+=)", ",\n", regex=True)
     )

@@ -7,7 +7,7 @@ from pandas import DataFrame, concat
 from ...experiments.result import Result
 from ..labels import heading, level_labels
 from ..measures.locks import locks as measured
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.levels import log_axis
 from ..styles.style import colour_of, marker_of
 from . import Overview, figure
@@ -19,7 +19,7 @@ _VARIANCE, _TRAFFIC = "variance_of_waiting_time", "transfers_or_messages_per_tur
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs twice, once for each quantity."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     return concat([runs.assign(shown=each) for each in (_VARIANCE, _TRAFFIC)], ignore_index=True)
 
 

@@ -6,7 +6,7 @@ from pandas import DataFrame
 
 from ...models.deals.inequality import lorenz as curve_of
 from ..labels import level_labels
-from ..runs.frames import at_the_end
+from ..runs.frames import select_last_steps
 from ..styles.style import BLACK, GREY, colour_of
 from ..subjects.exchange import pays, runs_with_wealth
 from ..theory.wealth import geometric_lorenz
@@ -40,7 +40,7 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `wealth`, `exchange`, `endowment`, `traitors` and `conduct`, one row for each party. Only the
         last step of each run is used.
     """
-    cases = list(at_the_end(parties).groupby(["exchange", "endowment"], sort=False))
+    cases = list(select_last_steps(parties).groupby(["exchange", "endowment"], sort=False))
     exchanges, endowments = (level_labels([case[place] for case, _ in cases]) for place in (0, 1))
     debt = float(parties["debt"].max()) if "debt" in parties.columns else 0.0
     ax.plot([0, 1], [0, 1], color=GREY, linewidth=0.5, label="Equal wealth")

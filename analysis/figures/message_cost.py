@@ -13,7 +13,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.fitting import spread_apart
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..theory.message_cost import messages
@@ -28,7 +28,7 @@ _APART = 0.042  # distance between the labels of two lines, as a share of the ax
 
 
 def _cases(result: Result) -> DataFrame:
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     return runs[(runs["traitors"] == 0) & (runs["undecided"] == 0)] if "undecided" in runs.columns else runs
 
 

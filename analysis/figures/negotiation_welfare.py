@@ -9,8 +9,8 @@ from pandas import DataFrame, Series
 from ...experiments.result import Result
 from ...models.bargaining.domains.random import Random
 from ..labels import plural
-from ..runs.scenarios import finished_runs
-from ..runs.stored_scenarios import values
+from ..runs.scenarios import require_finished_runs
+from ..runs.stored_scenarios import read_field_values
 from ..statistics.summary import summarise
 from ..styles.style import colour_of, marker_of
 from ..subjects.tournaments import require_two_sides
@@ -23,7 +23,9 @@ _MAX_REACH = 0.3  # how far below its mean an interval can extend the axis
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs that have a random domain and the same tactic for both parties."""
-    runs = finished_runs(result, ("tactic", "rivals", "domain", "efficiency"), "figure negotiation-welfare")
+    runs = require_finished_runs(
+        result, ("tactic", "rivals", "domain", "efficiency"), "figure negotiation-welfare"
+    )
     require_two_sides(runs, "the figure negotiation-welfare")
     runs = runs[runs["tactic"] == runs["rivals"]]
     return runs[_places(runs)["issues"] > 0]
@@ -31,7 +33,7 @@ def _cases(result: Result) -> DataFrame:
 
 def _places(runs: DataFrame) -> DataFrame:
     """Return the number of issues and the opposition of each run's random domain, or the text of another domain."""
-    domains = zip(values(runs, "domain"), runs["domain"], strict=True)
+    domains = zip(read_field_values(runs, "domain"), runs["domain"], strict=True)
     points = [
         (each.issues, each.opposition) if isinstance(each, Random) else (0, text) for each, text in domains
     ]

@@ -7,7 +7,7 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import axis_label, level_labels, plural
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..runs.verdicts import is_unsafe
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
@@ -28,7 +28,7 @@ _QUANTITIES = {
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs three times, once for each panel."""
-    runs = finished_runs(result, ("channel", *_QUANTITIES), "figure nemesis")
+    runs = require_finished_runs(result, ("channel", *_QUANTITIES), "figure nemesis")
     return concat([runs.assign(quantity=each) for each in _QUANTITIES], ignore_index=True)
 
 

@@ -8,7 +8,7 @@ from matplotlib.figure import Figure as Page
 from pandas import DataFrame
 
 from ...models.networks.network import Network
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.node_link import draw_links, ends_of_run, name_nodes, node_size
 from ..styles.style import GREY, VALUES, VERMILION
 from . import Overview, figure
@@ -31,7 +31,9 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
 @figure(
     features=("network", "deals"),
     needs=("party", "gain", "due", "traitor"),
-    cases=lambda result: finished_runs(result, ("odd_cycle", "network", "matching"), "figure network-gains"),
+    cases=lambda result: require_finished_runs(
+        result, ("odd_cycle", "network", "matching"), "figure network-gains"
+    ),
     rows="network",
     columns="matching",
     separates=(),

@@ -7,7 +7,7 @@ from pandas import DataFrame, concat
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import axis_label, level_labels, plural
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import note
@@ -20,7 +20,7 @@ _QUANTITIES = {"throughput": "throughput in commands per round", "latency": "mea
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with a rate twice, once for each panel."""
-    runs = finished_runs(result, ("rate", *_QUANTITIES), "figure offered-load")
+    runs = require_finished_runs(result, ("rate", *_QUANTITIES), "figure offered-load")
     runs = runs[runs["rate"].notna()]
     if not len(runs):
         raise InputError(

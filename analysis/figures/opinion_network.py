@@ -12,8 +12,8 @@ from pandas import DataFrame, concat
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.networks.network import Network
-from ..runs.scenarios import beside_runs
-from ..runs.selections import typical_runs
+from ..runs.scenarios import join_run_settings
+from ..runs.selections import select_typical_runs
 from ..styles.node_link import draw_links, ends_of_run, name_nodes, node_size
 from ..styles.style import PURPLE, VALUES, VERMILION
 from ..subjects.opinions import hull, rounding, trajectory
@@ -25,7 +25,7 @@ __all__ = ["opinion_network"]
 def _parties(result: Result, runs: DataFrame) -> DataFrame:
     """Return the parties of the runs. If they were not recorded, repeat these few runs, which is fast."""
     try:
-        return beside_runs(result, "parties", runs)
+        return join_run_settings(result, "parties", runs)
     except InputError:
         return concat([trajectory(row) for row in runs.to_dict("records")], ignore_index=True)
 
@@ -46,7 +46,7 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
 @figure(
     features=("network",),
     needs=("party", "role", "opinion"),
-    cases=lambda result: typical_runs(result.runs),
+    cases=lambda result: select_typical_runs(result.runs),
     record=_parties,
     rows="traitors",
     columns="rule",

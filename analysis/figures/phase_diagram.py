@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 from pandas import DataFrame
 
 from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
-from ..statistics.endings import outcome_of
+from ..statistics.endings import read_outcome
 from ..styles.style import BLACK, GREY, VERMILION
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
 from ..subjects.messages import proven_bound
@@ -88,7 +88,7 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         `nodes`, `traitors` and the verdict of runs of one `protocol`. If `conduct` and `placement` vary, they are also
         needed.
     """
-    outcome = outcome_of(runs, "solved")
+    outcome = read_outcome(runs, "solved")
     lower, upper = outcome.ends()
     runs = runs.assign(solved=lower, at_best=upper, unsafe=is_unsafe(runs))
     ns = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)

@@ -8,7 +8,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import level_labels, number
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.levels import log_axis
 from ..styles.style import BLACK, colour_of, marker_of
@@ -24,7 +24,7 @@ _APART = 1.08  # horizontal distance between marks with the same n; a factor, be
 
 
 def _cases(result: Result) -> DataFrame:
-    runs = finished_runs(result, ("proposer_share",), "figure proposer-share")
+    runs = require_finished_runs(result, ("proposer_share",), "figure proposer-share")
     runs = runs[runs["proposer_share"].notna()]
     # a column with only one level gives only one panel
     if _has_many_discounts(runs):

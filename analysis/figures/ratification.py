@@ -10,10 +10,10 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import plural, share
-from ..runs.frames import finished, require
+from ..runs.frames import require, select_finished_runs
 from ..statistics.endings import Outcome
 from ..statistics.summary import summarise
-from ..statistics.tallies import gaps_in_words, judge_awaited_event
+from ..statistics.tallies import describe_gaps, judge_awaited_event
 from ..styles.style import BLACK, VALUES, colour_of, marker_of
 from ..styles.undecided import mark_range, note
 from ..subjects.treaties import approval, ratified, treaties
@@ -32,7 +32,7 @@ _APART = 0.1  # horizontal distance between marks with the same number of traito
 def _cases(result: Result) -> DataFrame:
     """Return the runs on the first network. Those without traitors are repeated for each kind of liars."""
     require(result.runs, ("needed", "deals", "traitor_nodes"), "figure ratification")
-    runs: DataFrame = treaties(finished(result.runs))
+    runs: DataFrame = treaties(select_finished_runs(result.runs))
     runs = runs[runs["network"] == runs["network"].iloc[0]]  # larger networks can have more traitors
     approvals = zip(runs["domain"], approval.of(runs), strict=True)
     runs = runs.assign(approval=[domain if isnan(p) else f"{share(p)} approve" for domain, p in approvals])
@@ -70,7 +70,7 @@ def ratification(runs: DataFrame, *, ax: Axes) -> None:
         `protocol`, `domain`, `draft`, `traitors`, `conduct`, `nodes`, `needed`, `deals` and `traitor_nodes`.
     """
     quorums = sorted({(int(n), int(q)) for n, q in zip(runs["nodes"], runs["needed"], strict=True)})
-    note(ax, gaps_in_words(summarise(runs, ["traitors"], shares={"one_deal": _one_deal(runs)}), "one_deal"))
+    note(ax, describe_gaps(summarise(runs, ["traitors"], shares={"one_deal": _one_deal(runs)}), "one_deal"))
     if len(quorums) > _FEW:
         _by_quorum(runs, ax)
         return

@@ -7,7 +7,7 @@ from pandas import DataFrame
 from ..labels import level_labels, plural
 from ..statistics.endings import is_cut
 from ..statistics.summary import summarise
-from ..statistics.tallies import gap
+from ..statistics.tallies import count_gaps
 from ..styles.levels import draw_means, log_axis
 from ..styles.style import colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
@@ -45,7 +45,7 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
         if points["recovery_time"].isna().all():
             label += " (not within the limit)" if is_cut(part).any() else " (never)"
         draw_means(ax, at, points, "recovery_time", place, label)
-        is_open = (gap(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
+        is_open = (count_gaps(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
         mark_undecided(ax, at[is_open], points["recovery_time"][is_open], True, marker, colour)
         expected = np.array([each.rounds for each in predicted.of(part.drop_duplicates("processes"))])
         ax.plot(

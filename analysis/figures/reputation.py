@@ -9,7 +9,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import plural, share
-from ..runs.frames import finished, require
+from ..runs.frames import require, select_finished_runs
 from ..runs.verdicts import ATTACK
 from ..styles.fitting import spread_apart
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
@@ -26,7 +26,7 @@ _GAP = 0.1  # least distance between two labels, as a share of the height
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs of the first market."""
-    runs = finished(result.runs)
+    runs = select_finished_runs(result.runs)
     require(runs, ("honest_gain", "honest_due"), "figure reputation")
     runs = with_rules(runs)
     return runs[runs["market"].isin(runs["market"].iloc[:1])]

@@ -9,8 +9,8 @@ from pandas import DataFrame, concat
 from ...experiments.result import Result
 from ..labels import heading, level_labels
 from ..measures.scaling import scaling as measured
-from ..runs.scenarios import finished_runs
-from ..statistics.tallies import gaps_in_words
+from ..runs.scenarios import require_finished_runs
+from ..statistics.tallies import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import mark_range, note
 from . import Overview, figure
@@ -37,7 +37,7 @@ _LOGARITHMIC = ("throughput", "latency", "messages")
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs once for each quantity."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     return concat([runs.assign(quality=each) for each in _SHOWN], ignore_index=True)
 
 
@@ -78,6 +78,6 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
     else:
         ax.set_ylim(-0.05, 1.05)
     ax.set_xlabel("Nodes")
-    note(ax, gaps_in_words(table, column))
+    note(ax, describe_gaps(table, column))
     if "quality" not in runs.columns:  # otherwise the panel's title names the quantity
         ax.set_ylabel(heading(shown))

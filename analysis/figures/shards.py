@@ -6,7 +6,7 @@ from pandas import DataFrame, concat
 from ...experiments.result import Result
 from ..labels import plural
 from ..measures.shards import shards as measured
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.style import colour_of, marker_of
 from . import Overview, figure
 
@@ -18,7 +18,7 @@ _LEAST = 1e-6  # smallest probability that the logarithmic axis shows
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs twice, once for each panel."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     return concat([runs.assign(against=each) for each in (_NUMBER, _RISK)], ignore_index=True)
 
 

@@ -5,7 +5,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.style import BLACK, BLUE, VERMILION
 from ..theory.integral_action import integral_limit
 from . import Overview, figure
@@ -15,7 +15,7 @@ __all__ = ["stability_region"]
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with one integrator."""
-    runs = finished_runs(result)
+    runs = require_finished_runs(result)
     return runs[runs["controller"].str.match(r"integral\b")]
 
 

@@ -5,7 +5,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.style import colour_of, marker_of
 from ..subjects.negotiation import with_prices
 from . import Overview, figure
@@ -15,7 +15,7 @@ __all__ = ["stable_prices"]
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs with equal buyers and equal sellers; only those without lies, if there are any."""
-    runs = with_prices(finished_runs(result), result.parties, "figure stable-prices")
+    runs = with_prices(require_finished_runs(result), result.parties, "figure stable-prices")
     is_honest = (runs["traitors"] == 0) | (runs["conduct"] == "honest")
     return runs[is_honest] if is_honest.any() else runs
 

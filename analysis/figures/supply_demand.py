@@ -9,7 +9,7 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ..runs.rebuilding import repeat_run
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..styles.market_curves import band, controls, curves
 from ..styles.style import BLACK, GREY, VERMILION
 from ..subjects.market import DealPrices
@@ -30,7 +30,7 @@ _NAMED: Final = 8
 @figure(
     features=("deals",),
     needs=("valuation", "trader", "seed", "replicate"),
-    cases=lambda result: finished_runs(
+    cases=lambda result: require_finished_runs(
         result, ("valuation", "trader", "seed", "replicate"), "figure supply-demand"
     ),
     rows="valuation",

@@ -10,7 +10,7 @@ from pandas import DataFrame
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.declarations import Theory
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
 from ..styles.market_curves import band, controls, curves
@@ -29,7 +29,7 @@ _MOST = 12  # largest number of panels
 
 def _cases(result: Result) -> DataFrame:
     """Return the first run once for each period that has a panel."""
-    run = described(finished(result.runs).head(1))
+    run = described(select_finished_runs(result.runs).head(1))
     last = int(run["steps"].iloc[0])
     periods = np.linspace(1, last, min(last, _MOST)).round().astype(int)
     return run.merge(

@@ -11,7 +11,7 @@ from pandas import DataFrame
 
 from ..labels import level_labels, plural
 from ..runs.quantities import quantities
-from ..statistics.endings import outcome_of
+from ..statistics.endings import read_outcome
 from ..styles.heat_map import heat_map
 from ..styles.style import GREY
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
@@ -62,7 +62,7 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     # the network is missing in markets in which every buyer can deal with every seller
     networks = runs["network"].map(str)
     labels = level_labels(networks)
-    tolerated = outcome_of(runs, "tolerated")
+    tolerated = read_outcome(runs, "tolerated")
     share, upper, undecided = (
         each.groupby([networks, runs["traitors"]]).mean().unstack("traitors").reindex(list(labels))
         for each in (*tolerated.ends(), tolerated.values.isna())

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..runs.selections import typical_runs
+from ..runs.selections import select_typical_runs
 from ..styles.style import VALUES, VERMILION
 from ..subjects.opinions import hull, trajectory
 from . import figure
@@ -27,7 +27,7 @@ def _opinions(_: Result, runs: DataFrame) -> DataFrame:
 @figure(
     features=("opinions",),
     needs=("step", "party", "role", "opinion"),
-    cases=lambda result: typical_runs(result.runs),
+    cases=lambda result: select_typical_runs(result.runs),
     record=_opinions,
     rows="traitors",
     columns="rule",

@@ -4,7 +4,7 @@ import numpy as np
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..runs.frames import at_the_end
+from ..runs.frames import select_last_steps
 from ..styles.levels import draw_curve
 from ..styles.style import BLACK, colour_of
 from ..subjects.exchange import economies, runs_with_wealth, tail
@@ -38,7 +38,7 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `wealth`, `exchange` and `debt`, one row for each party. Only the last step of each run is used.
         Theory also uses the other settings of the runs.
     """
-    for place, (label, part) in enumerate(economies(at_the_end(parties))):
+    for place, (label, part) in enumerate(economies(select_last_steps(parties))):
         held, colour = np.sort((part["wealth"] + part["debt"]).to_numpy(dtype=float)), colour_of(place)
         levels = np.unique(held[held >= _POOREST * held.mean()])
         if len(levels) > _LEVELS:

@@ -9,7 +9,7 @@ from pandas import DataFrame
 
 from ..labels import level_labels
 from ..measures.wrong_reads import wrong_reads as measured
-from ..statistics.tallies import gaps_in_words
+from ..statistics.tallies import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import note
 from . import Overview, figure
@@ -44,7 +44,7 @@ def wrong_reads(runs: DataFrame, *, ax: Axes) -> None:
         Runs of the model `registers`, all with the same number of servers.
     """
     table = measured(runs)
-    note(ax, gaps_in_words(table, "spoilt"))
+    note(ax, describe_gaps(table, "spoilt"))
     table = table[table["reads"] > 0]
     table = table.loc[table.groupby(["protocol", "traitors"], sort=False)["wrong"].idxmax()]
     labels = level_labels(runs["protocol"])

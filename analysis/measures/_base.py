@@ -100,11 +100,11 @@ class Measure:
         """
         from ..runs.frames import require_model
         from ..runs.level_names import name_text_columns
-        from ..runs.scenarios import with_settings
+        from ..runs.scenarios import add_default_settings
 
         require_model(result, self.features, self.theory, f"measure {self._name}")
         constant = [each for each in self.needs if each not in result.factors]
-        runs = self._used(with_settings(result.runs if runs is None else runs, constant))
+        runs = self._used(add_default_settings(result.runs if runs is None else runs, constant))
         table = self._table(runs, getattr(result.only(runs["run"]), self.beside) if self.beside else None)
         return name_text_columns(result, table) if named else table
 
@@ -118,15 +118,15 @@ class Measure:
         InputError
             If a frame is missing, lacks a column, or has no rows to which the measure applies.
         """
-        from ..runs.single import result_of
+        from ..runs.single import convert_to_result
 
-        result = result_of(runs)
+        result = convert_to_result(runs)
         return self._table(self._used(runs), beside) if result is None else self.of(result)
 
     def _table(self, runs: "DataFrame", beside: "DataFrame | None") -> "DataFrame":
         from ...core.errors import InputError
         from ..runs.frames import require
-        from ..runs.setting_columns import complete
+        from ..runs.setting_columns import explain_missing_columns
 
         others = []
         if self.beside:
@@ -138,16 +138,16 @@ class Measure:
             needs = {"steps": self.needs_steps, "parties": self.needs_parties}.get(self.beside, ())
             require(beside, needs, f"measure {self._name} (frame of {self.beside})")
             others = [beside]
-        with complete(runs, f"measure {self._name}"):
+        with explain_missing_columns(runs, f"measure {self._name}"):
             return self._take(runs, *others)
 
     def _used(self, runs: "DataFrame") -> "DataFrame":
         """Return the runs that the measure uses."""
         from ..runs.frames import require
-        from ..runs.setting_columns import complete
+        from ..runs.setting_columns import explain_missing_columns
 
         require(runs, self.needs, f"measure {self._name}")
-        with complete(runs, f"measure {self._name}"):
+        with explain_missing_columns(runs, f"measure {self._name}"):
             return self._cases(runs)
 
     def answer(self, table: "DataFrame") -> str:
@@ -157,14 +157,14 @@ class Measure:
         sentence says how many runs failed or were cut, if there are any.
         """
         from ..statistics.cells import plain
-        from ..statistics.endings import counts_in_words
+        from ..statistics.endings import describe_endings
 
         if self._answer is None:
             return f"{self.title}\n{plain(self.digest(table))}"
         if "runs" not in table.columns:
             return self._answer(table)
         text = self._answer(table) if table["runs"].any() else ""
-        return text and f"{text} {counts_in_words(self._counted(table))}".strip()
+        return text and f"{text} {describe_endings(self._counted(table))}".strip()
 
     @property
     def _name(self) -> str:

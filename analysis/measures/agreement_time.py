@@ -3,16 +3,16 @@
 import numpy as np
 from pandas import DataFrame, Series
 
-from ..runs.frames import finished
-from ..runs.rebuilding import rebuilt
+from ..runs.frames import select_finished_runs
+from ..runs.rebuilding import rebuild_models
 from ..runs.scenarios import described
-from ..runs.selections import without_traitors
-from ..runs.stored_scenarios import values
+from ..runs.selections import select_honest_runs
+from ..runs.stored_scenarios import read_field_values
 from ..runs.verdicts import ATTACK
-from ..statistics.digests import digest_of
-from ..statistics.endings import held
+from ..statistics.digests import build_digest
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
-from ..statistics.tallies import duration
+from ..statistics.tallies import build_duration
 from ..subjects.opinions import agreement_time as predicted
 from . import measure
 
@@ -21,7 +21,7 @@ __all__ = ["agreement_time"]
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the times with a column for each scheme of weights, or with theory if there is only one scheme."""
-    return digest_of(table, "time", "agreed", "theory", across="weights" if "weights" in table else None)
+    return build_digest(table, "time", "agreed", "theory", across="weights" if "weights" in table else None)
 
 
 @measure(
@@ -45,26 +45,26 @@ def agreement_time(runs: DataFrame) -> DataFrame:
         the runs that hit the step limit. They are lower bounds if some runs did not agree. `theory` is a mean over all
         runs. All four have intervals. `theory` is missing if no result of theory applies.
     """
-    runs = without_traitors(described(runs))
+    runs = select_honest_runs(described(runs))
     by = factors(runs, "network", pooled=ATTACK)
     unfinished = runs["agreement"] != "held"
     is_timed = runs["agreement"] != "violated"  # other runs never agree
     meetings = Series(
-        [getattr(rule, "meetings", None) or np.nan for rule in values(runs, "rule")],
+        [getattr(rule, "meetings", None) or np.nan for rule in read_field_values(runs, "rule")],
         index=runs.index,
         dtype=float,
     )
     share = (meetings / runs["nodes"].astype(float)).fillna(1.0)
     messages = runs["messages"].astype(float) / runs["nodes"].astype(float)
-    ended = finished(runs)
-    theory = Series([*map(predicted, rebuilt(ended))], index=ended.index, dtype=float)
+    ended = select_finished_runs(runs)
+    theory = Series([*map(predicted, rebuild_models(ended))], index=ended.index, dtype=float)
     return summarise(
         runs,
         by,
-        shares={"agreed": held(runs, "agreement")},
+        shares={"agreed": judge_properties(runs, "agreement")},
         means={
-            "time": duration((runs["steps"].astype(float) * share).where(is_timed), unfinished),
-            "messages": duration(messages.where(is_timed), unfinished),
+            "time": build_duration((runs["steps"].astype(float) * share).where(is_timed), unfinished),
+            "messages": build_duration(messages.where(is_timed), unfinished),
             "theory": theory.reindex(runs.index),
         },
     )

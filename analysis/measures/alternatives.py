@@ -6,7 +6,7 @@ from pandas import DataFrame
 
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK
-from ..statistics.digests import digest_of, without_implied
+from ..statistics.digests import build_digest, drop_implied_settings
 from ..statistics.summary import factors, summarise
 from ..subjects.negotiation import with_seller
 from . import measure
@@ -19,7 +19,7 @@ __all__ = ["alternatives"]
     theory=("bargaining",),
     needs=("run", "replicate", "rival_offers", "conduct", "traitors", "deals", "caught"),
     needs_parties=("run", "party", "side", "gain"),
-    digest=lambda table: digest_of(without_implied(table, "placement"), "gain", across="buyers"),
+    digest=lambda table: build_digest(drop_implied_settings(table, "placement"), "gain", across="buyers"),
 )
 def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean gain of the only seller, by its number of buyers, the kind of rival offers and the conduct of the traitors.

@@ -10,10 +10,10 @@ from scipy.stats import binom
 
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
-from ..runs.sizes import with_sizes
-from ..statistics.comparisons import significant
-from ..statistics.digests import digest_of
-from ..statistics.intervals import stratified
+from ..runs.sizes import separate_sizes
+from ..statistics.comparisons import mark_significant_rows
+from ..statistics.digests import build_digest
+from ..statistics.intervals import combine_strata
 from ..statistics.summary import factors, summarise
 from ..theory import quorums
 from . import measure
@@ -28,7 +28,7 @@ _PROBABILITIES = (0.01, 0.05, *(tenths / 10 for tenths in range(1, 10)))
 @measure(
     features=("store",),
     needs=("protocol", "nodes", "traitors", "asked", "answered"),
-    digest=lambda table: digest_of(table[table["p"].isin((0.1, 0.3, 0.5, 0.7))], "available", across="p"),
+    digest=lambda table: build_digest(table[table["p"].isin((0.1, 0.3, 0.5, 0.7))], "available", across="p"),
     check=lambda table: ~table["within"],
 )
 def availability(runs: DataFrame) -> DataFrame:
@@ -57,7 +57,7 @@ def availability(runs: DataFrame) -> DataFrame:
     weighted by the binomial distribution of k. One sweep therefore gives the availability for every p, even if p is
     very small.
     """
-    runs = with_sizes(described(runs))
+    runs = separate_sizes(described(runs))
     runs = runs.assign(f=to_numeric(runs["f"]))
     by = factors(runs, "protocol", "nodes", "f", pooled=["traitors"])
     shares = {"answered": quantities["all_answered"].of(runs)}
@@ -83,7 +83,7 @@ def availability(runs: DataFrame) -> DataFrame:
         [quorums.available(protocol, n, None if isna(f) else int(f), p) for protocol, n, f, p in rows],
         dtype=float,
     )
-    differs = significant(
+    differs = mark_significant_rows(
         lambda level: measured(level).add_prefix("available_"), "available", formula, formula
     )
     return table.assign(formula=formula, within=~differs)
@@ -102,7 +102,7 @@ def _estimate_availability(
     totals: dict[str, int], answered: Counts, trials: Counts, p: float, confidence: float
 ) -> dict[str, float]:
     """Return the numbers of runs, the availability and its interval."""
-    available, low, high = stratified(answered, trials, _chances(len(trials), p), confidence)
+    available, low, high = combine_strata(answered, trials, _chances(len(trials), p), confidence)
     return {**totals, "available": available, "low": low, "high": high}
 
 

@@ -12,10 +12,10 @@ from ...models.bargaining.domains.pie import Pie
 from ...models.catalogue.matching import Matching
 from ...models.networks.network import Network
 from ...models.networks.topologies.given import Given
-from ..runs.frames import at_the_end
+from ..runs.frames import select_last_steps
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import values
-from ..statistics.digests import digest_of
+from ..runs.stored_scenarios import read_field_values
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from . import measure
 
@@ -27,7 +27,7 @@ __all__ = ["balanced_outcomes"]
     theory=("bargaining",),
     needs=("run", "domain", "capacity", "roles", "rival_offers"),
     needs_parties=("run", "party", "table", "gain"),
-    digest=lambda table: digest_of(table, "gain", "balanced"),
+    digest=lambda table: build_digest(table, "gain", "balanced"),
 )
 def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean gain of the party with most links, and its gain in the balanced outcome, if each party can sign one deal.
@@ -48,7 +48,7 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     alternatives. This outcome is the theory of the model `matching`, and not an equilibrium of the negotiation.
     """
     runs = described(runs)
-    settings = zip(*(values(runs, each) for each in ("domain", "capacity", "roles")), strict=True)
+    settings = zip(*(read_field_values(runs, each) for each in ("domain", "capacity", "roles")), strict=True)
     runs = runs.assign(pie=[_size(*each) for each in settings]).dropna(subset="pie")
     if runs.empty:
         raise InputError(
@@ -56,7 +56,7 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
             "capacity=1, without roles, powers and reservation values"
         )
     gains, shares = {}, {}
-    for run, rows in at_the_end(parties[parties["run"].isin(runs["run"])]).groupby("run"):
+    for run, rows in select_last_steps(parties[parties["run"].isin(runs["run"])]).groupby("run"):
         nodes = rows.sort_values("table", kind="stable")["party"].to_numpy(dtype=np.intp)
         central = int(np.bincount(nodes).argmax())
         gains[run] = rows["gain"][rows["party"] == central].sum()

@@ -6,9 +6,10 @@ from math import inf
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import by_parameters, digest_of, some_settings, without_implied
-from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest, drop_implied_settings, select_settings, split_into_parameters
+from ..statistics.endings import read_outcome
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from . import measure
 
 __all__ = ["bargaining"]
@@ -24,12 +25,12 @@ _RANGES = {"efficiency": (-inf, 1.0), **dict.fromkeys(_NOT_NEGATIVE, (0.0, inf))
 
 def _digest(table: DataFrame) -> DataFrame:
     for setting in ("tactic", "rivals", "domain"):
-        table = by_parameters(table, setting)
-    shown = without_intervals(
-        some_settings(without_implied(table, "rivals")), "agreed", "utility", "rival_utility"
+        table = split_into_parameters(table, setting)
+    shown = drop_intervals(
+        select_settings(drop_implied_settings(table, "rivals")), "agreed", "utility", "rival_utility"
     )
     shown = shown.rename(columns=lambda name: re.sub(r"^efficiency", "efficiency_of_deals", name))
-    return digest_of(shown, "agreed", "utility", "rival_utility", "efficiency_of_deals")
+    return build_digest(shown, "agreed", "utility", "rival_utility", "efficiency_of_deals")
 
 
 @measure(
@@ -61,7 +62,9 @@ def bargaining(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "tactic", "rivals")
-    table = summarise(runs, by, shares={"agreed": outcome_of(runs, "settled")}, means=_MEANS, ranges=_RANGES)
+    table = summarise(
+        runs, by, shares={"agreed": read_outcome(runs, "settled")}, means=_MEANS, ranges=_RANGES
+    )
     deals = runs.groupby(by, sort=False, dropna=False)["deals"].sum().to_numpy(dtype=int)
     table.insert(len(by) + 2, "deals", deals)
     return table

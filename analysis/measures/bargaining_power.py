@@ -14,11 +14,12 @@ from ...models.agreement import AgreementModel
 from ...models.deals.inequality import gini
 from ...models.networks.network import Network
 from ..labels import party_name
-from ..runs.frames import at_the_end, finished
-from ..runs.rebuilding import rebuilt
+from ..runs.frames import select_finished_runs, select_last_steps
+from ..runs.rebuilding import rebuild_models
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from . import measure
 
 __all__ = ["bargaining_power"]
@@ -32,9 +33,9 @@ _EQUAL = 0.01
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    shown = without_intervals(table).round(dict.fromkeys(("smallest", "greatest", "degree", "by_place"), 3))
+    shown = drop_intervals(table).round(dict.fromkeys(("smallest", "greatest", "degree", "by_place"), 3))
     shown = shown.rename(columns={"degree": "correlation_with_degree", "by_place": "variance_by_place"})
-    return digest_of(shown, "smallest", "greatest", "correlation_with_degree", "variance_by_place")
+    return build_digest(shown, "smallest", "greatest", "correlation_with_degree", "variance_by_place")
 
 
 @measure(
@@ -75,11 +76,11 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     by = factors(runs, "network", "matching")
     last = {
         run: (each["gain"].to_numpy(dtype=float), each["due"].to_numpy(dtype=float))
-        for run, each in at_the_end(parties).groupby("run")
+        for run, each in select_last_steps(parties).groupby("run")
     }
-    ended = finished(runs)
+    ended = select_finished_runs(runs)
     known = ended[ended["run"].isin(last)]
-    models: Iterator[AgreementModel] = rebuilt(known)
+    models: Iterator[AgreementModel] = rebuild_models(known)
     networks = {}
     for run, model in zip(known["run"], models, strict=True):
         assert has_network(model)

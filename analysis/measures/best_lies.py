@@ -10,11 +10,11 @@ from pandas import DataFrame
 from ...agents.conducts.misreport import Misreport
 from ...core.errors import InputError
 from ...experiments.frames.controls import honest_gains
-from ..runs.frames import finished
-from ..runs.rebuilding import rebuilt
+from ..runs.frames import select_finished_runs
+from ..runs.rebuilding import rebuild_models
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import values
-from ..statistics.digests import digest_of
+from ..runs.stored_scenarios import read_field_values
+from ..statistics.digests import build_digest
 from ..statistics.endings import is_cut
 from ..statistics.summary import factors
 from ..theory.dispatch import lie
@@ -33,7 +33,7 @@ _MEANS = ["traitor_gain", "truth", "excess_cost"]
 def _digest(table: DataFrame) -> DataFrame:
     # the parties stop when they almost agree, so the results are not exact
     shown = table.round({"more": 6, "excess_cost": 6})
-    return digest_of(shown, "factor", "gain", "truth", "more", "excess_cost")
+    return build_digest(shown, "factor", "gain", "truth", "more", "excess_cost")
 
 
 @measure(
@@ -64,7 +64,9 @@ def best_lies(runs: DataFrame) -> DataFrame:
         If there is no run in which exactly one unit misreports its costs.
     """
     runs = described(runs)
-    multiples = [each.factor if isinstance(each, Misreport) else nan for each in values(runs, "conduct")]
+    multiples = [
+        each.factor if isinstance(each, Misreport) else nan for each in read_field_values(runs, "conduct")
+    ]
     runs = runs.assign(factor=multiples, truth=honest_gains(runs))
     runs = runs[(runs["traitors"] == 1) & runs["factor"].notna()]
     if runs.empty:
@@ -75,7 +77,7 @@ def best_lies(runs: DataFrame) -> DataFrame:
     by = factors(runs, "payment", "placement", pooled=["conduct"])
     rows, cut = [], is_cut(runs)
     for key, part in runs.groupby(by, sort=False, dropna=False):
-        done = finished(part)
+        done = select_finished_runs(part)
         row = {**dict(zip(by, key, strict=True)), "runs": len(done), "failed": len(part) - len(done)}
         row |= {"cut": int(cut[part.index].sum())} if cut.any() else {}
         rows.append({**row, **_best(done)} if len(done) else row)
@@ -87,7 +89,7 @@ def _best(runs: DataFrame) -> dict[str, float]:
     means = runs.groupby("factor")[_MEANS].mean()
     place = int(means["traitor_gain"].to_numpy().argmax())
     factor, (gain, truth, excess) = float(means.index[place]), means.iloc[place]
-    models: Iterator[Dispatch] = rebuilt(runs[runs["factor"] == factor])
+    models: Iterator[Dispatch] = rebuild_models(runs[runs["factor"] == factor])
     theory = [
         lie(model.units, int(model.traitors[0]), factor, model.scenario.payment).gain for model in models
     ]

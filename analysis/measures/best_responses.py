@@ -3,8 +3,8 @@
 import numpy as np
 from pandas import DataFrame, concat
 
-from ..runs.frames import finished
-from ..statistics.digests import digest_of
+from ..runs.frames import select_finished_runs
+from ..statistics.digests import build_digest
 from ..statistics.intervals import mean_interval
 from ..subjects.tournaments import Payoffs, have_two_roles, payoffs, table_of_games
 from . import measure
@@ -17,7 +17,7 @@ _ROLES, _BOTH = ("first", "second"), "both"
 
 def _digest(table: DataFrame) -> DataFrame:
     best = table[table["best"]].sort_values("opponent", kind="stable")
-    return digest_of(best, "utility", "certain", "equilibrium", keep="opponent")
+    return build_digest(best, "utility", "certain", "equilibrium", keep="opponent")
 
 
 @measure(
@@ -67,7 +67,7 @@ def _pair_tactics(met: DataFrame) -> DataFrame:
 def _pair_tactics_in_role(met: DataFrame, game: Payoffs, other: Payoffs) -> DataFrame:
     """Return the pairs of tactics from the encounters in one role. `other` has the payoffs of the opponents' role."""
     pairs = [(entry, opponent) for entry in game.entries for opponent in game.entries]
-    by, ended = ["entry", "opponent"], finished(met)
+    by, ended = ["entry", "opponent"], select_finished_runs(met)
     counts = met.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
     done = ended.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
     values = game.samples.reshape(len(game.samples), -1)

@@ -2,11 +2,11 @@
 
 from pandas import DataFrame, Series
 
-from ..runs.frames import finished
-from ..runs.rebuilding import rebuilt
+from ..runs.frames import select_finished_runs
+from ..runs.rebuilding import rebuild_models
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.endings import held
+from ..statistics.digests import build_digest
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
 from ..subjects.regulation import final_disagreement
 from . import measure
@@ -26,7 +26,7 @@ __all__ = ["bias"]
         "seed",
         "replicate",
     ),
-    digest=lambda table: digest_of(table, "final_disagreement", across="kind"),
+    digest=lambda table: build_digest(table, "final_disagreement", across="kind"),
 )
 def bias(runs: DataFrame) -> DataFrame:
     """Mean disagreement at the end of a run, by controller and kind of bias.
@@ -42,12 +42,12 @@ def bias(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "controller", "kind")
-    ended = finished(runs)
-    expected = Series([*map(final_disagreement, rebuilt(ended))], index=ended.index, dtype=float)
+    ended = select_finished_runs(runs)
+    expected = Series([*map(final_disagreement, rebuild_models(ended))], index=ended.index, dtype=float)
     table = summarise(
         runs,
         by,
-        shares={"agreed": held(runs, "agreement")},
+        shares={"agreed": judge_properties(runs, "agreement")},
         means=["final_disagreement", "mean_error", "drift"],
     )
     groups = [runs[each] for each in by]

@@ -4,7 +4,7 @@ from pandas import DataFrame
 
 from ...core.errors import InputError
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
 from ..subjects.bargaining import auction_weight
@@ -18,7 +18,7 @@ __all__ = ["bilateral_trade"]
     features=("deals",),
     theory=("bargaining",),
     needs=("procedure", "tactic", "rivals", "domain", "deals", "welfare"),
-    digest=lambda table: digest_of(table, "efficiency", "efficiency_formula", "traded", "trade_formula"),
+    digest=lambda table: build_digest(table, "efficiency", "efficiency_formula", "traded", "trade_formula"),
 )
 def bilateral_trade(runs: DataFrame) -> DataFrame:
     """Trades and gains in a sealed double auction with values and costs from [0, 1], compared with the equilibrium.

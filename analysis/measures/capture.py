@@ -5,10 +5,10 @@ from pandas import DataFrame
 
 from ...agents.conducts.stubborn import Stubborn
 from ...core.errors import InputError
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
-from ..runs.starts import Start, starts
-from ..runs.stored_scenarios import values
+from ..runs.starts import Start, generate_starts
+from ..runs.stored_scenarios import read_field_values
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
 from ..subjects.opinions import decay, rate, stubborn_value
@@ -47,7 +47,7 @@ def capture(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     runs = runs[runs["traitors"] == 1]
-    settings = zip(values(runs, "rule"), values(runs, "conduct"), strict=True)
+    settings = zip(read_field_values(runs, "rule"), read_field_values(runs, "conduct"), strict=True)
     runs = runs[
         [getattr(rule, "is_linear", False) and isinstance(conduct, Stubborn) for rule, conduct in settings]
     ]
@@ -56,9 +56,9 @@ def capture(runs: DataFrame) -> DataFrame:
             "measure capture needs runs of a linear rule with one stubborn traitor, but there are none; "
             "sweep traitors=1 with rule=linear and conduct=stubborn"
         )
-    ended = finished(runs)
+    ended = select_finished_runs(runs)
     theory = DataFrame(
-        map(_predict_capture, starts(ended), ended["steps"]),
+        map(_predict_capture, generate_starts(ended), ended["steps"]),
         index=ended.index,
         columns=["value", "longest", "furthest"],
         dtype=float,

@@ -5,8 +5,8 @@ from math import nan
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import values
-from ..statistics.digests import digest_of
+from ..runs.stored_scenarios import read_field_values
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.opinions import with_clusters
 from . import measure
@@ -17,9 +17,9 @@ __all__ = ["clusters"]
 def _digest(table: DataFrame) -> DataFrame:
     """Return the large clusters with a row for each confidence bound, and a column for each rule."""
     if table["epsilon"].isna().any():
-        return digest_of(table, "large", "clusters")
+        return build_digest(table, "large", "clusters")
     rules = table["rule"].str.replace(r"\(epsilon=[^,]*\)|, epsilon=[^,)]*|epsilon=[^,]*, ", "", regex=True)
-    return digest_of(table.assign(rule=rules).set_index("epsilon").reset_index(), "large", across="rule")
+    return build_digest(table.assign(rule=rules).set_index("epsilon").reset_index(), "large", across="rule")
 
 
 @measure(
@@ -53,5 +53,5 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
         means={each: runs[each] for each in ("clusters", "large")},
     )
     theory = runs["theory"].groupby([runs[each] for each in by], sort=False, dropna=False).mean()
-    bounds = [getattr(rule, "epsilon", nan) for rule in values(runs.drop_duplicates(by), "rule")]
+    bounds = [getattr(rule, "epsilon", nan) for rule in read_field_values(runs.drop_duplicates(by), "rule")]
     return table.assign(theory=theory.to_numpy(), epsilon=bounds)

@@ -5,12 +5,13 @@ from pandas import DataFrame, Series, concat
 
 from ..runs.frames import group_numbers, require
 from ..runs.scenarios import described
-from ..runs.selections import without_traitors
-from ..runs.sizes import with_sizes
+from ..runs.selections import select_honest_runs
+from ..runs.sizes import separate_sizes
 from ..runs.verdicts import ATTACK
 from ..statistics.endings import Outcome
-from ..statistics.summary import factors, keys, summarise
-from ..statistics.tallies import duration
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
+from ..statistics.tallies import build_duration
 from ..subjects.messages import is_lockstep
 from ..subjects.stores import by_protocol
 from ..theory.message_cost import delays, messages
@@ -23,7 +24,7 @@ _COSTS = {"messages": "messages", "bytes": "bytes", "delays": "waited"}
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the costs with columns for each protocol. `f` is left out if it follows from the other settings."""
-    has_several = table.duplicated([name for name in keys(table) if name != "f"]).any()
+    has_several = table.duplicated([name for name in list_key_columns(table) if name != "f"]).any()
     return by_protocol(table if has_several else table.drop(columns="f"), "messages", "delays")
 
 
@@ -58,14 +59,14 @@ def command_cost(runs: DataFrame) -> DataFrame:
     by the difference in the number of commands. This removes costs that occur only once, such as an election. If all
     runs have the same number of commands, the measure divides the whole cost of a run by this number.
     """
-    runs = without_traitors(described(runs))
+    runs = select_honest_runs(described(runs))
     waits = (runs["answered"] < runs["asked"]).fillna(False).astype(bool)
     require(
         runs[~waits],
         ("f",),
         "measure command-cost (runs without traitors in which all commands were answered)",
     )
-    runs = with_sizes(runs).assign(
+    runs = separate_sizes(runs).assign(
         f=runs["f"].astype("Int64").fillna(0).astype(int),
         waited=runs["latency"] * runs["answered"],
     )
@@ -89,7 +90,7 @@ def command_cost(runs: DataFrame) -> DataFrame:
         shares={
             "exact": Outcome(Series(exact, dtype=float).mask(waits), True, {"inconclusive": waits}, (0, 1))
         },
-        means={name: duration(marginal[column], waits, least=None) for name, column in _COSTS.items()},
+        means={name: build_duration(marginal[column], waits, least=None) for name, column in _COSTS.items()},
     )
     table = table.merge(marginal[[*by, "formula", "formula_delays"]].drop_duplicates(), on=by)
     applies = runs[by].assign(formula_applies=is_lockstep(runs, clients=1, reads=0))

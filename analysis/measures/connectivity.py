@@ -6,8 +6,9 @@ from ...core.errors import InputError
 from ..labels import level_labels
 from ..runs.scenarios import described
 from ..runs.verdicts import HARM, JUDGED
-from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, keys, summarise
+from ..statistics.endings import read_outcome
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
 from ..subjects.guarantees import guarantee_counts
 from ..subjects.messages import needed_connectivity, passed_from
 from . import measure
@@ -28,7 +29,7 @@ def _digest(table: DataFrame) -> DataFrame:
 
 def _cases(table: DataFrame) -> list[str]:
     """Return the settings that have their own threshold."""
-    return [name for name in keys(table) if name.partition(".")[0] not in ("network", *HARM)]
+    return [name for name in list_key_columns(table) if name.partition(".")[0] not in ("network", *HARM)]
 
 
 @measure(
@@ -62,7 +63,7 @@ def connectivity(runs: DataFrame) -> DataFrame:
             "sweep relay=True over networks that are not complete"
         )
     by = factors(runs, "protocol", "network", "traitors")
-    table = summarise(runs, by, shares={"solved": outcome_of(runs, "solved")})
+    table = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})
     faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
     needed = needed_connectivity.of(runs.assign(faulty=faulty))
     groups = runs.assign(needed=needed.astype(int)).groupby(by, sort=False, dropna=False, observed=True)

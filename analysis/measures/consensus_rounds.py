@@ -4,12 +4,13 @@ from pandas import DataFrame
 
 from ..runs.frames import require
 from ..runs.scenarios import described
-from ..runs.selections import without_traitors
-from ..runs.sizes import with_sizes
+from ..runs.selections import select_honest_runs
+from ..runs.sizes import separate_sizes
 from ..runs.verdicts import ATTACK, JUDGED
-from ..statistics.comparisons import significant
-from ..statistics.summary import factors, keys, spread, summarise
-from ..statistics.tallies import duration, gap, judge_termination, opposite, safe
+from ..statistics.comparisons import mark_significant_rows
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns, spread_levels
+from ..statistics.tallies import build_duration, count_gaps, judge_safety, judge_termination, negate_share
 from ..subjects.messages import rounds as predicted
 from . import measure
 
@@ -21,9 +22,11 @@ def _digest(table: DataFrame) -> DataFrame:
     table = table.sort_values(["nodes", "f"], ascending=False, kind="stable")
     if table["protocol"].nunique() == 1:
         table = table.drop(columns="protocol")
-    by = [name for name in keys(table) if name != "scheduler"]
+    by = [name for name in list_key_columns(table) if name != "scheduler"]
     exact = table.drop_duplicates(by)[["best", "worst"]].add_suffix("_case").reset_index(drop=True)
-    means = spread(table, "scheduler", "rounds").rename(columns=lambda name: name.removeprefix("scheduler="))
+    means = spread_levels(table, "scheduler", "rounds").rename(
+        columns=lambda name: name.removeprefix("scheduler=")
+    )
     return means.join(exact)
 
 
@@ -53,23 +56,25 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
         have intervals. `best`, `chance`, `worst` and `worst_seeing_coins` are the exact means of Ben-Or's protocol over
         random inputs, or missing if they are unknown. `within` is true or false.
     """
-    runs = without_traitors(described(runs))
+    runs = select_honest_runs(described(runs))
     require(runs, ("f", "scheduler"), "measure consensus-rounds (runs without traitors)")
-    runs = with_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
+    runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
     by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK)
     undecided = runs["undecided"].gt(0).fillna(False).astype(bool)
-    means = {"rounds": duration(runs["rounds"].mask(undecided), undecided)}
+    means = {"rounds": build_duration(runs["rounds"].mask(undecided), undecided)}
     table = summarise(
         runs,
         by,
-        shares={"decided": judge_termination(runs), "unsafe": opposite(safe(runs))},
+        shares={"decided": judge_termination(runs), "unsafe": negate_share(judge_safety(runs))},
         means=means,
     )
     table = table.assign(**DataFrame(predicted.of(runs.drop_duplicates(by)).tolist()))
-    differs = significant(
+    differs = mark_significant_rows(
         lambda level: summarise(runs, by, means=means, confidence=level),
         "rounds",
-        table["best"].mask(gap(table, "rounds", "unfinished") > 0, 0),  # a lower bound can be too small
+        table["best"].mask(
+            count_gaps(table, "rounds", "unfinished") > 0, 0
+        ),  # a lower bound can be too small
         table["worst_seeing_coins"],
     )
     return table.assign(within=~differs)

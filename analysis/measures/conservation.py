@@ -5,9 +5,9 @@ from pandas import DataFrame, Series
 
 from ...core.errors import InputError
 from ..runs.scenarios import described
-from ..runs.selections import without_traitors
+from ..runs.selections import select_honest_runs
 from ..runs.verdicts import ATTACK
-from ..statistics.endings import held
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
 from . import measure
 
@@ -38,7 +38,7 @@ def conservation(runs: DataFrame) -> DataFrame:
     their largest absolute value or their range, whichever is greater. Relative changes up to 1e-12 count as rounding
     errors.
     """
-    runs = without_traitors(described(runs))
+    runs = select_honest_runs(described(runs))
     # if a rule does not conserve the mean, the property `average` is "inconclusive" in every run
     by = factors(runs, "network", pooled=ATTACK)
     conserving = (
@@ -57,6 +57,8 @@ def conservation(runs: DataFrame) -> DataFrame:
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)
     departure: Series[float] = (runs["mean_error"] / scale).fillna(0.0).where(runs["mean_error"].notna())
     by = factors(runs, "network", pooled=ATTACK)
-    table = summarise(runs, by, shares={"conserved": held(runs, "average", fails=departure > _LIMIT)})
+    table = summarise(
+        runs, by, shares={"conserved": judge_properties(runs, "average", fails=departure > _LIMIT)}
+    )
     greatest = departure.groupby([runs[each] for each in by], sort=False, dropna=False).max()
     return table.assign(greatest_departure=greatest.to_numpy())

@@ -5,11 +5,11 @@ from numpy.typing import NDArray
 from pandas import DataFrame
 
 from ...core.errors import InputError
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
-from ..runs.selections import without_traitors
-from ..runs.starts import Start, starts
-from ..runs.stored_scenarios import values
+from ..runs.selections import select_honest_runs
+from ..runs.starts import Start, generate_starts
+from ..runs.stored_scenarios import read_field_values
 from ..runs.verdicts import ATTACK
 from ..statistics.summary import factors, summarise
 from ..subjects.opinions import decay
@@ -26,8 +26,8 @@ _SOLVABLE = 500  # largest number of nodes for which all eigenvectors are comput
 
 
 def _cases(runs: DataFrame) -> DataFrame:
-    runs = without_traitors(described(runs))
-    runs = runs[[getattr(rule, "is_linear", False) for rule in values(runs, "rule")]]
+    runs = select_honest_runs(described(runs))
+    runs = runs[[getattr(rule, "is_linear", False) for rule in read_field_values(runs, "rule")]]
     if runs.empty:
         raise InputError(
             "measure contraction needs runs without traitors under a linear rule, but there are none; "
@@ -62,14 +62,14 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
         missing if the weight matrix is not symmetric, or if the network has more than 500 nodes. The measure uses runs
         of linear rules. Their spectral rate follows from the eigenvalues of the run's weight matrix.
     """
-    ended = finished(runs)
+    ended = select_finished_runs(runs)
     steps = steps[["run", "step", "disagreement"]].sort_values("step", kind="stable")
     disagreement = steps["disagreement"].to_numpy()
     histories = {run: disagreement[rows] for run, rows in steps.groupby("run").indices.items()}
     found = DataFrame(
         [
             (*_measure_contraction(model, histories.get(run)), bool((law := decay(model)) and law.is_bound))
-            for run, model in zip(ended["run"], starts(ended), strict=True)
+            for run, model in zip(ended["run"], generate_starts(ended), strict=True)
         ],
         index=ended.index,
         columns=["rate", "measured", "steps", "allowed", "mismatch", "is_bound"],

@@ -3,8 +3,8 @@
 from pandas import DataFrame, to_numeric
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, significant
-from ..statistics.digests import digest_of
+from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
 from ..subjects.two_generals import attack as predicted
@@ -18,7 +18,7 @@ _SETTINGS = ("strategy", "rounds", "loss", "copies", "cut")
 def _digest(table: DataFrame) -> DataFrame:
     """Return the shares and their probabilities. The settings that lose most messages come first."""
     table = table.sort_values(["loss", "copies"], ascending=[False, True], kind="stable")
-    return digest_of(table, "together", "alone", "together_theory", "alone_theory")
+    return build_digest(table, "together", "alone", "together_theory", "alone_theory")
 
 
 @measure(
@@ -60,7 +60,7 @@ def coordinated_attack(runs: DataFrame) -> DataFrame:
     worst = DataFrame(predicted.of(points.assign(loss=0.0, cut=1)).tolist(), columns=["", "worst"])["worst"]
     table = summary(0.95).assign(**theory, worst=worst)
     differs = [
-        significant(summary, name, theory[f"{name}_theory"], theory[f"{name}_theory"])
+        mark_significant_rows(summary, name, theory[f"{name}_theory"], theory[f"{name}_theory"])
         for name in ("together", "alone")
     ]
     return table.assign(within=~(differs[0] | differs[1]))

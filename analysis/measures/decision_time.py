@@ -8,10 +8,11 @@ from ..runs.delay_bounds import stability
 from ..runs.frames import group_numbers
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
-from ..runs.sizes import with_sizes
+from ..runs.sizes import separate_sizes
 from ..runs.verdicts import JUDGED
-from ..statistics.summary import factors, keys, summarise
-from ..statistics.tallies import duration, gap, judge_termination, safe
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
+from ..statistics.tallies import build_duration, count_gaps, judge_safety, judge_termination
 from ..subjects.guarantees import guarantee_counts
 from . import measure
 
@@ -21,7 +22,7 @@ __all__ = ["decision_time"]
 def _digest(table: DataFrame) -> DataFrame:
     """Return the worst results of any scheduler and stabilisation time. Networks that never stabilise have a column."""
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
-    by = [name for name in keys(table) if name not in ("stable_from", "scheduler")]
+    by = [name for name in list_key_columns(table) if name not in ("stable_from", "scheduler")]
     groups, is_stable = group_numbers(table, by), np.isfinite(table["stable_from"])
     safety, decisions = (table.filter([name, f"{name}_upper"]) for name in ("safe", "decided"))
     never = decisions.rename(columns=lambda name: name.replace("decided", "decided_if_never_stable"))
@@ -33,7 +34,7 @@ def _digest(table: DataFrame) -> DataFrame:
         .join(shares)
         .assign(
             latest=table["latest"].groupby(groups).max(),
-            latest_unfinished=gap(table, "after", "unfinished").groupby(groups).sum(),
+            latest_unfinished=count_gaps(table, "after", "unfinished").groupby(groups).sum(),
         )
     )
     return worst.drop(columns=[name for name in ("nodes", "conduct") if table[name].nunique() == 1])
@@ -63,7 +64,7 @@ def decision_time(runs: DataFrame) -> DataFrame:
         number of runs within the proven bounds, and `broken` is the number of covered runs that violated safety or a
         guaranteed termination.
     """
-    runs = with_sizes(described(runs))
+    runs = separate_sizes(described(runs))
     runs = runs.assign(stable_from=[each.since for each in stability.of(runs)])
     waits = runs["termination"] != "held"
     runs = runs.assign(after=quantities["after"].of(runs))
@@ -71,10 +72,10 @@ def decision_time(runs: DataFrame) -> DataFrame:
     table = summarise(
         runs,
         by,
-        shares={"safe": safe(runs), "decided": judge_termination(runs)},
+        shares={"safe": judge_safety(runs), "decided": judge_termination(runs)},
         means={
-            "last_decision": duration(runs["last_decision"].mask(waits), waits),
-            "after": duration(runs["after"], waits & np.isfinite(runs["stable_from"]), least=None),
+            "last_decision": build_duration(runs["last_decision"].mask(waits), waits),
+            "after": build_duration(runs["after"], waits & np.isfinite(runs["stable_from"]), least=None),
         },
     )
     latest = runs.groupby(by, sort=False, dropna=False)["after"].max().to_numpy()

@@ -6,7 +6,8 @@ from math import inf
 from pandas import DataFrame, Series
 
 from ..runs.scenarios import described
-from ..statistics.summary import factors, keys, ratio_terms, spread, summarise
+from ..statistics.summary import compute_ratio_terms, factors, summarise
+from ..statistics.summary_tables import list_key_columns, spread_levels
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, with_lies
 from . import measure
 
@@ -25,7 +26,7 @@ def _lost(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the gain under the most harmful attack at each point with liars, by kind of averaging."""
-    by = [key for key in keys(table) if key.partition(".")[0] not in _ATTACK]
+    by = [key for key in list_key_columns(table) if key.partition(".")[0] not in _ATTACK]
     servers = table.get("faulty", 0 * table["runs"])
     lied = (table["traitors"] > 0) | (servers > 0)
     worst = table[lied | (not lied.any())].sort_values("gain", kind="stable").drop_duplicates(by).sort_index()
@@ -39,9 +40,11 @@ def _digest(table: DataFrame) -> DataFrame:
     first = [*(["faulty_servers"] if "faulty_servers" in by else []), *missing]
     rows = rows.sort_values(first, ascending=[name not in missing for name in first], kind="stable")
     rows = rows[[*settings, *missing, "traitors", "averaging", "runs", "gain", "gain_low", "gain_high"]]
-    gains = spread(rows, "averaging", "gain")
+    gains = spread_levels(rows, "averaging", "gain")
     for end in ("_low", "_high"):
-        gains = gains.join(spread(rows, "averaging", f"gain{end}").filter(like="averaging=").add_suffix(end))
+        gains = gains.join(
+            spread_levels(rows, "averaging", f"gain{end}").filter(like="averaging=").add_suffix(end)
+        )
     return gains.round({name: 2 for name in gains.columns if name.startswith("averaging=")})
 
 
@@ -77,7 +80,7 @@ def defences(runs: DataFrame) -> DataFrame:
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)
     groups = [runs[each] for each in by]
-    shares = {name: ratio_terms(part, whole, groups) for name, (part, whole) in harms(runs).items()}
+    shares = {name: compute_ratio_terms(part, whole, groups) for name, (part, whole) in harms(runs).items()}
     table = summarise(
         runs,
         by,

@@ -7,9 +7,10 @@ from ...core.errors import InputError
 from ...experiments.frames.controls import honest_gains
 from ...models.networks.topologies import topologies
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of, without_implied
-from ..statistics.endings import held
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest, drop_implied_settings
+from ..statistics.endings import judge_properties
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..theory.robustness import ENUMERABLE, tolerated_traitors
 from . import measure
 
@@ -23,10 +24,10 @@ def _digest(table: DataFrame) -> DataFrame:
     is_honest, is_claim = table["conduct"] == _HONEST, table["conduct"].str.startswith("misreport")
     lies = table[~is_honest] if (is_honest | is_claim).all() else table[~is_honest & ~is_claim]
     rows = concat([lies, table[table["traitors"] == 0]]) if len(lies) else table
-    shown = without_intervals(without_implied(rows, "bears", "traitors")).round(
+    shown = drop_intervals(drop_implied_settings(rows, "bears", "traitors")).round(
         {"mismatch": 3, "excess_cost": 6}
     )
-    return digest_of(
+    return build_digest(
         shown, "agreed", "mismatch", "excess_cost", "traitor_gain", "traitor_truth", keep="conduct"
     )
 
@@ -79,9 +80,9 @@ def dispatch(runs: DataFrame) -> DataFrame:
         runs,
         [*factors(runs, "network", "rule", "traitors", "conduct", pooled=["placement"]), "bears"],
         shares={
-            "agreed": held(runs, "agreement"),
-            "balanced": held(runs, "balance"),
-            "optimal": held(runs, "optimality"),
+            "agreed": judge_properties(runs, "agreement"),
+            "balanced": judge_properties(runs, "balance"),
+            "optimal": judge_properties(runs, "optimality"),
         },
         means=(
             "mismatch",

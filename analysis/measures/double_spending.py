@@ -3,8 +3,8 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, significant
-from ..statistics.digests import digest_of
+from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
 from ..subjects.chains import double_spend as predicted
@@ -16,7 +16,7 @@ __all__ = ["double_spending"]
 @measure(
     theory=("mining",),
     needs=("share", "double_spent"),
-    digest=lambda table: digest_of(table, "double_spent", across="share"),
+    digest=lambda table: build_digest(table, "double_spent", across="share"),
     check=lambda table: contradicts(table, "double_spent", "rosenfeld"),
 )
 def double_spending(runs: DataFrame) -> DataFrame:
@@ -41,4 +41,4 @@ def double_spending(runs: DataFrame) -> DataFrame:
     theory = DataFrame(predicted.of(runs.drop_duplicates(by)).tolist(), columns=["rosenfeld", "nakamoto"])
     table = summary(0.95).assign(**theory)
     expected = theory["rosenfeld"]
-    return table.assign(within=~significant(summary, "double_spent", expected, expected))
+    return table.assign(within=~mark_significant_rows(summary, "double_spent", expected, expected))

@@ -5,8 +5,9 @@ from pandas import DataFrame, Series, concat
 from ...core.errors import InputError
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, significant
-from ..statistics.summary import factors, spread, summarise
+from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import spread_levels
 from ..subjects import stores
 from . import measure
 
@@ -15,8 +16,8 @@ __all__ = ["false_accepts"]
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the shares in the runs above those in theory, with a column for each number of bits."""
-    measured = spread(table, "bits", "believed")
-    both = concat({"runs": measured, "theory": spread(table, "bits", "law")}, names=["source", "row"])
+    measured = spread_levels(table, "bits", "believed")
+    both = concat({"runs": measured, "theory": spread_levels(table, "bits", "law")}, names=["source", "row"])
     return (
         both.sort_index(level="row")
         .reset_index("source")
@@ -74,4 +75,4 @@ def false_accepts(runs: DataFrame) -> DataFrame:
         return summarise(runs, by, shares=shares, confidence=confidence, chance=True)
 
     table = summary(0.95).merge(runs.groupby(by, sort=False, dropna=False)["law"].mean().reset_index(), on=by)
-    return table.assign(within=~significant(summary, "believed", table["law"], table["law"]))
+    return table.assign(within=~mark_significant_rows(summary, "believed", table["law"], table["law"]))

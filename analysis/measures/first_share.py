@@ -6,8 +6,9 @@ from pandas import DataFrame
 from ..labels import number
 from ..runs.frames import require
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of, some_settings, without_implied
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest, drop_implied_settings, select_settings
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..subjects.bargaining import division, is_equilibrium
 from . import measure
 
@@ -15,9 +16,9 @@ __all__ = ["first_share"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    shown = without_intervals(some_settings(without_implied(table, "domain")))
+    shown = drop_intervals(select_settings(drop_implied_settings(table, "domain")))
     deadlines = [number(deadline) or "none" for deadline in shown["deadline"]]
-    return digest_of(shown.assign(deadline=deadlines), "share", "theory", "within", keep="second")
+    return build_digest(shown.assign(deadline=deadlines), "share", "theory", "within", keep="second")
 
 
 @measure(

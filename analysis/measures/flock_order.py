@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from . import measure
 
@@ -13,7 +13,7 @@ __all__ = ["flock_order"]
 @measure(
     theory=("flocks",),
     needs=("noise", "traitors", "order", "groups"),
-    digest=lambda table: digest_of(table, "order", across="noise"),
+    digest=lambda table: build_digest(table, "order", across="noise"),
 )
 def flock_order(runs: DataFrame) -> DataFrame:
     """Order of the honest robots (1 if all have the same direction), by noise and number of traitors.

@@ -11,14 +11,15 @@ from ...core.errors import InputError
 from ...models.deals.deal import Ending
 from ...models.market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ...models.market.valuations.gode_sunder import GodeSunder
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
-from ..runs.selections import without_traitors
-from ..runs.stored_scenarios import values
+from ..runs.selections import select_honest_runs
+from ..runs.stored_scenarios import read_field_values
 from ..runs.verdicts import ATTACK
-from ..statistics.digests import digest_of
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..subjects.market import forecast
 from . import measure
 
@@ -55,10 +56,12 @@ _SIMULATED_AGAIN: Final = 10
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the rows that the paper also has first."""
-    shown = without_intervals(
+    shown = drop_intervals(
         table.sort_values("efficiency_paper", key=Series.isna, kind="stable"), "dispersion"
     )
-    return digest_of(shown, "efficiency", "efficiency_paper", "dispersion", "dispersion_paper", keep="trader")
+    return build_digest(
+        shown, "efficiency", "efficiency_paper", "dispersion", "dispersion_paper", keep="trader"
+    )
 
 
 @measure(
@@ -102,8 +105,10 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     .. [1] D. K. Gode, S. Sunder, "Allocative efficiency of markets with zero-intelligence traders: market as a partial
            substitute for individual rationality", Journal of Political Economy 101 (1993) 119-137, doi:10.1086/261868.
     """
-    runs = without_traitors(described(runs))
-    kinds = [each.market if isinstance(each, GodeSunder) else nan for each in values(runs, "valuation")]
+    runs = select_honest_runs(described(runs))
+    kinds = [
+        each.market if isinstance(each, GodeSunder) else nan for each in read_field_values(runs, "valuation")
+    ]
     markets = Series(kinds, index=runs.index, dtype=float)
     runs = runs[markets.notna()].assign(market=markets[markets.notna()].astype(int))
     if runs.empty:
@@ -120,7 +125,7 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     )
     table[["efficiency", "efficiency_low", "efficiency_high"]] *= 100  # the paper gives percentages
     table = table.sort_values(["trader", "market"], kind="stable", ignore_index=True)
-    ended = finished(runs)
+    ended = select_finished_runs(runs)
     points = [ended.merge(table.loc[[row], by]).head(_SIMULATED_AGAIN) for row in table.index]
     theory = [forecast.of(rows.head(1)).iloc[0].efficiency if len(rows) else nan for rows in points]
     constrained = [_is_constrained(rows) for rows in points]
@@ -139,16 +144,16 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
 
 def _is_constrained(runs: DataFrame) -> bool | None:
     """Return whether the traders of these runs are constrained; None if they are not zero-intelligence traders."""
-    kind = values(runs.head(1), "trader")
+    kind = read_field_values(runs.head(1), "trader")
     return kind[0].constrained if kind and isinstance(kind[0], ZeroIntelligence) else None
 
 
 def _is_open_outcry(runs: DataFrame) -> bool:
     """Return whether these runs have the institution of the paper, without interventions and mixed traders."""
-    if runs.empty or values(runs.head(1), "institution")[0] != ContinuousDoubleAuction():
+    if runs.empty or read_field_values(runs.head(1), "institution")[0] != ContinuousDoubleAuction():
         return False
     ceiling, floor, tax, mix, own = (
-        values(runs.head(1), each)[0] for each in ("ceiling", "floor", "tax", "mix", "traders")
+        read_field_values(runs.head(1), each)[0] for each in ("ceiling", "floor", "tax", "mix", "traders")
     )
     return ceiling is None and floor is None and not tax and str(mix) == str(own) == "{}"
 

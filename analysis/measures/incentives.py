@@ -3,8 +3,8 @@
 from pandas import DataFrame
 
 from ..runs.frames import group_numbers
-from ..statistics.digests import digest_of
-from ..statistics.summary import keys
+from ..statistics.digests import build_digest
+from ..statistics.summary_tables import list_key_columns
 from ..subjects.incentives import by_role, equilibria, estimate, has_roles, pairs_of, settings_of, too_few
 from . import measure
 
@@ -18,10 +18,12 @@ _EQUILIBRIA = ["share", "share_low", "share_high", "welfare", "welfare_low", "we
 def _digest(table: DataFrame) -> DataFrame:
     """Return all equilibria. Their settings keep only the gain of the first liar."""
     is_measured = table["kind"] == _MEASURED
-    has_no_equilibria = is_measured.groupby(group_numbers(table, keys(table)[:-2])).transform("all")
+    has_no_equilibria = is_measured.groupby(group_numbers(table, list_key_columns(table)[:-2])).transform(
+        "all"
+    )
     rows = table[~is_measured | has_no_equilibria | (table["others"] == 0)]
     gains = [name.removesuffix("_low") for name in table.filter(regex="^temptation.*_low$").columns]
-    shown = digest_of(
+    shown = build_digest(
         rows, *gains, "temptation_note", "share", "welfare", "certainty", "share_note", keep="others"
     )
     return shown.dropna(axis=1, how="all")

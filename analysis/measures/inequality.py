@@ -5,8 +5,9 @@ from math import inf
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of, without_implied
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest, drop_implied_settings
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..subjects.exchange import wealth
 from . import measure
 
@@ -18,8 +19,8 @@ _THEORY = {"gini": "gini_theory", "broke": "broke_theory", "traitor_wealth": "tr
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    shown = without_intervals(without_implied(table, "exchange"), "traitor_wealth")
-    return digest_of(shown, "gini", "gini_theory", "traitor_wealth", "traitor_theory")
+    shown = drop_intervals(drop_implied_settings(table, "exchange"), "traitor_wealth")
+    return build_digest(shown, "gini", "gini_theory", "traitor_wealth", "traitor_theory")
 
 
 @measure(

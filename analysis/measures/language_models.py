@@ -6,9 +6,10 @@ from pandas import DataFrame, Series
 
 from ...models.bargaining.domains.pie import Pie
 from ...models.deals.deal import UNANSWERED
-from ..runs.stored_scenarios import values
-from ..statistics.digests import digest_of, without_implied
-from ..statistics.summary import factors, summarise, without_intervals
+from ..runs.stored_scenarios import read_field_values
+from ..statistics.digests import build_digest, drop_implied_settings
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..statistics.tallies import judge_awaited_event
 from ..subjects.language import SEATS, agrees, spoken
 from . import measure
@@ -22,9 +23,9 @@ def _digest(table: DataFrame) -> DataFrame:
     """Return the deals and gains, and the counts of runs that the model ended. A script is marked as such."""
     speakers = table["speaker"].str.replace(r"^language-model\((?:model=)?(.*)\)$", r"\1", regex=True)
     speakers = speakers.str.replace(r"^scripted(?=,|$)", "script, no language model", regex=True)
-    shown = without_implied(table.assign(speaker=speakers), "deadline")
+    shown = drop_implied_settings(table.assign(speaker=speakers), "deadline")
     rare = [name for name in ("below_reservation", "invalid", "refused", "filtered") if table[name].any()]
-    return digest_of(without_intervals(shown, "agreed", "gain", *rare), "agreed", "gain", "advantage", *rare)
+    return build_digest(drop_intervals(shown, "agreed", "gain", *rare), "agreed", "gain", "advantage", *rare)
 
 
 @measure(
@@ -87,7 +88,9 @@ def _moves(runs: DataFrame, offers: DataFrame) -> DataFrame:
 def _find_offered_shares(runs: DataFrame, offers: DataFrame) -> "Series[float]":
     """Return the share that a responder in an ultimatum game was offered; NaN for other rows."""
     first = offers[offers["move"] == "offer"].drop_duplicates("run").set_index("run")["outcome"]
-    rests = Series(map(_rest, values(runs, "domain"), runs["run"].map(first)), index=runs.index, dtype=float)
+    rests = Series(
+        map(_rest, read_field_values(runs, "domain"), runs["run"].map(first)), index=runs.index, dtype=float
+    )
     return rests.where((runs["deadline"].astype(str) == "1") & (runs["seat"] == SEATS[1]))
 
 
@@ -100,7 +103,7 @@ def _rest(domain: object, outcome: object) -> float | None:
 
 def _agreeing(runs: DataFrame, offers: DataFrame) -> "Series[float]":
     """Return for each row the share of the model's offers that agree with their texts; NaN if no text states one."""
-    own, domains = _moves(runs, offers).query("move == 'offer'"), list(values(runs, "domain"))
+    own, domains = _moves(runs, offers).query("move == 'offer'"), list(read_field_values(runs, "domain"))
     found = [
         agrees(text, outcome, _rest(domains[row], outcome))
         for row, text, outcome in own[["text", "outcome"]].itertuples()

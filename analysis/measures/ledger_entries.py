@@ -5,7 +5,8 @@ from pandas import DataFrame
 from ..labels import plural, share
 from ..runs.frames import group_numbers
 from ..runs.scenarios import described
-from ..statistics.summary import factors, keys, summarise
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
 from ..subjects.price_ledger import mechanism_names, topology_names
 from . import measure
 
@@ -35,7 +36,7 @@ def _digest(table: DataFrame) -> DataFrame:
         named["shares"] += [
             f" ({plural(cut, 'run')} hit the step limit)" if cut else "" for cut in named["cut"]
         ]
-    rows = [mechanism, *(name for name in keys(table) if name not in _SETTINGS)]
+    rows = [mechanism, *(name for name in list_key_columns(table) if name not in _SETTINGS)]
     named["row"] = group_numbers(named, rows)
     wide = named.pivot(index="row", columns="topology", values="shares")[named["topology"].unique()]
     shown: DataFrame = named.drop_duplicates("row").set_index("row")[rows].join(wide)

@@ -6,13 +6,14 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ...experiments.frames.controls import subtract_control_runs
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
-from ..statistics.comparisons import significant
-from ..statistics.digests import by_parameters, digest_of, without_implied
+from ..statistics.comparisons import mark_significant_rows
+from ..statistics.digests import build_digest, drop_implied_settings, split_into_parameters
 from ..statistics.endings import Outcome
-from ..statistics.excerpts import with_all_levels
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.excerpts import add_missing_levels
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from . import measure
 
 __all__ = ["liars"]
@@ -31,13 +32,13 @@ def _digest(table: DataFrame) -> DataFrame:
     )
     names = [name for name in wanted if name in table.columns]
     caught = ("caught",) if "caught" in table.columns else ()
-    rows = without_implied(by_parameters(lies if len(lies) else table, "valuation"), "trader")
+    rows = drop_implied_settings(split_into_parameters(lies if len(lies) else table, "valuation"), "trader")
     rows = rows.sort_values(names[0], ascending=False, kind="stable")
     known = rows[names[0]].count() or len(rows)
     if len(rows) > _SHOWN:
         spaced = rows.iloc[np.linspace(0, known - 1, min(known, _SHOWN)).round().astype(int)]
-        rows = rows.loc[rows.index.isin(with_all_levels(rows, spaced).index)]
-    return digest_of(without_intervals(rows, *names[1:], *caught), *names, *caught, keep="traitors")
+        rows = rows.loc[rows.index.isin(add_missing_levels(rows, spaced).index)]
+    return build_digest(drop_intervals(rows, *names[1:], *caught), *names, *caught, keep="traitors")
 
 
 @measure(
@@ -81,13 +82,13 @@ def liars(runs: DataFrame) -> DataFrame:
     table = summarise(runs, by, means=known, ranges={"breached": (0, inf)})
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
     for change in changes:
-        is_sure = significant(
+        is_sure = mark_significant_rows(
             lambda level: summarise(runs, by, means=changes, confidence=level), change, -rounding, rounding
         )
         table[f"{change}_sure"] = Series(is_sure, dtype="boolean").mask(table[change].isna())
     if "caught_by" not in runs.columns:
         return table
-    ways = finished(runs).groupby(by, sort=False, dropna=False)["caught_by"].agg(_distinct)
+    ways = select_finished_runs(runs).groupby(by, sort=False, dropna=False)["caught_by"].agg(_distinct)
     return table.merge(ways.reset_index(), on=by, how="left")
 
 

@@ -4,7 +4,8 @@ from pandas import DataFrame
 
 from ...models.settlement.lies import Check
 from ..runs.scenarios import described
-from ..statistics.summary import factors, ratio_terms, summarise, without_intervals
+from ..statistics.summary import compute_ratio_terms, factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..subjects.settlement import DEFENCES, with_lies
 from . import measure
 
@@ -13,7 +14,7 @@ __all__ = ["lie_checks"]
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the rows with lies, without intervals."""
-    rows = without_intervals(table[table["lies"] > 0])
+    rows = drop_intervals(table[table["lies"] > 0])
     return rows.sort_values("traitors", kind="stable").reset_index(drop=True)
 
 
@@ -37,5 +38,7 @@ def lie_checks(runs: DataFrame) -> DataFrame:
     by = factors(runs, "defences", "traitors", named=DEFENCES)
     groups, lies = [runs[each] for each in by], runs["lies"].astype(float)
     caught = {"caught": "lies_caught", **{str(check): f"caught_{check}" for check in Check}}
-    shares = {name: ratio_terms(runs[each].astype(float), lies, groups) for name, each in caught.items()}
+    shares = {
+        name: compute_ratio_terms(runs[each].astype(float), lies, groups) for name, each in caught.items()
+    }
     return summarise(runs, by, means={"lies": lies, **shares}, ranges=dict.fromkeys(shares, (0.0, 1.0)))

@@ -3,10 +3,11 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.endings import held
-from ..statistics.excerpts import with_all_levels
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest
+from ..statistics.endings import judge_properties
+from ..statistics.excerpts import add_missing_levels
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..subjects.locks import variance as predicted
 from . import measure
 
@@ -14,8 +15,8 @@ __all__ = ["locks"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    most = without_intervals(with_all_levels(table, table[table["threads"] == table["threads"].max()]))
-    return digest_of(most, "safe", "mean_wait", "variance_wait", "transfers", "messages", keep="threads")
+    most = drop_intervals(add_missing_levels(table, table[table["threads"] == table["threads"].max()]))
+    return build_digest(most, "safe", "mean_wait", "variance_wait", "transfers", "messages", keep="threads")
 
 
 @measure(
@@ -47,6 +48,8 @@ def locks(runs: DataFrame) -> DataFrame:
     turns = runs["turns"].where(runs["turns"] > 0).astype(float)
     means = {each: each for each in ("mean_wait", "variance_wait", "longest_wait", "starved")}
     traffic = {each: runs[each].astype(float) / turns for each in ("transfers", "invalidations", "messages")}
-    table = summarise(runs, by, shares={"safe": held(runs, "agreement")}, means={**means, **traffic})
+    table = summarise(
+        runs, by, shares={"safe": judge_properties(runs, "agreement")}, means={**means, **traffic}
+    )
     theory = predicted.of(runs.drop_duplicates(by)).astype(float)
     return table.assign(variance_theory=theory.to_numpy())

@@ -6,8 +6,9 @@ from pandas import DataFrame
 
 from ...models.market.institutions import WithReserve, institutions
 from ..runs.scenarios import described
-from ..statistics.digests import by_parameters, digest_of
-from ..statistics.summary import factors, summarise, without_intervals
+from ..statistics.digests import build_digest, split_into_parameters
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..subjects.market import auction_revenue, forecast
 from . import measure
 
@@ -38,8 +39,8 @@ def _digest(table: DataFrame) -> DataFrame:
         names += ["revenue", "revenue_theory"]
     elif any(map(_is_auction, table["institution"].unique())):
         names.append("revenue")
-    shown = without_intervals(by_parameters(table, "valuation"), *_MEANS[1:], *_LOSSES)
-    return digest_of(shown, *names)
+    shown = drop_intervals(split_into_parameters(table, "valuation"), *_MEANS[1:], *_LOSSES)
+    return build_digest(shown, *names)
 
 
 @measure(

@@ -6,12 +6,13 @@ from pandas import DataFrame, Series
 from ..labels import level_labels
 from ..runs.frames import require
 from ..runs.scenarios import described
-from ..runs.selections import without_traitors
-from ..runs.sizes import with_sizes
+from ..runs.selections import select_honest_runs
+from ..runs.sizes import separate_sizes
 from ..runs.verdicts import ATTACK
 from ..statistics.endings import Outcome
-from ..statistics.summary import factors, keys, summarise
-from ..statistics.tallies import duration
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
+from ..statistics.tallies import build_duration
 from ..subjects.messages import is_lockstep
 from ..theory.message_cost import messages
 from . import measure
@@ -23,7 +24,7 @@ _SETTLED = 0.5  # growth counts as polynomial if successive growth exponents dif
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return a row for each protocol, with its cost at the smallest and the largest n, and its growth exponent."""
-    by = [each for each in keys(table) if each not in ("nodes", "f")]
+    by = [each for each in list_key_columns(table) if each not in ("nodes", "f")]
     if table.duplicated([*by, "nodes"]).any():  # there are several values of f for the same n
         by.append("f")
     rows = []
@@ -75,10 +76,10 @@ def message_cost(runs: DataFrame) -> DataFrame:
         of messages, or missing if there is no formula. It is exact if all inputs are equal and each message takes one
         round. `formula_applies` is true if all inputs are 1, and each message takes one round on a complete network.
     """
-    runs = without_traitors(described(runs))
+    runs = select_honest_runs(described(runs))
     waits = runs["undecided"].fillna(0).astype(int) > 0
     require(runs[~waits], ("f",), "measure message-cost (runs without traitors in which all parties decided)")
-    runs = with_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
+    runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
     formula = runs[["protocol", "nodes", "f"]].apply(lambda row: _formula(*row), axis=1).astype(float)
     runs = runs.assign(
         formula=formula, formula_applies=formula.notna() & is_lockstep(runs, initial="bits(p=1.0)")
@@ -89,7 +90,7 @@ def message_cost(runs: DataFrame) -> DataFrame:
         runs,
         by,
         shares={"exact": Outcome(exact.astype(float).mask(waits), True, {"inconclusive": waits}, (0, 1))},
-        means={each: duration(runs[each].mask(waits), waits) for each in ("messages", "bytes")},
+        means={each: build_duration(runs[each].mask(waits), waits) for each in ("messages", "bytes")},
     )
     return table.merge(runs[[*by, "formula", "formula_applies"]].drop_duplicates(by), on=by)
 

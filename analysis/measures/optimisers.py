@@ -3,8 +3,8 @@
 from pandas import DataFrame, Series
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.endings import held
+from ..statistics.digests import build_digest
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
 from . import measure
 
@@ -15,7 +15,7 @@ def _digest(table: DataFrame) -> DataFrame:
     """Return the distances with a column for each number of traitors, and the rows of the first network first."""
     if "network" in table:
         table = table.sort_values("network", key=lambda levels: Series(levels.factorize()[0]), kind="stable")
-    return digest_of(
+    return build_digest(
         table, "distance", "valid", "optimal", across="traitors" if "traitors" in table else None
     )
 
@@ -44,9 +44,9 @@ def optimisers(runs: DataFrame) -> DataFrame:
         runs,
         factors(runs, "algorithm"),
         shares={
-            "valid": held(runs, "validity"),
-            "agreed": held(runs, "agreement"),
-            "optimal": held(runs, "optimality"),
+            "valid": judge_properties(runs, "validity"),
+            "agreed": judge_properties(runs, "agreement"),
+            "optimal": judge_properties(runs, "optimality"),
         },
         means=["distance", "optimal_steps", "messages"],
     )

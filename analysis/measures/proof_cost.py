@@ -2,9 +2,10 @@
 
 from pandas import DataFrame
 
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
-from ..statistics.summary import factors, keys, summarise
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
 from ..theory.merkle import longest_path, mean_path
 from . import measure
 
@@ -16,7 +17,9 @@ _COUNTS = ("claims", "lies", "believed")
 def _digest(table: DataFrame) -> DataFrame:
     """Return the greatest costs and the numbers of lies under all conducts. The largest disks come first."""
     table = table.assign(bound=table["longest"] + 1).sort_values("keys", ascending=False, kind="stable")
-    grouped = table.groupby([name for name in keys(table) if name != "conduct"], sort=False, dropna=False)
+    grouped = table.groupby(
+        [name for name in list_key_columns(table) if name != "conduct"], sort=False, dropna=False
+    )
     most = grouped.agg(most=("hashes_max", "max"), most_in_theory=("bound", "max"))
     return most.join(grouped[["lies", "believed"]].sum()).reset_index().rename(columns={"keys": "blocks"})
 
@@ -55,7 +58,7 @@ def proof_cost(runs: DataFrame) -> DataFrame:
         by,
         means=("hashes", "proof_bytes", "hashes_read"),
     )
-    runs = finished(runs).assign(
+    runs = select_finished_runs(runs).assign(
         believed=lambda frame: frame["accepted_false"],
         broken=lambda frame: frame["accepted_false"].where(frame["covered"].astype(bool), 0),
     )

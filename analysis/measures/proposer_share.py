@@ -5,8 +5,8 @@ from math import nan
 from pandas import DataFrame, Series
 
 from ..runs.scenarios import described
-from ..runs.sizes import number_of_parties, with_sizes
-from ..statistics.digests import digest_of, without_implied
+from ..runs.sizes import count_parties, separate_sizes
+from ..statistics.digests import build_digest, drop_implied_settings
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
 from ..subjects.bargaining import proposer_share as predicted
@@ -19,8 +19,8 @@ _POINT = ("recognition", "quota", "discount")
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    shown = without_implied(table.sort_values("nodes", ascending=False, kind="stable"), "needed")
-    return digest_of(shown, "proposer_share", across="discount", keep="nodes")
+    shown = drop_implied_settings(table.sort_values("nodes", ascending=False, kind="stable"), "needed")
+    return build_digest(shown, "proposer_share", across="discount", keep="nodes")
 
 
 @measure(
@@ -49,9 +49,9 @@ def proposer_share(runs: DataFrame) -> DataFrame:
         its own proposer.
     """
     runs = described(runs)
-    runs = runs.assign(nodes=number_of_parties(runs), needed=_count_needed_votes(runs))
+    runs = runs.assign(nodes=count_parties(runs), needed=_count_needed_votes(runs))
     own, mean = (predicted.of(each).astype(float) for each in (runs, runs.assign(proposer=nan)))
-    runs = with_sizes(runs.assign(theory=mean))
+    runs = separate_sizes(runs.assign(theory=mean))
     by = factors(runs, *_POINT, "nodes", "needed")
     table = summarise(
         runs,

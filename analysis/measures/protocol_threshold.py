@@ -6,13 +6,14 @@ import pandas as pd
 from pandas import DataFrame
 
 from ..labels import level_labels, number
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
-from ..runs.sizes import with_sizes
+from ..runs.sizes import separate_sizes
 from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
-from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, keys, spread, summarise
-from ..statistics.tallies import opposite, safe
+from ..statistics.endings import read_outcome
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns, spread_levels
+from ..statistics.tallies import judge_safety, negate_share
 from ..subjects.guarantees import guarantee_counts
 from ..subjects.messages import passed_from, proven_bound
 from . import measure
@@ -25,7 +26,7 @@ _SEPARATOR = "; "  # conducts contain commas
 def _digest(table: DataFrame) -> DataFrame:
     """Return the observed and the proven number of parties, with a column for each number of traitors."""
     table = table.sort_values("traitors", kind="stable")
-    by = [name for name in keys(table) if name != "nodes"]
+    by = [name for name in list_key_columns(table) if name != "nodes"]
     largest = table.groupby(by, dropna=False)["nodes"].transform("max")
     observed = (
         table["solved_from"].map(number).where(table["solved_from"].notna(), "> " + largest.map(number))
@@ -34,7 +35,7 @@ def _digest(table: DataFrame) -> DataFrame:
         protocol=table["protocol"].map(level_labels(table["protocol"])),
         parties=observed + " (" + table["least"].map(number).replace("", "no proof") + ")",
     )
-    return spread(table.drop_duplicates(by).drop(columns="nodes"), "traitors", "parties")
+    return spread_levels(table.drop_duplicates(by).drop(columns="nodes"), "traitors", "parties")
 
 
 @measure(
@@ -63,14 +64,14 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
         the most frequent first. `solved_from` is the smallest tested n such that all runs with n or more parties were
         solved, and `safe_from` the smallest such that none of them violated safety.
     """
-    runs = with_sizes(described(runs))
+    runs = separate_sizes(described(runs))
     by = factors(runs, "protocol", "traitors", "nodes", pooled=ATTACK)
-    solved = outcome_of(runs, "solved")
-    table = summarise(runs, by, shares={"solved": solved, "unsafe": opposite(safe(runs))})
+    solved = read_outcome(runs, "solved")
+    table = summarise(runs, by, shares={"solved": solved, "unsafe": negate_share(judge_safety(runs))})
     points = runs.assign(solved=solved.values).groupby(by, sort=False, dropna=False)
     details = DataFrame([_details(part) for _, part in points]).astype({"first_broken": "Int64"})
     table = table.assign(**details.loc[:, :"least"], **guarantee_counts(runs, by), **details.loc[:, "open":])
-    others = [name for name in keys(table) if name != "nodes"]
+    others = [name for name in list_key_columns(table) if name != "nodes"]
     return table.assign(
         solved_from=passed_from(table, others, "nodes", 1 - table["solved"]),
         safe_from=passed_from(table, others, "nodes", table["unsafe"]),
@@ -81,7 +82,7 @@ def _details(point: DataFrame) -> dict[str, Any]:
     """Return the other columns of a row: the worst attack, the proven bound and the violations."""
     first = point.head(1)
     faulty = first["f"].astype("Int64").fillna(first["traitors"]).astype(int)
-    ended = finished(point)
+    ended = select_finished_runs(point)
     covered = ended[ended["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
     attacks = ended["solved"].groupby([ended[each] for each in ATTACK], sort=False).mean()

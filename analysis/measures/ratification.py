@@ -4,13 +4,14 @@ from statistics import median_low
 
 from pandas import DataFrame
 
-from ..runs.sizes import with_sizes
-from ..statistics.comparisons import significant
-from ..statistics.digests import LONG, by_parameters, digest_of, without_implied
-from ..statistics.endings import outcome_of
-from ..statistics.excerpts import with_all_levels
-from ..statistics.summary import factors, summarise, without_intervals
-from ..statistics.tallies import judge_awaited_event, opposite
+from ..runs.sizes import separate_sizes
+from ..statistics.comparisons import mark_significant_rows
+from ..statistics.digests import LONG, build_digest, drop_implied_settings, split_into_parameters
+from ..statistics.endings import read_outcome
+from ..statistics.excerpts import add_missing_levels
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
+from ..statistics.tallies import judge_awaited_event, negate_share
 from ..subjects.treaties import ratified, treaties
 from ..theory.ratification import most_borne, most_safe
 from . import measure
@@ -24,9 +25,13 @@ _ROUNDING = 1e-9
 def _digest(table: DataFrame) -> DataFrame:
     if len(table) > LONG:
         fewest = table[table["nodes"] == table["nodes"].min()]
-        table = with_all_levels(table, fewest[fewest["traitors"] == median_low(fewest["traitors"].unique())])
-    shown = by_parameters(by_parameters(without_implied(table, "protocol", "proposer"), "domain"), "protocol")
-    return digest_of(without_intervals(shown), "ratified", "conflict", "blocked", "forced", keep="traitors")
+        table = add_missing_levels(
+            table, fewest[fewest["traitors"] == median_low(fewest["traitors"].unique())]
+        )
+    shown = split_into_parameters(
+        split_into_parameters(drop_implied_settings(table, "protocol", "proposer"), "domain"), "protocol"
+    )
+    return build_digest(drop_intervals(shown), "ratified", "conflict", "blocked", "forced", keep="traitors")
 
 
 @measure(
@@ -66,7 +71,7 @@ def ratification(runs: DataFrame) -> DataFrame:
         unknown. `within` and `traitor_change_sure` are true or false. `safe` and `live` are numbers of traitors.
     """
     runs = treaties(runs)
-    runs = with_sizes(
+    runs = separate_sizes(
         runs.assign(
             theory=ratified.of(runs).astype(float),
             traitor_change=(runs["traitor_gain"] - runs["traitor_due"]).astype(float),
@@ -74,26 +79,26 @@ def ratification(runs: DataFrame) -> DataFrame:
     )
     by = factors(runs, *_POINT, named=["placement"])
     enough = runs["approvals"] >= runs["needed"]
-    ratified_share = {"ratified": outcome_of(runs, "one_deal")}
+    ratified_share = {"ratified": read_outcome(runs, "one_deal")}
     table = summarise(
         runs,
         by,
         shares={
             **ratified_share,
             "conflict": judge_awaited_event(runs, runs["deals"] > 1),
-            "blocked": opposite(judge_awaited_event(runs, ~enough | (runs["deals"] > 0))),
+            "blocked": negate_share(judge_awaited_event(runs, ~enough | (runs["deals"] > 0))),
             "forced": judge_awaited_event(runs, ~enough & (runs["deals"] > 0)),
         },
         means=("honest_gain", "honest_due", "traitor_gain", "traitor_due", "traitor_change"),
     )
     table = table.merge(runs[[*by, "theory"]].drop_duplicates(by), on=by)
-    differs = significant(
+    differs = mark_significant_rows(
         lambda level: summarise(runs, by, shares=ratified_share, confidence=level),
         "ratified",
         table["theory"],
         table["theory"],
     )
-    gained = significant(
+    gained = mark_significant_rows(
         lambda level: summarise(runs, by, means=("traitor_change",), confidence=level),
         "traitor_change",
         -_ROUNDING,

@@ -4,11 +4,12 @@ import numpy as np
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, significant
-from ..statistics.digests import digest_of
-from ..statistics.excerpts import with_all_levels
-from ..statistics.summary import factors, summarise, without_intervals
-from ..statistics.tallies import gap, judge_awaited_event
+from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.digests import build_digest
+from ..statistics.excerpts import add_missing_levels
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
+from ..statistics.tallies import count_gaps, judge_awaited_event
 from ..subjects.deadlock import end as predicted
 from . import measure
 
@@ -16,8 +17,8 @@ __all__ = ["recovery"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    fewest = with_all_levels(table, table[table["processes"] == table["processes"].min()])
-    return digest_of(without_intervals(fewest), "recovered", "recovery_time", "restarts", keep="processes")
+    fewest = add_missing_levels(table, table[table["processes"] == table["processes"].min()])
+    return build_digest(drop_intervals(fewest), "recovered", "recovery_time", "restarts", keep="processes")
 
 
 @measure(
@@ -57,7 +58,9 @@ def recovery(runs: DataFrame) -> DataFrame:
     )
     expected = theory["rounds_theory"].replace(np.inf, np.nan)
     table = summary(0.95).assign(**theory)
-    least = expected.mask(gap(table, "recovered", "inconclusive") > 0, 0)  # a lower bound can be too small
+    least = expected.mask(
+        count_gaps(table, "recovered", "inconclusive") > 0, 0
+    )  # a lower bound can be too small
     return table.assign(
-        within=~significant(summary, "recovery_time", least.where(expected.notna()), expected)
+        within=~mark_significant_rows(summary, "recovery_time", least.where(expected.notna()), expected)
     )

@@ -2,7 +2,7 @@
 
 from pandas import DataFrame
 
-from ..statistics.summary import spread
+from ..statistics.summary_tables import spread_levels
 from ..subjects.reputation import settings_of, table_of, worst
 from . import measure
 
@@ -14,7 +14,7 @@ def _digest(table: DataFrame) -> DataFrame:
     points = worst(table)
     markets = points.groupby(settings_of(table), sort=False, dropna=False, observed=True).ngroup()
     first = points[markets == 0].sort_values("traitors", kind="stable")
-    gains = spread(first[["rule", "traitors", "runs", "gain"]], "traitors", "gain").round(2)
+    gains = spread_levels(first[["rule", "traitors", "runs", "gain"]], "traitors", "gain").round(2)
     return gains.rename(columns=lambda name: name.removeprefix("traitors="))
 
 

@@ -2,7 +2,7 @@
 
 from pandas import DataFrame
 
-from ..statistics.summary import row_name
+from ..statistics.summary_tables import name_row
 from ..subjects.reputation import settings_of, table_of, worst
 from . import measure
 from .reputation import reputation
@@ -22,7 +22,7 @@ def _select_attacks_in_variants(table: DataFrame) -> DataFrame:
         [each for each in table.columns if each not in by[1:]],
     )
     changes = [
-        row_name(
+        name_row(
             table, row, ", ".join(each for each in row["market"].split(", ") if each not in usual), others
         )
         for row in later.to_dict("records")

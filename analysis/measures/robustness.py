@@ -9,12 +9,12 @@ from pandas import DataFrame, Series
 from ...agents.opinions.rules.w_msr import WMSR
 from ...core.errors import InputError
 from ...models.networks.network import Network
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
 from ..runs.setting_columns import Row
-from ..runs.stored_scenarios import values
-from ..statistics.endings import outcome_of
+from ..runs.stored_scenarios import read_field_values
+from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
 from ..subjects.robustness import SAME_TO_ALL, is_covered, tolerated_with
 from ..theory.robustness import r_robustness, tolerated_traitors
@@ -64,7 +64,7 @@ def robustness(runs: DataFrame) -> DataFrame:
     short, the values are missing, or `guaranteed` is only a lower bound.
     """
     runs = described(runs)
-    known = [rule.f if isinstance(rule, WMSR) else _OTHER for rule in values(runs, "rule")]
+    known = [rule.f if isinstance(rule, WMSR) else _OTHER for rule in read_field_values(runs, "rule")]
     runs = runs.assign(expected=Series(known, index=runs.index, dtype=object))
     runs = runs[(runs["expected"] != _OTHER) & (runs["traitors"] > 0)]
     if runs.empty:
@@ -114,8 +114,8 @@ def _proven(rows: Sequence[Row]) -> tuple[float, float, bool]:
 
 
 def _measure_tolerance(runs: DataFrame, r: float, guaranteed: float) -> dict[str, float]:
-    ended = finished(runs)
-    tolerated = outcome_of(runs, "tolerated").values[ended.index]
+    ended = select_finished_runs(runs)
+    tolerated = read_outcome(runs, "tolerated").values[ended.index]
     failures, doubts = (ended.loc[marks, "traitors"] for marks in (tolerated == 0, tolerated != 1))
     first_failure = failures.min() if len(failures) else np.nan
     counts = ended["traitors"][ended["traitors"] < (doubts.min() if len(doubts) else np.inf)]

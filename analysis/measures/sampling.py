@@ -5,10 +5,10 @@ from math import inf
 from pandas import DataFrame, Series
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.endings import Outcome, held
+from ..statistics.digests import build_digest
+from ..statistics.endings import Outcome, judge_properties
 from ..statistics.summary import factors, summarise
-from ..statistics.tallies import opposite
+from ..statistics.tallies import negate_share
 from . import measure
 
 __all__ = ["sampling"]
@@ -17,7 +17,7 @@ __all__ = ["sampling"]
 @measure(
     theory=("sampling",),
     needs=("termination", "agreement", "decision_time", "messages"),
-    digest=lambda table: digest_of(table, "decided", across="voters"),
+    digest=lambda table: build_digest(table, "decided", across="voters"),
 )
 def sampling(runs: DataFrame) -> DataFrame:
     """Share of runs in which all honest voters decided before the step limit, by liars (traitors) and voters.
@@ -36,7 +36,7 @@ def sampling(runs: DataFrame) -> DataFrame:
     # voters never give up, so the step limit is their deadline
     shares: dict[str, Series | Outcome] = {
         "decided": runs["termination"] == "held",
-        "disagreed": opposite(held(runs, "agreement")),
+        "disagreed": negate_share(judge_properties(runs, "agreement")),
     }
     means: dict[str, Series | str] = {
         "decision_time": "decision_time",

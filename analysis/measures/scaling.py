@@ -5,11 +5,12 @@ from math import inf
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..runs.sizes import with_sizes
-from ..statistics.digests import digest_of
-from ..statistics.endings import Outcome, held
-from ..statistics.excerpts import with_all_levels
-from ..statistics.summary import factors, summarise, without_intervals
+from ..runs.sizes import separate_sizes
+from ..statistics.digests import build_digest
+from ..statistics.endings import Outcome, judge_properties
+from ..statistics.excerpts import add_missing_levels
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import drop_intervals
 from ..subjects.ledgers import messages as predicted
 from . import measure
 
@@ -20,9 +21,9 @@ _JUDGED_AS = {"safe": "agreement", "live": "termination", "untied_live": "termin
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    ends = with_all_levels(table, table[table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])])
-    return digest_of(
-        without_intervals(ends), "throughput", "latency", "messages", "safe", "live", keep="nodes"
+    ends = add_missing_levels(table, table[table["nodes"].isin([table["nodes"].min(), table["nodes"].max()])])
+    return build_digest(
+        drop_intervals(ends), "throughput", "latency", "messages", "safe", "live", keep="nodes"
     )
 
 
@@ -45,7 +46,7 @@ def scaling(runs: DataFrame) -> DataFrame:
         if there is none. The latency and the throughput of proof of work follow from the parameters `interval` and
         `block`, which are inputs.
     """
-    runs = with_sizes(described(runs))
+    runs = separate_sizes(described(runs))
     by = factors(runs, "ledger", "nodes")
     shares = {name: _share(runs, name) for name in _JUDGED_AS if name in runs.columns}
     means = (*_MEANS, *(each for each in ("tied_latency", "attack_success") if each in runs.columns))
@@ -59,5 +60,5 @@ def _share(runs: DataFrame, name: str) -> Outcome:
     values = runs[name].astype("boolean").astype(float)
     if _JUDGED_AS[name] not in runs.columns:
         return Outcome(values, True, bounds=(0, 1))
-    untested = held(runs, _JUDGED_AS[name]).gaps["untested"] & (values == 1)
+    untested = judge_properties(runs, _JUDGED_AS[name]).gaps["untested"] & (values == 1)
     return Outcome(values.mask(untested), True, {"untested": untested}, (0, 1))

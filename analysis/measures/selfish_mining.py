@@ -3,8 +3,8 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, significant
-from ..statistics.digests import digest_of
+from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.chains import revenue as predicted
 from . import measure
@@ -15,7 +15,7 @@ __all__ = ["selfish_mining"]
 @measure(
     theory=("mining",),
     needs=("share", "revenue", "income"),
-    digest=lambda table: digest_of(table, "revenue", across="gamma"),
+    digest=lambda table: build_digest(table, "revenue", across="gamma"),
     check=lambda table: contradicts(table, "revenue", "revenue_theory"),
 )
 def selfish_mining(runs: DataFrame) -> DataFrame:
@@ -41,4 +41,4 @@ def selfish_mining(runs: DataFrame) -> DataFrame:
 
     theory = predicted.of(runs.drop_duplicates(by)).astype(float).to_numpy()
     table = summary(0.95).assign(revenue_theory=theory)
-    return table.assign(within=~significant(summary, "revenue", theory, theory))
+    return table.assign(within=~mark_significant_rows(summary, "revenue", theory, theory))

@@ -3,8 +3,8 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, significant
-from ..statistics.digests import digest_of
+from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.shards import division as predicted
 from . import measure
@@ -17,7 +17,9 @@ _VALUES = ("throughput", "unsafe", "any_unsafe")
 @measure(
     theory=("shards",),
     needs=_VALUES,
-    digest=lambda table: digest_of(table.set_index("shards").reset_index(), "any_unsafe", across="traitors"),
+    digest=lambda table: build_digest(
+        table.set_index("shards").reset_index(), "any_unsafe", across="traitors"
+    ),
     check=lambda table: contradicts(table, "unsafe", "unsafe_theory"),
 )
 def shards(runs: DataFrame) -> DataFrame:
@@ -45,4 +47,4 @@ def shards(runs: DataFrame) -> DataFrame:
     )
     expected = theory["unsafe_theory"]
     table = summary(0.95).assign(**theory)
-    return table.assign(within=~significant(summary, "unsafe", expected, expected))
+    return table.assign(within=~mark_significant_rows(summary, "unsafe", expected, expected))

@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.negotiation import with_prices
 from . import measure
@@ -16,7 +16,7 @@ __all__ = ["stable_prices"]
     theory=("bargaining",),
     needs=("run", "domain", "capacity", "blocking_pairs"),
     needs_parties=("run", "party", "side", "gain", "stable_low", "stable_high"),
-    digest=lambda table: digest_of(table, "price", "least_stable", "most_stable"),
+    digest=lambda table: build_digest(table, "price", "least_stable", "most_stable"),
 )
 def stable_prices(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Mean price of the deals, and the least and the greatest stable price, if all buyers and all sellers are equal.

@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
+from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.chains import stale as predicted
 from . import measure
@@ -14,7 +14,7 @@ __all__ = ["stale_blocks"]
 @measure(
     theory=("mining",),
     needs=("lag", "stale", "longest_branch"),
-    digest=lambda table: digest_of(
+    digest=lambda table: build_digest(
         table, "stale", "stale_theory", across="network" if "network" in table else None
     ),
 )

@@ -5,9 +5,10 @@ from math import isnan
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.endings import outcome_of
-from ..statistics.summary import factors, keys, summarise
+from ..statistics.digests import build_digest
+from ..statistics.endings import read_outcome
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
 from . import measure
 
 __all__ = ["tolerance"]
@@ -17,12 +18,12 @@ _COLUMNS = 4
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the tolerated numbers of traitors, with a column for each rule if there are few rules."""
-    by = [name for name in keys(table) if name != "traitors"]
+    by = [name for name in list_key_columns(table) if name != "traitors"]
     rows = [
         {**part.iloc[0][by], "runs": part["runs"].sum(), "most": _in_words(part.sort_values("traitors"))}
         for _, part in table.groupby(by, sort=False, dropna=False)
     ]
-    return digest_of(
+    return build_digest(
         DataFrame(rows), "most", across="rule" if table["rule"].nunique() <= _COLUMNS else by[-1]
     )
 
@@ -52,8 +53,8 @@ def tolerance(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "rule", "network", "traitors")
-    table = summarise(runs, by, shares={"tolerated": outcome_of(runs, "tolerated")})
-    others = [table[name] for name in keys(table) if name != "traitors"]
+    table = summarise(runs, by, shares={"tolerated": read_outcome(runs, "tolerated")})
+    others = [table[name] for name in list_key_columns(table) if name != "traitors"]
     traitors = table["traitors"].astype(float)
     first_doubt = traitors.mask(table["tolerated"] == 1).groupby(others, dropna=False).transform("min")
     most = traitors.mask(traitors >= first_doubt).groupby(others, dropna=False).transform("max")

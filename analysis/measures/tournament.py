@@ -3,8 +3,8 @@
 import numpy as np
 from pandas import DataFrame
 
-from ..runs.frames import finished
-from ..statistics.digests import digest_of
+from ..runs.frames import select_finished_runs
+from ..statistics.digests import build_digest
 from ..statistics.intervals import mean_interval
 from ..subjects.tournaments import payoffs, table_of_games
 from . import measure
@@ -15,7 +15,7 @@ __all__ = ["tournament"]
 @measure(
     features=("deals",),
     needs=("tactic", "rivals", "utility", "rival_utility", "deals", "tables"),
-    digest=lambda table: digest_of(table, "utility", "itself", "agreed", "best_to", keep="entry"),
+    digest=lambda table: build_digest(table, "utility", "itself", "agreed", "best_to", keep="entry"),
 )
 def tournament(runs: DataFrame) -> DataFrame:
     """Mean utility of each tactic against all tactics, over both sides and all domains, in descending order.
@@ -42,7 +42,7 @@ def tournament(runs: DataFrame) -> DataFrame:
 def _rank_tactics(met: DataFrame) -> DataFrame:
     """Return the ranking of a game from its encounters."""
     game = payoffs(met)
-    ended = finished(met)
+    ended = select_finished_runs(met)
     counts = met.groupby("entry", sort=False).size()
     done = ended.groupby("entry", sort=False).size().reindex(game.entries, fill_value=0).to_numpy()
     sides = ended.pivot_table(index="entry", columns="side", values="utility").reindex(

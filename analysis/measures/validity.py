@@ -5,8 +5,8 @@ from pandas import DataFrame
 from ...core.errors import InputError
 from ..runs.frames import require
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of
-from ..statistics.endings import held
+from ..statistics.digests import build_digest
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
 from . import measure
 
@@ -16,7 +16,7 @@ __all__ = ["validity"]
 @measure(
     features=("opinions",),
     needs=("validity",),
-    digest=lambda table: digest_of(table, "valid", across="traitors"),
+    digest=lambda table: build_digest(table, "valid", across="traitors"),
     check=lambda table: (table["rule"] == "w-msr") & (table.get("valid_upper", table["valid"]) < 1),
 )
 def validity(runs: DataFrame) -> DataFrame:
@@ -37,5 +37,7 @@ def validity(runs: DataFrame) -> DataFrame:
     if runs.empty:
         raise InputError("measure validity needs runs with traitors, but there are none; sweep traitors=1")
     return summarise(
-        runs, factors(runs, "rule", "network", "traitors"), shares={"valid": held(runs, "validity")}
+        runs,
+        factors(runs, "rule", "network", "traitors"),
+        shares={"valid": judge_properties(runs, "validity")},
     )

@@ -3,8 +3,8 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import digest_of, some_levels, without_implied
-from ..statistics.excerpts import with_all_levels
+from ..statistics.digests import build_digest, drop_implied_settings, select_levels
+from ..statistics.excerpts import add_missing_levels
 from ..statistics.summary import factors, summarise
 from ..subjects.legislature import INDICES, final_shares
 from . import measure
@@ -13,8 +13,8 @@ __all__ = ["voting_power"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    rows = with_all_levels(table, some_levels(table, "quota", 3))
-    return digest_of(without_implied(rows, "quota", "party"), "share", *INDICES)
+    rows = add_missing_levels(table, select_levels(table, "quota", 3))
+    return build_digest(drop_implied_settings(rows, "quota", "party"), "share", *INDICES)
 
 
 @measure(

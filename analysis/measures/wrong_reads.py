@@ -4,13 +4,14 @@ import numpy as np
 from pandas import DataFrame
 
 from ..labels import level_labels
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
-from ..runs.sizes import with_sizes
-from ..statistics.endings import held, outcome_of
+from ..runs.sizes import separate_sizes
+from ..statistics.endings import judge_properties, read_outcome
 from ..statistics.intervals import share_interval
-from ..statistics.summary import factors, keys, summarise
-from ..statistics.tallies import gap
+from ..statistics.summary import factors, summarise
+from ..statistics.summary_tables import list_key_columns
+from ..statistics.tallies import count_gaps
 from ..subjects.guarantees import guarantee_counts
 from . import measure
 
@@ -19,7 +20,7 @@ __all__ = ["wrong_reads"]
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return a row for each protocol and number of servers, with the fewest traitors that caused wrong reads."""
-    by = [each for each in keys(table) if each not in ("traitors", "conduct")]
+    by = [each for each in list_key_columns(table) if each not in ("traitors", "conduct")]
     rows = []
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     for point, part in table.groupby(by, sort=False, dropna=False):
@@ -80,8 +81,8 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     read is wrong if a safe register cannot return its result. Reads in one run are not independent, so each run counts
     as one observation in both intervals.
     """
-    runs = with_sizes(described(runs))
-    ended = runs.index.isin(finished(runs).index)
+    runs = separate_sizes(described(runs))
+    ended = runs.index.isin(select_finished_runs(runs).index)
     runs = runs.assign(
         **{
             each: runs[each].where(ended, 0).fillna(0)
@@ -89,12 +90,12 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
         },
     )
     by = factors(runs, "protocol", "nodes", "traitors", "conduct")
-    table = summarise(runs, by, shares={"spoilt": outcome_of(runs, "any_wrong")})
+    table = summarise(runs, by, shares={"spoilt": read_outcome(runs, "any_wrong")})
     table = table.rename(columns={"reads": "read_share"})  # `reads` is also the number of answered reads
     sums = runs.groupby(by, sort=False, dropna=False)[["answered_reads", "wrong_reads", "blank_reads"]].sum()
     reads, wrong, blank = (sums[each].to_numpy(dtype=int) for each in sums)
     some = np.where(reads > 0, reads, np.nan)
-    decided = table["runs"] - gap(table, "spoilt", "untested", "inconclusive", "missing")
+    decided = table["runs"] - count_gaps(table, "spoilt", "untested", "inconclusive", "missing")
     observed = decided.where((reads > 0) & table["spoilt_low"].notna(), 0)
     low, high = share_interval(np.nan_to_num(wrong / some) * observed, observed)
     return table.assign(
@@ -103,5 +104,5 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
         wrong_low=np.where(observed > 0, low, np.nan),
         wrong_high=np.where(observed > 0, high, np.nan),
         blank=blank / some,
-        **guarantee_counts(runs, by, held(runs, "consistency", "durability")),
+        **guarantee_counts(runs, by, judge_properties(runs, "consistency", "durability")),
     )

@@ -35,7 +35,7 @@ from ...models.mesa_model import MesaModel
 from ...models.records import Column
 from ...models.spreadsheets.conditions import evaluate_condition
 from ..runs.quantities import quantities
-from ..statistics.endings import Outcome, at_steps, held, outcome_of
+from ..statistics.endings import Outcome, judge_properties, read_outcome, read_values_at_steps
 from ..statistics.intervals import compute_padded_interval, mean_interval, share_interval
 
 if TYPE_CHECKING:
@@ -159,8 +159,8 @@ class Response(NamedTuple):
     def outcome(self, runs: pd.DataFrame) -> Outcome:
         """Return the value of each run, and the reasons why some runs have none."""
         if not self.is_property:
-            return outcome_of(runs, self.name, as_stored=True)
-        found = held(runs, self.name)
+            return read_outcome(runs, self.name, as_stored=True)
+        found = judge_properties(runs, self.name)
         return found._replace(values=1 - found.values)
 
     def values(self, runs: pd.DataFrame) -> "pd.Series[float]":
@@ -276,12 +276,12 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
         if at[1] not in steps or not is_numeric_dtype(steps[at[1]]):
             known = steps.select_dtypes(["number", "bool"]).columns.drop(["run", "step"], errors="ignore")
             raise UnknownNameError("column of the steps", at[1], known)
-        values = at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
+        values = read_values_at_steps(steps, runs, at[1], [int(at[2])]).iloc[:, 0]
         return Outcome(values, gaps={"missing": values.isna() & is_ok(runs)})
     runs = add_needed_trade_names(runs, [name])
     name = issues(runs.columns).get(name, name)
     outcome_values(runs, name)  # this refuses unknown names and texts
-    return outcome_of(runs, name, as_stored=True)
+    return read_outcome(runs, name, as_stored=True)
 
 
 def is_condition(response: str) -> bool:
@@ -352,7 +352,7 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
         return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
     runs = add_needed_trade_names(runs, _list_names(response))
     if _is_named(runs, response):
-        return outcome_of(runs, response, as_stored=True)
+        return read_outcome(runs, response, as_stored=True)
     found, ok = _evaluate_condition(runs, response), is_ok(runs)
     is_open = pd.Series(False, index=runs.index)
     for later in _extend_unfinished_durations(runs, response):

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 import pandas as pd
 
 from ...experiments.frames.outcomes import is_cut, is_ok
-from ..statistics.endings import GAPS, Outcome, counts_in_words
+from ..statistics.endings import GAPS, Outcome, describe_endings
 
 __all__ = ["count_undecided", "describe_tally", "has_gaps", "marks_of", "tally_of"]
 
@@ -43,7 +43,7 @@ def describe_tally(tally: Mapping[str, int], *, advice: bool = True) -> str:
     'Of 10 runs, 2 hit the step or event limit, and 2 have no value. Use a greater max_steps, so that more runs end.'
     """
     row = {f"value_{name}" if name in GAPS else name: count for name, count in tally.items()}
-    text = counts_in_words(pd.DataFrame([{"runs": tally.get("ok", 0), **row}]), "value")
+    text = describe_endings(pd.DataFrame([{"runs": tally.get("ok", 0), **row}]), "value")
     if advice and tally.get("too_short"):
         return f"{text} Use a greater max_steps, so that more runs end."
     return text

@@ -10,7 +10,7 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from ..labels import heading, level_labels, panel_title
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
-from ..statistics.summary import keys, row_name
+from ..statistics.summary_tables import list_key_columns, name_row
 from ..styles.lettering import formulas_in, keep_as_text, keep_in_legend
 from ..styles.style import BLUE, COLUMN, GREY, PAGE, axes, colour_of, marker_of, style
 from .threshold_answer import Threshold
@@ -49,7 +49,7 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         The Axes on which to draw. The default is a new figure.
     """
     table = found.table
-    numeric = [each for each in keys(table) if pd.api.types.is_numeric_dtype(table[each])]
+    numeric = [each for each in list_key_columns(table) if pd.api.types.is_numeric_dtype(table[each])]
     by = by or next(iter(numeric), None)
     if ax is None:
         ax = axes(COLUMN) if by or len(table) == 1 else axes(PAGE, (0.7 + _ROW * len(table)) / PAGE)
@@ -94,14 +94,14 @@ def _shares(found: Threshold, ax: Axes) -> None:
 
 def _curve(found: Threshold, by: str, ax: Axes) -> None:
     table = found.table.assign(**dict(zip(("low", "high"), _ends(found, found.table).T, strict=True)))
-    others = [each for each in keys(table) if each != by]
+    others = [each for each in list_key_columns(table) if each != by]
     groups = [part for _, part in table.groupby(others, sort=False, dropna=False)] if others else [table]
     width = np.ptp(table[by])
     for place, part in enumerate(groups):
         part = part.sort_values(by)
         look: dict[str, Any] = {"color": colour_of(place)}
         at = part[by] + _TOGETHER * width * (place - (len(groups) - 1) / 2)
-        name = row_name(table, part.iloc[0], but=[by]) or "Runs"
+        name = name_row(table, part.iloc[0], but=[by]) or "Runs"
         ax.vlines(at, part["low"], part["high"], linewidth=1.2, **look)
         ax.plot(at, part["threshold"], marker_of(place), markersize=3.5, label=name, **look)
         if part["theory"].notna().any():
@@ -119,7 +119,7 @@ def _curve(found: Threshold, by: str, ax: Axes) -> None:
 
 def _list(found: Threshold, ax: Axes) -> None:
     table, rows = found.table, np.arange(len(found.table))
-    texts = {each: level_labels(table[each]) for each in keys(table) if table[each].nunique() > 1}
+    texts = {each: level_labels(table[each]) for each in list_key_columns(table) if table[each].nunique() > 1}
     names = [
         ", ".join(panel_title(each, labels[row[each]]) for each, labels in texts.items())
         for row in table.to_dict("records")

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from ...models.settlement.scenario import SettlementScenario
 
 
-__all__ = ["Tile", "honest_settings", "in_words", "tiles", "without_lies"]
+__all__ = ["Tile", "build_tiles", "describe_tiles", "find_honest_settings", "repeat_without_lies"]
 
 _MAX_SECONDS = 10.0  # longest computing time for a comparison, in seconds
 _MAX_SIDES = 4  # largest number of parties or roles that have their own tiles
@@ -50,7 +50,7 @@ def _has_servers(scenario: object) -> TypeGuard["SettlementScenario"]:
     return hasattr(scenario, "server_conduct")
 
 
-def honest_settings(model: AgreementModel) -> dict[str, Any]:
+def find_honest_settings(model: AgreementModel) -> dict[str, Any]:
     """Return the settings that make all liars honest; none if a speaker, a player or a schedule decides."""
     scenario = model.scenario
     changes = dict[str, Any]()
@@ -70,7 +70,7 @@ def honest_settings(model: AgreementModel) -> dict[str, Any]:
     return {} if is_steered else changes
 
 
-def without_lies(
+def repeat_without_lies(
     model: AgreementModel, cancelled: Event | None = None, *, runs_own_code: bool = True
 ) -> dict[str, float]:
     """Return the results without lies at the same step, or at the end if the run has ended; none if unknown."""
@@ -78,7 +78,7 @@ def without_lies(
     has_ended = not model.running
     end = thread_time() + _MAX_SECONDS
     with suppress(Exception):  # a limit, or a bug in a user's code, must not hide the run itself
-        changes = honest_settings(model)
+        changes = find_honest_settings(model)
         if not changes:
             return {}
 
@@ -96,7 +96,7 @@ def without_lies(
     return {}
 
 
-def tiles(model: AgreementModel, usual: dict[str, float] | None = None) -> list[Tile]:
+def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) -> list[Tile]:
     """Return the title, the value and the `usual` value of each result so far; none without deals."""
     results = _collect_results(model) if model.count_deals() else {}
     usual = usual or {}
@@ -117,7 +117,7 @@ def tiles(model: AgreementModel, usual: dict[str, float] | None = None) -> list[
     return shown
 
 
-def in_words(model: AgreementModel, shown: list[Tile]) -> str:
+def describe_tiles(model: AgreementModel, shown: list[Tile]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
     results = ", ".join(_describe_tile(tile) for tile in shown if not tile.title.startswith("Deals"))
     first = shown[0]

@@ -12,7 +12,15 @@ from ...core.errors import InputError, quote_value
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
-__all__ = ["as_floats", "at_the_end", "finished", "group_numbers", "marked_rows", "require", "require_model"]
+__all__ = [
+    "as_floats",
+    "group_numbers",
+    "require",
+    "require_model",
+    "select_finished_runs",
+    "select_last_steps",
+    "select_marked_rows",
+]
 
 
 def require(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
@@ -60,18 +68,19 @@ def require_model(result: "Result", features: Collection[str], theory: Collectio
             )
 
 
-def finished(runs: pd.DataFrame) -> pd.DataFrame:
+def select_finished_runs(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the rows with the status "ok", or all rows if the frame has no column `status`."""
     return runs[runs["status"] == "ok"] if "status" in runs.columns else runs
 
 
-def marked_rows(frame: pd.DataFrame, marks: NDArray[np.bool_]) -> pd.DataFrame:
+def select_marked_rows(frame: pd.DataFrame, marks: NDArray[np.bool_]) -> pd.DataFrame:
     """Return ``frame[marks]``. If the marked rows follow each other, their values are not copied.
 
-    >>> marked_rows(pd.DataFrame({"steps": [1, 2, 3]}), np.array([False, True, True]))["steps"].tolist()
+    >>> select_marked_rows(pd.DataFrame({"steps": [1, 2, 3]}), np.array([False, True, True]))["steps"].tolist()
     [2, 3]
     """
-    first, count = int(marks.argmax()) if len(marks) else 0, np.count_nonzero(marks)
+    first = int(marks.argmax()) if len(marks) else 0
+    count = np.count_nonzero(marks)
     return frame.iloc[first : first + count] if marks[first : first + count].all() else frame[marks]
 
 
@@ -85,13 +94,13 @@ def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
     [0, 1, 0]
     """
     numbers = np.zeros(len(frame), dtype=np.int64)
-    for each in by:
-        codes, levels = pd.factorize(cast("NDArray[Any]", frame[each].values))  # missing ones get -1
+    for column in by:
+        codes, levels = pd.factorize(cast("NDArray[Any]", frame[column].values))  # missing ones get -1
         numbers = pd.factorize(numbers * (len(levels) + 1) + codes)[0]
     return pd.Series(numbers, index=frame.index)
 
 
-def at_the_end(recorded: pd.DataFrame) -> pd.DataFrame:
+def select_last_steps(recorded: pd.DataFrame) -> pd.DataFrame:
     """Return the rows of each run's last step from a frame of steps or parties."""
     return recorded[recorded["step"] == recorded.groupby("run")["step"].transform("max")]
 

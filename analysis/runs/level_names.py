@@ -8,7 +8,7 @@ import pandas as pd
 from ...experiments.designs.levels import level_to_label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
-from .object_texts import spelled_out
+from .object_texts import spell_out_texts
 
 __all__ = ["list_names", "name_columns", "name_levels", "name_text_columns"]
 
@@ -36,7 +36,7 @@ def list_names(result: Result) -> dict[str, dict[Any, str]]:
         words = result._levels.get_names(factor)
         names = {level: words.get(str(level), "") for level in map(level_to_label, levels)}
         texts = [level for level in levels if isinstance(level, str)]
-        long_forms = spelled_out(find_known_model(result.model), factor, texts)
+        long_forms = spell_out_texts(find_known_model(result.model), factor, texts)
         by_factor[factor] = names | {long: words.get(short, "") for short, long in long_forms.items()}
     return by_factor
 

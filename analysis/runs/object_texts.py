@@ -12,33 +12,34 @@ from ...core.parameters import Parameters, get_public_name, list_changed_paramet
 from ...experiments.designs.factors import build_part
 from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
-from .setting_columns import Row, design_points, recorded_model, settings
-from .stored_levels import from_cells
+from .setting_columns import Row, find_design_points, list_settings, recorded_model
+from .stored_levels import build_from_cells
 from .stored_scenarios import find_stored_files, read_field
 
-__all__ = ["legible", "merged", "spelled_out", "value_to_cell"]
+__all__ = ["merge_object_texts", "spell_out_objects", "spell_out_texts", "value_to_cell"]
 
 
-def merged(frame: pd.DataFrame, fields: Collection[str] | None = None) -> pd.DataFrame:
+def merge_object_texts(frame: pd.DataFrame, fields: Collection[str] | None = None) -> pd.DataFrame:
     """Return a frame of runs in which the texts of objects contain the values of columns such as "network.n".
 
     Other fields of the scenario do not get a column, unlike in `described`. With `fields`, only the texts of these
     fields change. If accord cannot read an object, its text does not change, and a missing column stays missing.
 
-    >>> merged(pd.DataFrame({"model": "averaging", "network": "ring", "network.n": [8, 9]}))["network"].tolist()
+    >>> runs = pd.DataFrame({"model": "averaging", "network": "ring", "network.n": [8, 9]})
+    >>> merge_object_texts(runs)["network"].tolist()
     ['ring(n=8)', 'ring(n=9)']
     """
     kind = recorded_model(frame)
     if kind is None:
         return frame
 
-    columns = settings(kind, frame.columns)
+    columns = list_settings(kind, frame.columns)
     parts = dict.fromkeys(str(name).partition(".")[0] for name in columns if "." in str(name))
     for part in parts:
         if fields is not None and part not in fields:
             continue
         own = [name for name in columns if str(name).partition(".")[0] == part]
-        points, rows = design_points(frame, own)
+        points, rows = find_design_points(frame, own)
         texts = [_merge_text(kind, part, row) for row in rows]
         if part in own or None not in texts:
             column = pd.Series(texts, dtype=object).take(points).set_axis(frame.index)
@@ -52,18 +53,15 @@ def _merge_text(kind: type[AgreementModel], part: str, row: Row) -> Any:
     files = find_stored_files(row)
 
     def build_from_levels(levels: dict[str, Any]) -> Parameters:
-        found = build_part(
-            info,
-            kind.Scenario.merge_dotted_parameters(files.replace_changed_files_by_copies(levels, exact=False))[
-                part
-            ],
-        )
+        levels = files.replace_changed_files_by_copies(levels, exact=False)
+        fields = kind.Scenario.merge_dotted_parameters(levels)
+        found = build_part(info, fields[part])
         if not isinstance(found, Parameters):
             raise InputError(f"the levels describe no {part}")
         return found
 
     try:
-        made = from_cells(build_from_levels, row, [name for name in row if name != "results_folder"])
+        made = build_from_cells(build_from_levels, row, [name for name in row if name != "results_folder"])
     except InputError:
         return row.get(part)
     return _match_paths_to_row(str(made), row, files)
@@ -84,17 +82,18 @@ def _match_paths_to_row(text: str, row: Row, files: StoredFiles) -> str:
     return str(files.shown(text) if is_named else files.original_text(text))
 
 
-def spelled_out(kind: type[AgreementModel] | None, field: str, texts: Iterable[Any]) -> dict[Any, Any]:
+def spell_out_texts(kind: type[AgreementModel] | None, field: str, texts: Iterable[Any]) -> dict[Any, Any]:
     """Map the text of each object to a text that shows every parameter that varies among the objects.
 
     >>> from accord.models import Averaging
-    >>> spelled_out(Averaging, "network", ["harary(k=2, n=12)", "harary(n=12)"])
+    >>> spell_out_texts(Averaging, "network", ["harary(k=2, n=12)", "harary(n=12)"])
     {'harary(k=2, n=12)': 'harary(k=2, n=12)', 'harary(n=12)': 'harary(k=3, n=12)'}
     """
     given = dict.fromkeys(texts)
     info = None if kind is None else kind.Scenario.model_fields.get(field)
     if info is None or not list_entry_names(info):
         return {text: text for text in given}
+
     objects = {text: read_field(info, field, {field: text}) for text in given}
     varied: dict[str, set[str]] = {}
     for value in objects.values():
@@ -108,7 +107,7 @@ def spelled_out(kind: type[AgreementModel] | None, field: str, texts: Iterable[A
     }
 
 
-def legible(frame: pd.DataFrame) -> pd.DataFrame:
+def spell_out_objects(frame: pd.DataFrame) -> pd.DataFrame:
     """Return a frame in which the texts of objects show every parameter that varies among the objects of a column."""
     kind = recorded_model(frame)
     if kind is None:
@@ -118,7 +117,7 @@ def legible(frame: pd.DataFrame) -> pd.DataFrame:
     for name, info in kind.Scenario.model_fields.items():
         if name not in frame.columns or not list_entry_names(info):
             continue
-        texts = spelled_out(kind, name, frame[name].unique())
+        texts = spell_out_texts(kind, name, frame[name].unique())
         if frame[name].dtype.name != "str" or [*texts] != [*texts.values()]:
             changed_columns[name] = frame[name].map(texts)
     return frame.assign(**changed_columns)

@@ -4,21 +4,28 @@ from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_se
 from ...experiments.frames.outcomes import NO_OUTCOMES, is_property
 from ...experiments.result import Result
 
-__all__ = ["equal_replicates", "has_shared_seeds", "numbers", "one_replicate", "properties"]
+__all__ = [
+    "describe_equal_replicates",
+    "describe_single_replicate",
+    "has_shared_seeds",
+    "list_numeric_outcomes",
+    "list_properties",
+]
 
 _OTHERS = {*NO_OUTCOMES, "seconds"}
 
 
-def properties(result: Result) -> list[str]:
+def list_properties(result: Result) -> list[str]:
     """Return the names of the properties in the verdicts of the runs."""
     columns = result.columns["runs"]
     # reporters can have names such as `peak` and `peak_step`, too
     return [name for name in columns if f"{name}_step" in columns and is_property(result.runs, name)]
 
 
-def numbers(result: Result) -> list[str]:
+def list_numeric_outcomes(result: Result) -> list[str]:
     """Return the outcomes that are numbers or truth values. The number of steps is the last one."""
-    runs, steps = result.runs, {f"{name}_step" for name in properties(result)}
+    runs = result.runs
+    steps = {f"{name}_step" for name in list_properties(result)}
     found = [
         name
         for name in runs.columns
@@ -29,7 +36,7 @@ def numbers(result: Result) -> list[str]:
     return [*found, "steps"]
 
 
-def one_replicate(result: Result) -> str:
+def describe_single_replicate(result: Result) -> str:
     """Return a note if each setting has only one run, and otherwise an empty text."""
     if result.replicates > 1 or len(result.design) > result.design.block > 1:  # blocks repeat their settings
         return ""
@@ -51,14 +58,18 @@ def has_shared_seeds(result: Result) -> bool:
     return bool(describe_shared_seeds(columns, result.replicates))
 
 
-def equal_replicates(result: Result) -> str:
+def describe_equal_replicates(result: Result) -> str:
     """Return a note if independent replicates have the same outcomes at every point; else an empty text."""
     if has_shared_seeds(result):
         return ""
     runs = result.runs
     if result.replicates < 2 or runs.empty or (runs["status"] != "ok").any():
         return ""
-    different = runs[[*result.factors, *properties(result), *numbers(result)]].astype(str).drop_duplicates()
+    different = (
+        runs[[*result.factors, *list_properties(result), *list_numeric_outcomes(result)]]
+        .astype(str)
+        .drop_duplicates()
+    )
     if len(runs) <= len(result.design) or len(different) > len(result.design):
         return ""
     return (

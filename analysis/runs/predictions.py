@@ -21,9 +21,9 @@ from pandas import DataFrame, Series
 from ...core.signatures import read_signature
 from ...models.declarations import Theory
 from .frames import group_numbers, require
-from .object_texts import merged
+from .object_texts import merge_object_texts
 from .setting_columns import recorded_model
-from .stored_scenarios import UNKNOWN, values
+from .stored_scenarios import UNKNOWN, read_field_values
 
 __all__ = ["Prediction", "prediction"]
 
@@ -39,11 +39,15 @@ class Prediction(Generic[T]):
 
     def __init__(self, compute: Callable[..., T], theory: Theory, otherwise: Any) -> None:
         update_wrapper(self, compute)
-        self._compute, self.theory, self._otherwise = compute, theory, otherwise
+        self._compute = compute
+        self.theory = theory
+        self._otherwise = otherwise
         parameters = read_signature(compute).parameters
-        self._read = [*parameters]
+        self._parameter_names = [*parameters]
         self._defaults = {
-            name: each.default for name, each in parameters.items() if each.default is not each.empty
+            name: parameter.default
+            for name, parameter in parameters.items()
+            if parameter.default is not parameter.empty
         }
 
     def __call__(self, *given: Any, **named: Any) -> T:
@@ -61,33 +65,44 @@ class Prediction(Generic[T]):
         """
         kind = recorded_model(runs)
         if kind is None or self.theory not in kind.theory:
-            return _series([self._otherwise] * len(runs), runs)
+            return _build_series([self._otherwise] * len(runs), runs)
+
         fields = kind.Scenario.model_fields
         optional = {*fields, *self._defaults}
-        require(runs, [each for each in self._read if each not in optional], f"the prediction {self._name}")
-        runs = merged(runs, self._read)
-        cases = group_numbers(runs, [each for each in self._read if each in runs.columns]).to_numpy()
+        require(
+            runs,
+            [name for name in self._parameter_names if name not in optional],
+            f"the prediction {self._name}",
+        )
+
+        runs = merge_object_texts(runs, self._parameter_names)
+        cases = group_numbers(
+            runs, [name for name in self._parameter_names if name in runs.columns]
+        ).to_numpy()
         first = np.unique(cases, return_index=True)[1]
-        some = runs.iloc[first]
+        distinct_runs = runs.iloc[first]
         columns = [
-            values(some, each) if each in fields else some.get(each, [self._defaults.get(each)] * len(some))
-            for each in self._read
+            read_field_values(distinct_runs, name)
+            if name in fields
+            else distinct_runs.get(name, [self._defaults.get(name)] * len(distinct_runs))
+            for name in self._parameter_names
         ]
+
         found = [
-            self._otherwise if any(each is UNKNOWN for each in case) else self._compute(*case)
+            self._otherwise if any(value is UNKNOWN for value in case) else self._compute(*case)
             for case in zip(*columns, strict=True)
         ]
-        return _series([found[case] for case in cases], runs)
+        return _build_series([found[case] for case in cases], runs)
 
     @property
     def _name(self) -> str:
         return self._compute.__name__
 
 
-def _series(predicted: list[Any], runs: DataFrame) -> "Series[Any]":
+def _build_series(predicted: list[Any], runs: DataFrame) -> "Series[Any]":
     series = Series([None] * len(runs), index=runs.index, dtype=object)
-    for place, each in enumerate(predicted):  # one at a time, because pandas would unpack tuples
-        series.iat[place] = each
+    for place, value in enumerate(predicted):  # one at a time, because pandas would unpack tuples
+        series.iat[place] = value
     return series
 
 

@@ -12,8 +12,8 @@ from .delay_bounds import stability
 __all__ = ["Quantity", "quantities"]
 
 
-def _after(runs: DataFrame) -> "Series[float]":
-    since = Series([each.since for each in stability.of(runs)], index=runs.index, dtype=float)
+def _compute_time_after_stabilisation(runs: DataFrame) -> "Series[float]":
+    since = Series([channel.since for channel in stability.of(runs)], index=runs.index, dtype=float)
     last = runs["last_decision"].where(runs["termination"] == "held")
     return (last - since).where(np.isfinite(since))
 
@@ -23,7 +23,7 @@ quantities: dict[str, Quantity] = {
     "after": Quantity(
         "Last decision after stabilisation",
         ("channel", "termination", "last_decision"),
-        _after,
+        _compute_time_after_stabilisation,
         is_share=False,
         is_duration=True,
     ),

@@ -1,6 +1,7 @@
 """Repeated runs: build the models of recorded runs again, before their first step.
 
-Only the frame says which class a model has. Callers of `repeat_run` and `rebuilt` therefore declare the type they need.
+Only the frame says which class a model has. Callers of `repeat_run` and `rebuild_models` therefore
+declare the type they need.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -17,10 +18,10 @@ from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, read_seed_of_row
-from .setting_columns import Row, design_points, settings
-from .stored_scenarios import scenario_of
+from .setting_columns import Row, find_design_points, list_settings
+from .stored_scenarios import read_scenario
 
-__all__ = ["rebuild", "rebuilt", "repeat_run"]
+__all__ = ["rebuild", "rebuild_models", "repeat_run"]
 
 
 def rebuild(row: Row, record: Iterable[str] = ()) -> AgreementModel:
@@ -42,8 +43,8 @@ def rebuild(row: Row, record: Iterable[str] = ()) -> AgreementModel:
         If a column is missing, if the class of the model is not loaded, or if the row does not describe a valid
         scenario. Also if a file has changed, and the results folder has no copy.
     """
-    kind = _repeatable(row)
-    return _start_model(kind, scenario_of(kind, row), read_seed_of_row(row), record, row)
+    kind = _require_model_class(row)
+    return _start_model(kind, read_scenario(kind, row), read_seed_of_row(row), record, row)
 
 
 @contextmanager
@@ -52,12 +53,12 @@ def repeat_run(row: Row) -> Iterator[Any]:
 
     Raises SideEffectError instead of letting the user's code change a file or start a program.
     """
-    kind = _repeatable(row)
-    with guard_repeat(kind, scenario_of(kind, row)):
+    kind = _require_model_class(row)
+    with guard_repeat(kind, read_scenario(kind, row)):
         yield rebuild(row)
 
 
-def rebuilt(
+def rebuild_models(
     runs: pd.DataFrame, instead: Callable[[type[AgreementModel], Scenario, Seed], object] | None = None
 ) -> Iterator[Any]:
     """Yield the model of each run before its first step. For many runs, this is faster than `rebuild`.
@@ -67,10 +68,11 @@ def rebuilt(
     """
     if runs.empty:
         return
-    kind = _repeatable(runs.iloc[0].to_dict())
-    points, rows = design_points(runs, settings(kind, runs.columns))
-    scenarios = [scenario_of(kind, row) for row in rows]
+    kind = _require_model_class(runs.iloc[0].to_dict())
+    points, rows = find_design_points(runs, list_settings(kind, runs.columns))
+    scenarios = [read_scenario(kind, row) for row in rows]
     seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
+
     for point, seed in zip(points, map(read_seed_of_row, seed_rows), strict=True):
         scenario = scenarios[point]
         with guard_repeat(kind, scenario):
@@ -89,7 +91,7 @@ def _start_model(
         return kind(scenario, rng=seed, record=record)
 
 
-def _repeatable(row: Row) -> type[AgreementModel]:
+def _require_model_class(row: Row) -> type[AgreementModel]:
     """Return the class of the model of a run, if the run can be repeated."""
     for column in ("model", "seed", "replicate"):
         if column not in row:

@@ -5,9 +5,9 @@ from logging import getLogger
 import pandas as pd
 
 from ...experiments.result import Result
-from .outcomes import properties
+from .outcomes import list_properties
 from .quantities import quantities
-from .reporters import reporters
+from .reporters import find_reporters
 
 __all__ = ["find_meant_column"]
 
@@ -24,7 +24,7 @@ def find_meant_column(result: Result, name: str, *, by_step: bool = False) -> st
     if by_step and name not in ("run", "step") and name in result.columns.get("steps", ()):
         return name
 
-    columns = {*result.runs.columns, *reporters(result)}
+    columns = {*result.runs.columns, *find_reporters(result)}
     renamed = f"{name}_reported"
     if renamed not in columns:
         return name
@@ -46,8 +46,8 @@ def find_meant_column(result: Result, name: str, *, by_step: bool = False) -> st
 def _has_own_meaning(result: Result, name: str) -> bool:
     """Return whether a name is that of a factor, or of a result that can be drawn or summarised."""
     runs = result.runs
-    if name in result.factors or name in quantities or name in properties(result):
+    if name in result.factors or name in quantities or name in list_properties(result):
         return True
     if name in runs:
         return name not in _IDENTIFIERS and pd.api.types.is_numeric_dtype(runs[name])
-    return name in reporters(result) or (name != "step" and name in result.columns.get("steps", ()))
+    return name in find_reporters(result) or (name != "step" and name in result.columns.get("steps", ()))

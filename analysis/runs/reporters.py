@@ -12,10 +12,10 @@ from ...experiments.result import Result
 from ...models.records import choose_unused_column_names
 from .quantities import quantities
 
-__all__ = ["reporter_means", "reporters", "with_reporter_advice", "with_reporters"]
+__all__ = ["add_reporter_advice", "add_reporter_means", "average_reporters", "find_reporters"]
 
 
-def reporters(result: Result) -> dict[str, str]:
+def find_reporters(result: Result) -> dict[str, str]:
     """Return the column of the frame of parties for each reporter with numbers, by its name as a result."""
     columns = result.columns
     own = [
@@ -23,23 +23,29 @@ def reporters(result: Result) -> dict[str, str]:
         for name, column in columns.get("parties", {}).items()
         if column.meaning == name and column.dtype in ("bool", "int64", "float64")
     ]
+
     runs = columns["runs"]
-    version = result.manifest["sessions"][0]["versions"]["mesa"] if "model_seed" in runs else ""
-    if version and ("mesa_time" in own or not version.startswith("3.3.")):  # later models have a time
+    mesa_version = result.manifest["sessions"][0]["versions"]["mesa"] if "model_seed" in runs else ""
+    if mesa_version and (
+        "mesa_time" in own or not mesa_version.startswith("3.3.")
+    ):  # later models have a time
         own = [name for name in own if name != ("mesa_time" if "mesa_time" in own else "time")]
+
     stored = {name for name in runs if runs[name].meaning == name}  # means, totals and reporters of a model
     means = {name for name in stored if f"{name}_reported" not in stored.difference(own)}
-    if version and "contracts" not in runs and not has_means(result.manifest):
+    if mesa_version and "contracts" not in runs and not has_means(result.manifest):
         # Only the runs that were added later have means. Other columns of this name are reporters of the model.
         has_grown = len(result.manifest["sessions"]) > 1
         means = {name for name in means if has_grown and result.runs[name].hasnans}
+
     taken = {*runs.keys() - means, *columns.get("steps", ()), *quantities.keys() - UNRESERVED}
     return {name: column for column, name in choose_unused_column_names(own, taken, "_reported").items()}
 
 
-def with_reporter_advice(error: Exception, result: Result, *names: str) -> Exception:
+def add_reporter_advice(error: Exception, result: Result, *names: str) -> Exception:
     """Return an error about an unknown result, with advice if one of the names can be a reporter."""
-    parties, numeric = result.columns.get("parties", {}), reporters(result).values()
+    parties = result.columns.get("parties", {})
+    numeric = find_reporters(result).values()
     others = [name for name in names if name in parties and name not in numeric]
     has_own_code = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
     if others and parties[others[0]].meaning == others[0]:
@@ -53,13 +59,15 @@ def with_reporter_advice(error: Exception, result: Result, *names: str) -> Excep
     return error
 
 
-def reporter_means(result: Result) -> pd.DataFrame:
+def average_reporters(result: Result) -> pd.DataFrame:
     """Return the mean of each reporter by run and step. Traitors count only if no honest party has the reporter."""
-    parties, means = result.parties, {}
+    parties = result.parties
+    means = {}
     is_honest = parties.get("role", pd.Series("", parties.index)) != "traitor"
     if "honest_due" in result.columns["runs"] and "traitor" in parties:
         is_honest &= ~parties["traitor"]
-    for name, column in reporters(result).items():
+
+    for name, column in find_reporters(result).items():
         stored = parties.get(column, pd.Series(index=parties.index))
         values = pd.to_numeric(stored, errors="coerce").astype(float)
         counted = values.where(is_honest) if values[is_honest].notna().any() else values
@@ -67,17 +75,22 @@ def reporter_means(result: Result) -> pd.DataFrame:
     return pd.DataFrame(means).reset_index()
 
 
-def with_reporters(result: Result, names: Iterable[str]) -> Result:
+def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     """Return a result whose runs all have the last mean of each reporter, if some of the names need them.
 
     The means come from the frame of parties. Runs of earlier versions can lack them.
     """
     runs = result.runs
-    if not ({*names} - {*(runs.columns if has_means(result.manifest) else ())}) & reporters(result).keys():
+    complete_columns = runs.columns if has_means(result.manifest) else ()
+    lacking = set(names).difference(complete_columns)
+    if lacking.isdisjoint(find_reporters(result)):
         return result
-    last = runs[["run", "steps"]].join(reporter_means(result).set_index(["run", "step"]), on=["run", "steps"])
+
+    last = runs[["run", "steps"]].join(
+        average_reporters(result).set_index(["run", "step"]), on=["run", "steps"]
+    )
     means = {
-        name: runs[name].fillna(last[name]) if name in runs else last[name] for name in reporters(result)
+        name: runs[name].fillna(last[name]) if name in runs else last[name] for name in find_reporters(result)
     }
     extended = copy(result)
     vars(extended)["runs"] = runs.assign(**means)

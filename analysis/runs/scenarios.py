@@ -12,12 +12,12 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ...models.shares import SHARE
-from .frames import finished, require
+from .frames import require, select_finished_runs
 from .object_texts import value_to_cell
-from .setting_columns import design_points, origin, recorded_model, settings
+from .setting_columns import find_design_points, list_origin_columns, list_settings, recorded_model
 from .stored_scenarios import read_valid_scenario
 
-__all__ = ["beside_runs", "described", "finished_runs", "with_settings"]
+__all__ = ["add_default_settings", "described", "join_run_settings", "require_finished_runs"]
 
 _PLAIN = {"str": str, "int64": int, "float64": float, "bool": bool}
 
@@ -32,11 +32,12 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     kind = recorded_model(frame)
     if kind is None:
         return frame
-    factors = settings(kind, frame.columns)
-    points, rows = design_points(frame, factors)
+    factors = list_settings(kind, frame.columns)
+    points, rows = find_design_points(frame, factors)
     scenarios = [read_valid_scenario(kind, row) for row in rows]
 
-    outcomes, complete = {}, {}
+    outcomes = {}
+    complete = {}
     for field, info in kind.Scenario.model_fields.items():
         is_counted = field == "traitors" and SHARE in factors and None not in scenarios
         if field in frame.columns and field not in factors and not is_counted:  # an outcome, such as `f`
@@ -51,18 +52,18 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
             for row, scenario in zip(rows, scenarios, strict=True)
         ]
 
-    def for_runs(names: list[str]) -> pd.DataFrame:
+    def expand_to_runs(names: list[str]) -> pd.DataFrame:
         levels = pd.DataFrame({name: complete[name] for name in names}, index=range(len(rows)))
         return levels.take(points).set_axis(frame.index)
 
     # pandas takes long for each single column, so unchanged ones stay, and one call adds all new ones
     new = [name for name in complete if name not in frame.columns]
-    other = [
+    changed = [
         name for name in complete if name not in new and not _has_levels(frame, rows, name, complete[name])
     ]
-    there = {str(name): column for name, column in for_runs(other).items()} if other else {}
-    known = frame.assign(**outcomes, **there)
-    return pd.concat([known, for_runs(new)], axis=1) if new else known
+    replaced = {str(name): column for name, column in expand_to_runs(changed).items()} if changed else {}
+    known = frame.assign(**outcomes, **replaced)
+    return pd.concat([known, expand_to_runs(new)], axis=1) if new else known
 
 
 def _has_levels(frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, levels: list[Any]) -> bool:
@@ -73,19 +74,19 @@ def _has_levels(frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, lev
     )
 
 
-def finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a figure") -> pd.DataFrame:
+def require_finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a figure") -> pd.DataFrame:
     """Return the finished runs with all their settings. Raise InputError if there are none, or a column is missing."""
-    runs = described(finished(result.runs))
+    runs = described(select_finished_runs(result.runs))
     require(runs, needs, asker)
     return runs
 
 
-def with_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:
+def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:
     """Return a frame of runs with those of the given columns that are missing, if they are settings of the model.
 
     These settings were not factors, so all runs have the default.
 
-    >>> with_settings(pd.DataFrame({"model": ["averaging"], "traitors": 1}), ["rule", "steps"])
+    >>> add_default_settings(pd.DataFrame({"model": ["averaging"], "traitors": 1}), ["rule", "steps"])
            model  traitors    rule
     0  averaging         1  linear
     """
@@ -95,7 +96,7 @@ def with_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame
     return frame.join(described(frame)[missing]) if missing else frame
 
 
-def beside_runs(result: Result, frame: str, runs: pd.DataFrame | None = None) -> pd.DataFrame:
+def join_run_settings(result: Result, frame: str, runs: pd.DataFrame | None = None) -> pd.DataFrame:
     """Return the frame of steps or parties, with the settings of its runs as additional columns.
 
     Parameters
@@ -107,11 +108,11 @@ def beside_runs(result: Result, frame: str, runs: pd.DataFrame | None = None) ->
     runs
         The rows of ``result.runs`` to include. The default is all finished runs.
     """
-    runs = described(finished(result.runs) if runs is None else runs)
+    runs = described(select_finished_runs(result.runs) if runs is None else runs)
     recorded: pd.DataFrame = getattr(result.only(runs["run"]), frame)
     kept = [
         name
-        for name in origin(runs.columns, recorded_model(runs))
+        for name in list_origin_columns(runs.columns, recorded_model(runs))
         if name not in recorded.columns or name == "run"
     ]
     return recorded.merge(runs[kept], on="run", how="left")

@@ -2,14 +2,14 @@
 
 import pandas as pd
 
-from .frames import finished, require
+from .frames import require, select_finished_runs
 from .scenarios import described
-from .setting_columns import recorded_model, settings
+from .setting_columns import list_settings, recorded_model
 
-__all__ = ["typical_runs", "without_traitors"]
+__all__ = ["select_honest_runs", "select_typical_runs"]
 
 
-def without_traitors(runs: pd.DataFrame) -> pd.DataFrame:
+def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the runs without traitors, and remove repetitions of the same run. The frame must come from `described`.
 
     Without traitors, the columns `placement` and `conduct` have no effect. Rows that differ only in these columns are
@@ -19,17 +19,17 @@ def without_traitors(runs: pd.DataFrame) -> pd.DataFrame:
     kind = recorded_model(runs)
     if kind is None or "replicate" not in runs.columns:
         return runs
-    same = [name for name in settings(kind, runs.columns) if name not in ("placement", "conduct")]
+    same = [name for name in list_settings(kind, runs.columns) if name not in ("placement", "conduct")]
     return runs.drop_duplicates([*same, *(name for name in ("seed", "replicate") if name in runs.columns)])
 
 
-def typical_runs(runs: pd.DataFrame) -> pd.DataFrame:
+def select_typical_runs(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the first replicate of the runs with at most three numbers of traitors, as examples of a sweep.
 
     The numbers of traitors are 0, the smallest number above 0, and the largest number.
     """
     require(runs, ("replicate",), "picking examples")
-    runs = described(finished(runs))
+    runs = described(select_finished_runs(runs))
     runs = runs[runs["replicate"] == runs["replicate"].min()]
     if "traitors" not in runs.columns:
         return runs

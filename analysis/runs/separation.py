@@ -1,8 +1,8 @@
 """Separation: the runs that a drawing can show without mixing different settings in one mark.
 
 A drawing separates some settings, for example by its axes, colours and panels. If another setting varies, its levels
-would be mixed in one mark. `unmixed` keeps only the first level of such a setting, and `described_choice` names the
-levels that are left.
+would be mixed in one mark. `select_unmixed_runs` keeps only the first level of such a setting, and
+`describe_shown_levels` names the levels that are left.
 """
 
 from collections.abc import Collection
@@ -15,15 +15,15 @@ from numpy.typing import NDArray
 from ...models.shares import SHARE
 from ..labels import find_name, number
 from .frames import group_numbers
-from .setting_columns import recorded_model, settings
+from .setting_columns import list_settings, recorded_model
 from .verdicts import ATTACK
 
-__all__ = ["described_choice", "unmixed"]
+__all__ = ["describe_shown_levels", "select_unmixed_runs"]
 
-_NAMED = 4  # largest number of levels that a sentence lists
+_MAX_LISTED_LEVELS = 4  # largest number of levels that a sentence lists
 
 
-def unmixed(
+def select_unmixed_runs(
     runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str] = ()
 ) -> tuple[pd.DataFrame, list[str]]:
     """Return the runs that a drawing shows, and the settings of which it leaves out levels.
@@ -41,11 +41,12 @@ def unmixed(
     Examples
     --------
     >>> runs = pd.DataFrame({"model": "averaging", "traitors": [0, 0, 1], "rule": ["linear", "median", "median"]})
-    >>> unmixed(runs, runs[["traitors"]])[0]["rule"].tolist()
+    >>> select_unmixed_runs(runs, runs[["traitors"]])[0]["rule"].tolist()
     ['linear', 'median']
     """
-    thinned, kept = [], np.arange(len(runs))
-    for column in _settings(runs):
+    thinned = []
+    kept = np.arange(len(runs))
+    for column in _list_setting_columns(runs):
         if column in places.columns or column in mixed or (column == SHARE and "traitors" in mixed):
             continue
         # missing levels, such as no deadline, also have a rank
@@ -59,7 +60,7 @@ def unmixed(
     return runs.iloc[kept] if thinned else runs, thinned
 
 
-def described_choice(
+def describe_shown_levels(
     runs: pd.DataFrame, shown: pd.DataFrame, mixed: Collection[str] = (), thinned: Collection[str] = ()
 ) -> str:
     """Return sentences that name the levels that a drawing shows, and the settings whose levels it combines.
@@ -73,58 +74,62 @@ def described_choice(
     shown
         Those rows of `runs` that the drawing shows.
     mixed, thinned
-        The settings whose levels the drawing combines, and those of which it leaves out levels; see `unmixed`.
+        The settings whose levels the drawing combines, and those of which it leaves out levels.
 
     Examples
     --------
     >>> runs = pd.DataFrame({"model": "averaging", "traitors": [0, 1, 2], "rule": ["linear", "median", "median"]})
-    >>> described_choice(runs, runs[:1])
+    >>> describe_shown_levels(runs, runs[:1])
     'Shown: traitors = 0 (1 of 3 levels); rule = linear (1 of 2 levels).'
-    >>> described_choice(runs, runs, mixed=["rule"])
+    >>> describe_shown_levels(runs, runs, mixed=["rule"])
     'Combined: rule (2 levels).'
     """
-    some: list[str] = []
-    others: list[str] = []
-    combined, named = [], set()
-    for column in _settings(runs, dotted=True):
+    clauses: dict[str, list[str]] = {"Shown": [], "Not shown": [], "Combined": []}
+    explained = set()
+    for column in _list_setting_columns(runs, dotted=True):
         field = column.partition(".")[0]
-        # without traitors, these settings have no effect
-        every, left = (
-            frame.loc[frame["traitors"] > 0, column]
-            if field in ATTACK and "traitors" in frame.columns
-            else frame[column]
-            for frame in (runs, shown)
-        )
-        levels, kept = every.unique().tolist(), left.unique().tolist()
+        levels = _list_effective_levels(runs, column)
+        kept = _list_effective_levels(shown, column)
         if len(levels) < 2 or not kept:
-            named.add(field)
+            explained.add(field)
         elif len(kept) < len(levels):
-            omitted = [each for each in levels if each not in kept]
-            # name the omitted levels if they are fewer and the shown ones are too many for a sentence
-            brief = len(omitted) < len(kept) and len(kept) > _NAMED
-            listed, into = (omitted, others) if brief else (kept, some)
-            text = ", ".join(find_name(level, column) or number(level) or "none" for level in listed[:_NAMED])
-            more = ", …" if len(listed) > _NAMED else ""
-            into.append(f"{column} = {text}{more} ({len(listed)} of {len(levels)} levels)")
-            named.add(field)
+            explained.add(field)
+            omitted = [level for level in levels if level not in kept]
+            if len(omitted) < len(kept) and len(kept) > _MAX_LISTED_LEVELS:
+                clauses["Not shown"].append(_describe_levels(column, omitted, len(levels)))
+            else:
+                clauses["Shown"].append(_describe_levels(column, kept, len(levels)))
         elif field in mixed:
-            combined.append(f"{column} ({len(kept)} levels)")
-    some += [f"only one {field} in each mark" for field in thinned if field not in named]
-    return " ".join(
-        f"{start}: {'; '.join(parts)}."
-        for start, parts in (("Shown", some), ("Not shown", others), ("Combined", combined))
-        if parts
-    )
+            clauses["Combined"].append(f"{column} ({len(kept)} levels)")
+
+    clauses["Shown"] += [f"only one {field} in each mark" for field in thinned if field not in explained]
+    return " ".join(f"{start}: {'; '.join(parts)}." for start, parts in clauses.items() if parts)
 
 
-def _settings(runs: pd.DataFrame, *, dotted: bool = False) -> list[str]:
+def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
+    """Return the levels of a setting. Those of an attack count only in runs with traitors."""
+    levels = runs[column]
+    if column.partition(".")[0] in ATTACK and "traitors" in runs.columns:
+        levels = levels[runs["traitors"] > 0]
+    return list(levels.unique().tolist())
+
+
+def _describe_levels(column: str, levels: list[Any], total: int) -> str:
+    names = [find_name(level, column) or number(level) or "none" for level in levels[:_MAX_LISTED_LEVELS]]
+    if len(levels) > _MAX_LISTED_LEVELS:
+        names.append("…")
+    return f"{column} = {', '.join(names)} ({len(levels)} of {total} levels)"
+
+
+def _list_setting_columns(runs: pd.DataFrame, *, dotted: bool = False) -> list[str]:
     """Return the columns with settings, with or without those of parts, such as "network.n".
 
     If the model is unknown, the result has all columns between `model` and `replicate`, where sweeps write the factors.
     """
-    kind, columns = recorded_model(runs), list(runs.columns)
+    kind = recorded_model(runs)
+    columns = list(runs.columns)
     if kind is not None:
-        return [each for each in settings(kind, columns) if dotted or "." not in each]
+        return [name for name in list_settings(kind, columns) if dotted or "." not in name]
     if {"model", "replicate"} <= set(columns):
         return columns[columns.index("model") + 1 : columns.index("replicate")]
     return []

@@ -14,7 +14,14 @@ from ...models.agreement import AgreementModel
 from ...models.shares import SHARE, has_traitor_share
 from .frames import group_numbers
 
-__all__ = ["Row", "complete", "design_points", "origin", "recorded_model", "settings"]
+__all__ = [
+    "Row",
+    "explain_missing_columns",
+    "find_design_points",
+    "list_origin_columns",
+    "list_settings",
+    "recorded_model",
+]
 
 Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
@@ -46,7 +53,7 @@ def recorded_model(frame: pd.DataFrame) -> type[AgreementModel] | None:
 
 
 @contextmanager
-def complete(frame: pd.DataFrame, asker: str) -> Iterator[None]:
+def explain_missing_columns(frame: pd.DataFrame, asker: str) -> Iterator[None]:
     """Turn a KeyError for a missing column into an InputError that suggests a fix, if the frame's model is unknown."""
     try:
         yield
@@ -64,7 +71,9 @@ def complete(frame: pd.DataFrame, asker: str) -> Iterator[None]:
         ) from None
 
 
-def settings(kind: type[AgreementModel] | None, columns: Iterable[Any], but: Iterable[str] = ()) -> list[Any]:
+def list_settings(
+    kind: type[AgreementModel] | None, columns: Iterable[Any], but: Iterable[str] = ()
+) -> list[Any]:
     """Return those columns that contain settings of the model, except fields in `but`.
 
     The result is empty if the model is unknown. An outcome can have the name of a field, such as `f` in `Servers`. Its
@@ -84,13 +93,13 @@ def settings(kind: type[AgreementModel] | None, columns: Iterable[Any], but: Ite
     return [name for name in of_fields if name not in outcomes]
 
 
-def origin(columns: Iterable[Any], kind: type[AgreementModel] | None) -> list[Any]:
+def list_origin_columns(columns: Iterable[Any], kind: type[AgreementModel] | None) -> list[Any]:
     """Return those columns that identify a run or are needed to repeat it."""
     columns = list(columns)
-    return [*settings(kind, columns), *(name for name in _ORIGIN if name in columns)]
+    return [*list_settings(kind, columns), *(name for name in _ORIGIN if name in columns)]
 
 
-def design_points(
+def find_design_points(
     frame: pd.DataFrame, factors: Sequence[Any]
 ) -> tuple[NDArray[np.integer[Any]], list[dict[Any, Any]]]:
     """Return the number of each run's design point, and the levels of the factors at each point.

@@ -7,23 +7,24 @@ from ...experiments.sweeps import sweep
 from ...models.agreement import AgreementModel
 from ...models.seeds import ListedSeed
 
-__all__ = ["result_of"]
+__all__ = ["convert_to_result"]
 
 
-def result_of(given: Any) -> Result | None:
+def convert_to_result(given: Any) -> Result | None:
     """Return a result unchanged, and for a model the result of its run, which is repeated to its end.
 
     Return None for other objects, such as frames.
 
     >>> from accord.models import Averaging
-    >>> result_of(Averaging(network="petersen", rng=3)).runs["seed"].tolist()
+    >>> convert_to_result(Averaging(network="petersen", rng=3)).runs["seed"].tolist()
     [3]
     """
     if isinstance(given, Result):
         return given
     if not isinstance(given, AgreementModel):
         return None
-    scenario, seed = given.scenario, given.seed
+    scenario = given.scenario
+    seed = given.seed
     settings = {field: [getattr(scenario, field)] for field in type(scenario).model_fields}
     settings = {field: levels for field, levels in settings.items() if field in scenario.model_fields_set}
     runs = sweep(

@@ -4,12 +4,12 @@ import re
 
 import pandas as pd
 
-__all__ = ["number_of_parties", "with_sizes"]
+__all__ = ["count_parties", "separate_sizes"]
 
 _SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
 
 
-def number_of_parties(runs: pd.DataFrame) -> "pd.Series[int]":
+def count_parties(runs: pd.DataFrame) -> "pd.Series[int]":
     """Return the number of parties of each run. The frame must come from `described`.
 
     Failed runs do not record this number. For these runs, it is taken from another run on the same network, or is 0 if
@@ -21,14 +21,14 @@ def number_of_parties(runs: pd.DataFrame) -> "pd.Series[int]":
     return nodes.fillna(0).astype(int)
 
 
-def with_sizes(runs: pd.DataFrame) -> pd.DataFrame:
+def separate_sizes(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the runs with their number of parties in the column `nodes`, and not in the texts of their networks.
 
     Networks of one kind then have the same text. The frame must come from `described`.
 
     >>> runs = pd.DataFrame({"network": ["harary(k=3, n=7)", "harary(k=3, n=9)", "ring(n=5)"], "nodes": [7, 9, 5]})
-    >>> with_sizes(runs)["network"].tolist()
+    >>> separate_sizes(runs)["network"].tolist()
     ['harary(k=3)', 'harary(k=3)', 'ring']
     """
     texts = {text: _SIZE.sub("", str(text)).removesuffix("()") for text in runs["network"].unique()}
-    return runs.assign(nodes=number_of_parties(runs), network=runs["network"].map(texts))
+    return runs.assign(nodes=count_parties(runs), network=runs["network"].map(texts))

@@ -16,17 +16,17 @@ from ...models.opinions.setup import Setting, draw_initial_settings
 from ...models.opinions.statistics import Statistics
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
-from .rebuilding import rebuilt
+from .rebuilding import rebuild_models
 
-__all__ = ["Start", "starts"]
+__all__ = ["Start", "generate_starts"]
 
 
-def starts(runs: pd.DataFrame) -> Iterator["Start"]:
+def generate_starts(runs: pd.DataFrame) -> Iterator["Start"]:
     """Yield the initial state of each run: its model before the first step, or a `_Start` with the same numbers.
 
     A model also prepares its simulation and its part in Mesa, which takes several times as long as the state alone.
     """
-    return rebuilt(runs, _start)
+    return rebuild_models(runs, _draw_start)
 
 
 class _Start:
@@ -35,9 +35,11 @@ class _Start:
     theory = Averaging.theory
 
     def __init__(self, scenario: AveragingScenario, setting: Setting) -> None:
-        self.scenario, self.network = scenario, setting.network
+        self.scenario = scenario
+        self.network = setting.network
         self._weights = setting.matrix
-        self.opinions, self.traitors = setting.opinions, np.sort(setting.traitors)
+        self.opinions = setting.opinions
+        self.traitors = np.sort(setting.traitors)
 
     @cached_property
     def matrix(self) -> csr_array:
@@ -48,7 +50,8 @@ class _Start:
 
     @property
     def disagreement(self) -> float:
-        layout, honest = Layout([self.network]), np.ones((self.network.n, 1), dtype=np.bool_)
+        layout = Layout([self.network])
+        honest = np.ones((self.network.n, 1), dtype=np.bool_)
         honest[self.traitors] = False
         states = layout.state(self.opinions[:, None])[None]
         *_, disagreement = Statistics(layout, honest).of(states, is_compiled=False)
@@ -59,7 +62,7 @@ Start = Averaging | _Start
 """The initial state of a run."""
 
 
-def _start(kind: type[AgreementModel], scenario: Scenario, seed: Seed) -> _Start | None:
+def _draw_start(kind: type[AgreementModel], scenario: Scenario, seed: Seed) -> _Start | None:
     """Return the initial state of a run; None if only its model can compute it."""
     if kind is not Averaging or not isinstance(scenario, AveragingScenario):
         return None

@@ -16,29 +16,33 @@ from ...experiments.designs.levels import list_possible_levels_of_cell
 from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import read_manifest_and_layout
 
-__all__ = ["from_cells", "levels_in"]
+__all__ = ["build_from_cells", "list_cell_levels"]
 
 T = TypeVar("T")
 
 _TRIED = 64  # largest number of ways to read a row
 
 
-def levels_in(row: Mapping[Any, Any], column: str) -> list[Any]:
+def list_cell_levels(row: Mapping[Any, Any], column: str) -> list[Any]:
     """Return the levels for which a cell can stand, the most likely one first.
 
     If the row names its results folder, the manifest says whether the level was a text.
     """
-    found, folder = list_possible_levels_of_cell(row[column]), row.get("results_folder")
+    found = list_possible_levels_of_cell(row[column])
+    folder = row.get("results_folder")
     if len(found) > 1 and isinstance(folder, str):
         with suppress(OSError):  # the folder can have moved
-            if row[column] in _texts(folder, (Path(folder) / MANIFEST).stat().st_mtime_ns).get(column, ()):
+            modified = (Path(folder) / MANIFEST).stat().st_mtime_ns
+            if row[column] in _read_text_levels(folder, modified).get(column, ()):
                 return [row[column]]
     return found
 
 
-def from_cells(make: Callable[[dict[str, Any]], T], row: Mapping[Any, Any], columns: Sequence[str]) -> T:
+def build_from_cells(
+    make: Callable[[dict[str, Any]], T], row: Mapping[Any, Any], columns: Sequence[str]
+) -> T:
     """Return what a function makes of the levels in some cells. If it refuses them, try their other readings."""
-    first, *others = islice(product(*(levels_in(row, each) for each in columns)), _TRIED)
+    first, *others = islice(product(*(list_cell_levels(row, column) for column in columns)), _TRIED)
     try:
         return make(dict(zip(columns, first, strict=True)))
     except InputError:
@@ -49,6 +53,8 @@ def from_cells(make: Callable[[dict[str, Any]], T], row: Mapping[Any, Any], colu
 
 
 @lru_cache(maxsize=16)
-def _texts(folder: str, _changed: int) -> dict[str, set[str]]:
-    factors = read_manifest_and_layout(Path(folder))[0]["identity"]["factors"]
-    return {name: {each for each in levels if isinstance(each, str)} for name, levels in factors.items()}
+def _read_text_levels(folder: str, _changed: int) -> dict[str, set[str]]:
+    """Return the levels of each factor that are texts. The time of the last change only renews the cache."""
+    manifest, _ = read_manifest_and_layout(Path(folder))
+    factors = manifest["identity"]["factors"]
+    return {name: {level for level in levels if isinstance(level, str)} for name, levels in factors.items()}

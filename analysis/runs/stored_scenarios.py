@@ -19,19 +19,19 @@ from ...experiments.folders.manifest import files_in
 from ...experiments.user_code.stored_files import NO_FILES, StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
-from .setting_columns import Row, design_points, recorded_model, settings
-from .stored_levels import from_cells, levels_in
+from .setting_columns import Row, find_design_points, list_settings, recorded_model
+from .stored_levels import build_from_cells, list_cell_levels
 
 __all__ = [
     "UNKNOWN",
     "find_stored_files",
+    "list_price_ranges",
     "list_setting_cautions",
-    "price_ranges",
     "read_field",
+    "read_field_values",
+    "read_scenario",
     "read_valid_scenario",
-    "scenario_of",
-    "some_scenarios",
-    "values",
+    "sample_scenarios",
 ]
 
 _MAX_SAMPLED_POINTS = 1_000  # largest number of points that are searched for cautions and for price ranges
@@ -44,7 +44,7 @@ class _Unknown:
 UNKNOWN = _Unknown()
 
 
-def scenario_of(kind: type[AgreementModel], row: Row, *, exact: bool = True) -> Scenario:
+def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -> Scenario:
     """Return the scenario of a row of the frame of runs, for a model class.
 
     If a file that the run read has changed since, the scenario reads the copy in the results folder. If there is no
@@ -61,7 +61,9 @@ def scenario_of(kind: type[AgreementModel], row: Row, *, exact: bool = True) -> 
     # the parameters of rivals that did not play are empty
     of_rivals = [name for name in row if str(name).startswith("rivals.")]
     empty = [name for name in of_rivals if np.all(pd.isna(row[name]))]
-    return from_cells(build_from_levels, row, [name for name in settings(kind, row) if name not in empty])
+    return build_from_cells(
+        build_from_levels, row, [name for name in list_settings(kind, row) if name not in empty]
+    )
 
 
 @lru_cache(maxsize=4096)  # all replicates of a design point have the same scenario
@@ -73,14 +75,14 @@ def _build_scenario(kind: type[AgreementModel], given: str, _checksums: tuple[st
 def read_valid_scenario(kind: type[AgreementModel], row: Row) -> Scenario | None:
     """Return the scenario of a row, even if its files have changed; None if the row describes no valid one."""
     try:
-        return scenario_of(kind, row, exact=False)
+        return read_scenario(kind, row, exact=False)
     except InputError:
         return None
 
 
-def some_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[Scenario]:
+def sample_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator[Scenario]:
     """Yield the valid scenarios of the runs; of a large sweep, only a sample."""
-    rows = design_points(runs, settings(kind, runs.columns))[1]
+    rows = find_design_points(runs, list_settings(kind, runs.columns))[1]
     for point in sorted(np.random.default_rng(0).permutation(len(rows))[:_MAX_SAMPLED_POINTS]):
         if (scenario := read_valid_scenario(kind, rows[point])) is not None:
             yield scenario
@@ -92,20 +94,20 @@ def list_setting_cautions(runs: pd.DataFrame) -> list[Caution]:
     if kind is None:
         return []
     cautions = SettingCautions()
-    for scenario in some_scenarios(kind, runs):
+    for scenario in sample_scenarios(kind, runs):
         cautions.add(scenario)
-    levels = {factor: runs[factor].unique() for factor in settings(kind, runs.columns)}
+    levels = {factor: runs[factor].unique() for factor in list_settings(kind, runs.columns)}
     return cautions.of_sweep(levels)
 
 
-def price_ranges(runs: pd.DataFrame) -> list[str]:
+def list_price_ranges(runs: pd.DataFrame) -> list[str]:
     """Return the distinct price ranges and tick sizes that the runs permit; empty if the model is unknown."""
     kind = recorded_model(runs)
-    scenarios = () if kind is None else some_scenarios(kind, runs)
+    scenarios = () if kind is None else sample_scenarios(kind, runs)
     return [*dict.fromkeys(clause for scenario in scenarios for clause in scenario.price_ranges())]
 
 
-def values(runs: pd.DataFrame, field: str) -> list[Any]:
+def read_field_values(runs: pd.DataFrame, field: str) -> list[Any]:
     """Return the value of a scenario field for each run, converted from the text in the frame.
 
     If the frame has no column for the field, the value is the default. The value is `UNKNOWN` if accord does not know
@@ -133,7 +135,7 @@ def read_field(info: FieldInfo, field: str, row: Row) -> Any:
     """Return the value of a field in a row; an object if the cell describes one."""
     if isinstance(row[field], Parameters):
         return row[field]
-    levels = find_stored_files(row).replace_changed_files_by_copies(levels_in(row, field), exact=False)
+    levels = find_stored_files(row).replace_changed_files_by_copies(list_cell_levels(row, field), exact=False)
     level = levels[0]
     if len(levels) > 1:
         level = next((reading for reading in levels if accepts_level(info, reading)), level)

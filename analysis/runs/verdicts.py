@@ -18,7 +18,7 @@ HARM = (*ATTACK, "initial", "channel", "scheduler")
 
 def safety_properties(runs: DataFrame) -> list[str]:
     """Return the safety properties that some runs have, agreement first."""
-    return [*_SAFETY, *(each for each in _OF_STORES if each in runs.columns)]
+    return [*_SAFETY, *(name for name in _OF_STORES if name in runs.columns)]
 
 
 def is_unsafe(runs: DataFrame) -> "Series[bool]":

@@ -8,7 +8,7 @@ from ...core.memory import LARGE_MEMORY, require_memory
 from ...core.user_line import warn_at_user_line
 from ...experiments.frames.outcomes import is_ok, is_stopped
 from ...experiments.result import Result
-from .endings import at_steps
+from .endings import read_values_at_steps
 
 __all__ = ["carry_steps"]
 
@@ -18,7 +18,8 @@ _COPIES = 3  # of a cell, while the frame is built
 
 def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
     """Return the steps with the column `carried`, and with the rows in which a run keeps an earlier state."""
-    recorded, runs = result.steps_with([]), result.runs
+    recorded = result.steps_with([])
+    runs = result.runs
     every = np.sort(recorded["step"].unique())
 
     # after the limit of a setting, only its fastest runs would have rows, so its curve ends there
@@ -39,7 +40,9 @@ def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
         return steps.assign(carried=False)
 
     # the rule of the plots, applied to the numbers of the rows, says which row stands for each run and step
-    sources = at_steps(recorded.assign(row=np.arange(len(recorded))), runs, "row", every).to_numpy()
+    sources = read_values_at_steps(
+        recorded.assign(row=np.arange(len(recorded))), runs, "row", every
+    ).to_numpy()
 
     is_known = ~np.isnan(sources) & (every <= ends[:, np.newaxis])
     rows: pd.DataFrame = steps.iloc[sources[is_known].astype(np.intp)].reset_index(drop=True)

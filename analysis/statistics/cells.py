@@ -9,13 +9,13 @@ import pandas as pd
 
 from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import headings, number, span
-from .excerpts import excerpt, left_out
+from .excerpts import describe_excerpt, select_excerpt
 
 __all__ = ["cells", "drop_empty_columns", "plain"]
 
 
 def plain(table: pd.DataFrame) -> str:
-    """Return the `excerpt` of a table as a text with aligned columns.
+    """Return the excerpt of a table as a text with aligned columns.
 
     >>> print(plain(pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})))
     Rule    Share
@@ -25,7 +25,7 @@ def plain(table: pd.DataFrame) -> str:
     columns = [[title, *texts] for title, texts in zip(headings(shown), shown.values(), strict=True)]
     widths = [max(map(len, column)) for column in columns]
     lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in zip(*columns, strict=True)]
-    return "\n".join([*lines, *filter(None, [left_out(drop_empty_columns(table))])])
+    return "\n".join([*lines, *filter(None, [describe_excerpt(drop_empty_columns(table))])])
 
 
 def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
@@ -34,8 +34,10 @@ def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
     >>> drop_empty_columns(pd.DataFrame({"rule": ["linear"], "theory": [None], "unsafe_by": [""]})).columns.tolist()
     ['rule']
     """
-    counted = {str(each).rpartition("_")[0] for each in table.columns if str(each).endswith(GAPS[:3])}
-    filled = [each for each in table.columns if each in counted or any(map(number, table[each]))]
+    # an empty column stays if its cells will say why the runs have no value
+    reasons = tuple(gap for gap in GAPS if gap != "missing")
+    counted = {str(column).rpartition("_")[0] for column in table.columns if str(column).endswith(reasons)}
+    filled = [column for column in table.columns if column in counted or any(map(number, table[column]))]
     return table[filled] if filled else table
 
 
@@ -50,21 +52,29 @@ def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
     >>> cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
     {'x': ['0–0.7 (14 inconclusive)', '1']}
     """
-    ends = {f"{each}{end}" for each in table.columns for end in ENDS}
-    shown, is_change = excerpt(table), "against" in table.attrs
-    rows, columns = shown.to_dict("records"), {}
-    for each in (each for each in table.columns if each not in ends):
-        written = _with_equal_decimals(shown, each) if equal and f"{each}_low" in table.columns else number
-        columns[each] = [_cell(row, each, written, is_change) for row in rows]
-    return {each: texts for each, texts in columns.items() if any(texts) or not rows}
+    ends = {f"{column}{end}" for column in table.columns for end in ENDS}
+    value_columns = [column for column in table.columns if column not in ends]
+    is_change = "against" in table.attrs
+    shown = select_excerpt(table)
+    rows = shown.to_dict("records")
+
+    texts_by_column = {}
+    for column in value_columns:
+        has_interval = f"{column}_low" in table.columns
+        format_number = _choose_number_format(shown, column) if equal and has_interval else number
+        texts = [_format_cell(row, column, format_number, is_change) for row in rows]
+        if any(texts) or not rows:
+            texts_by_column[column] = texts
+    return texts_by_column
 
 
-def _with_equal_decimals(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
+def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
     """Return a function that writes numbers with two to four digits of the greatest mean, as its intervals need."""
     means = table[column].to_numpy(dtype=float)
     greatest = float(np.abs(means[np.isfinite(means)]).max(initial=0.0)) or 1.0
     if not 1e-4 <= greatest < 1e7:
         return lambda value: f"{value:.2e}" if pd.notna(value) else ""
+
     widths = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float)
     narrowest = float(widths[widths > 0].min(initial=np.inf))
     first = -math.floor(math.log10(greatest))  # the decimal of the first digit
@@ -73,11 +83,15 @@ def _with_equal_decimals(table: pd.DataFrame, column: Any) -> Callable[[Any], st
     return lambda value: f"{value:z.{decimals}f}" if pd.notna(value) else ""
 
 
-def _cell(row: dict[Any, Any], column: Any, written: Callable[[Any], str], is_change: bool) -> str:
+def _format_cell(
+    row: dict[Any, Any], column: Any, format_number: Callable[[Any], str], is_change: bool
+) -> str:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
-    value = written(row[column])
-    upper, low, high = (written(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
-    value = value and span(value, upper or value)
+    value = format_number(row[column])
+    upper, low, high = (format_number(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
+    if value:
+        value = span(value, upper or value)
+
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
     # an empty cell already says that all values are missing
     notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]

@@ -16,7 +16,7 @@ from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame, Series
 from scipy.special import bdtr
 
-__all__ = ["compute_sign_test", "contradicts", "significant"]
+__all__ = ["compute_sign_test", "contradicts", "mark_significant_rows"]
 
 _ROUNDING = 1e-9
 
@@ -32,7 +32,7 @@ def compute_sign_test(moves: ArrayLike, reversals: ArrayLike = 0) -> NDArray[np.
     return np.asarray(np.minimum(2 * bdtr(np.asarray(reversals), np.asarray(moves), 0.5), 1))
 
 
-def significant(
+def mark_significant_rows(
     summary: Callable[[float], DataFrame], name: str, least: ArrayLike, greatest: ArrayLike
 ) -> NDArray[np.bool_]:
     """Return for each row of a table whether a value differs significantly from its expected range.
@@ -50,7 +50,7 @@ def significant(
     >>> def summary(confidence):
     ...     low, high = norm.interval(confidence, loc=[3.0, 0.5, 2.0])
     ...     return DataFrame({"mean_low": low, "mean_high": high})
-    >>> significant(summary, "mean", 0, 0).tolist()
+    >>> mark_significant_rows(summary, "mean", 0, 0).tolist()
     [True, False, False]
     """
     ends = [f"{name}_low", f"{name}_high"]

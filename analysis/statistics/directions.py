@@ -18,30 +18,32 @@ from ..runs.frames import group_numbers
 from ..runs.outcomes import has_shared_seeds
 from .comparisons import compute_sign_test
 from .endings import Outcome
-from .of_result import Pairs, list_varied_factors, pairs_against, pairs_of
+from .of_result import Pairs, list_varied_factors, pair_runs, pair_with_baseline
 from .summary import summarise
 
-__all__ = ["baseline_of", "directions"]
+__all__ = ["choose_baseline", "compute_directions"]
 
 _ROUNDING = 1e-9  # smaller relative changes are rounding errors
 
 
-def baseline_of(result: Result, against: Mapping[str, Any] | None = None) -> Pairs | None:
+def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) -> Pairs | None:
     """Return the pairs for `against`, or else for the control, or else for the first level of the first factor.
 
     The result is None if no two settings share their random numbers.
     """
     if against is not None:
-        return pairs_against(result, against).complete()
-    runs, control = result.runs, list(result.design.control)
+        return pair_with_baseline(result, against).complete()
+    runs = result.runs
+    control = list(result.design.control)
     choices = [([factor], group_numbers(runs, [factor]) == 0) for factor in list_varied_factors(result)]
     if control:
         choices.insert(0, (control, runs["run"] == runs["control"]))
-    found = (pairs_of(result, factors, marks.to_numpy(dtype=bool)).complete() for factors, marks in choices)
+
+    found = (pair_runs(result, factors, marks.to_numpy(dtype=bool)).complete() for factors, marks in choices)
     return next((pairs for pairs in found if len(pairs.treated)), None)
 
 
-def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.DataFrame:
+def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.DataFrame:
     """Return the mean of a result at each setting, and its change from the baseline.
 
     Returns
@@ -55,13 +57,14 @@ def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.Data
     """
     runs = result.runs
     settings = group_numbers(runs, list_varied_factors(result) or ["model"])
-    table = _summary(runs, settings, "mean", outcome)
+    table = _summarise_outcome(runs, settings, "mean", outcome)
     counts = outcome.ends()[0].groupby(settings).agg(["count", "size"])
     table["counted"] = counts["count"].where(counts["count"] < counts["size"], 0)
+
     if pairs is not None:
         change = pairs.difference(outcome)
         own = settings.iloc[pairs.treated]
-        table = table.join(_summary(runs.iloc[pairs.treated], own, "change", change))
+        table = table.join(_summarise_outcome(runs.iloc[pairs.treated], own, "change", change))
         table = table.join(_test_changes(outcome, change, pairs, own, table["change_low"].notna()))
         table["is_clear"] = table["is_clear"].eq(True)
         if has_shared_seeds(result):
@@ -69,7 +72,9 @@ def directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.Data
     return table.set_axis(np.flatnonzero(~settings.duplicated()))
 
 
-def _summary(runs: pd.DataFrame, settings: "pd.Series[int]", name: str, outcome: Outcome) -> pd.DataFrame:
+def _summarise_outcome(
+    runs: pd.DataFrame, settings: "pd.Series[int]", name: str, outcome: Outcome
+) -> pd.DataFrame:
     """Return the summary of one result. It has the same columns, however the runs ended."""
     table = summarise(runs.assign(**{"": settings}), [""], outcomes={name: outcome}).set_index("")
     table = table.reindex(columns=[name + end for end in ("", "_upper", "_low", "_high", "_unfinished")])
@@ -91,13 +96,13 @@ def _test_changes(
     least, most = (end.mask(end.abs() <= rounding, 0) for end in change.ends())
     if "unfinished" in outcome.gaps:
         is_unfinished = outcome.gaps["unfinished"].to_numpy()
-        least, most = (
-            least.mask(is_unfinished[pairs.partners], -np.inf),
-            most.mask(is_unfinished[pairs.treated], np.inf),
-        )
+        least = least.mask(is_unfinished[pairs.partners], -np.inf)
+        most = most.mask(is_unfinished[pairs.treated], np.inf)
+
     ends = pd.DataFrame({"least": least, "most": most})
     table = ends.groupby(settings).mean()
     table = table.mask(table.abs().le(rounding.groupby(settings).mean(), axis=0), 0)
+
     ways = {
         "higher": table["least"] > 0,
         "lower": table["most"] < 0,
@@ -105,12 +110,13 @@ def _test_changes(
         "open": table.notna().any(axis=1),
     }
     table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
+
     # the end of each range that is nearer to 0 must differ from it
     rises = least.where(settings.map(ways["higher"]), -most).replace([np.inf, -np.inf], np.nan)
-    chances = _compute_p_values(rises, settings, change.padding, has_interval, is_yes_or_no=outcome.is_share)
-    chances = chances.where(ways["higher"] | ways["lower"], 1)
-    chances = chances[ways["open"] & ~ways["same"]].sort_values()
-    table["is_clear"] = (chances * np.arange(len(chances), 0, -1)).cummax() < 0.05  # Holm's correction
+    p_values = _compute_p_values(rises, settings, change.padding, has_interval, is_yes_or_no=outcome.is_share)
+    p_values = p_values.where(ways["higher"] | ways["lower"], 1)
+    p_values = p_values[ways["open"] & ~ways["same"]].sort_values()
+    table["is_clear"] = (p_values * np.arange(len(p_values), 0, -1)).cummax() < 0.05  # Holm's correction
     return table
 
 

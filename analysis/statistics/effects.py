@@ -17,12 +17,12 @@ import pandas as pd
 
 from .by_factor import MOST
 
-__all__ = ["effects", "group_levels"]
+__all__ = ["compute_effects", "group_levels"]
 
 _GROUPS = 4  # number of ranges that replace the levels of a factor with more numbers
 
 
-def effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, Any]) -> pd.DataFrame:
+def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, Any]) -> pd.DataFrame:
     """Return the effect of each factor on each outcome, the strongest first.
 
     `runs` are the finished runs, and `factors` are those with several levels. The `outcomes` have the index of `runs`.
@@ -32,7 +32,7 @@ def effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, A
     Examples
     --------
     >>> runs = pd.DataFrame({"rule": ["a", "b"] * 10, "size": [1, 1, 2, 2] * 5, "noise": [0, 1, 1, 0, 1] * 4})
-    >>> table = effects(runs, ["rule", "size"], {"time": 10 * (runs["rule"] == "b") + runs["noise"]})
+    >>> table = compute_effects(runs, ["rule", "size"], {"time": 10 * (runs["rule"] == "b") + runs["noise"]})
     >>> table.round(2).to_dict("records")[0]
     {'outcome': 'time', 'factor': 'rule', 'explains': 0.99, 'least': 0.6, 'least_at': 'a', 'most': 10.6, 'most_at': 'b'}
     """
@@ -40,27 +40,35 @@ def effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, A
     for outcome, given in outcomes.items():
         values = pd.Series(given, index=runs.index).astype(float)
         values = values[np.isfinite(values)]
-        total = float(((values - values.mean()) ** 2).sum())
-        if len(values) < 3 or total <= 1e-18 * max(float((values**2).sum()), 1e-300):
+        total_squares = float(((values - values.mean()) ** 2).sum())
+        if len(values) < 3 or total_squares <= 1e-18 * max(float((values**2).sum()), 1e-300):
             continue
+
         for factor in factors:
             levels = group_levels(runs.loc[values.index, factor])
             groups = values.groupby(levels, sort=False, observed=True)
-            means, count = groups.mean(), groups.size()
+            means = groups.mean()
+            count = groups.size()
             between = float((count * (means - values.mean()) ** 2).sum())
-            free = len(values) - len(means)
-            within = (total - between) / free if free > 0 else 0.0
+            degrees_of_freedom = len(values) - len(means)
+            variance_within = (
+                (total_squares - between) / degrees_of_freedom if degrees_of_freedom > 0 else 0.0
+            )
+
             rows.append(
                 {
                     "outcome": outcome,
                     "factor": factor,
-                    "explains": float(np.clip((between - (len(means) - 1) * within) / total, 0, 1)),
+                    "explains": float(
+                        np.clip((between - (len(means) - 1) * variance_within) / total_squares, 0, 1)
+                    ),
                     "least": float(means.min()),
                     "least_at": means.idxmin(),
                     "most": float(means.max()),
                     "most_at": means.idxmax(),
                 }
             )
+
     columns = ["outcome", "factor", "explains", "least", "least_at", "most", "most_at"]
     table = pd.DataFrame(rows, columns=columns)
     return table.sort_values("explains", ascending=False, kind="stable", ignore_index=True)

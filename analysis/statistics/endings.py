@@ -55,14 +55,14 @@ __all__ = [
     "GAPS",
     "RANGES",
     "Outcome",
-    "at_steps",
-    "counts_in_words",
+    "describe_endings",
     "describe_violation_steps",
+    "find_result_title",
     "has_converged",
-    "held",
     "is_cut",
-    "outcome_of",
-    "title_of",
+    "judge_properties",
+    "read_outcome",
+    "read_values_at_steps",
 ]
 
 Marks = pd.Series
@@ -113,63 +113,71 @@ class Outcome(NamedTuple):
         return self.values.mask(is_open, least), self.values.mask(is_open, most)
 
 
-def held(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Outcome:
+def judge_properties(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Outcome:
     """Return whether some properties held together.
 
     A run fails if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them is, and
     untested if it did not test the first one.
 
     >>> runs = pd.DataFrame({"validity": ["held", "violated", "inconclusive", "held"]})
-    >>> held(runs.assign(vacuous=["", "", "", "validity"]), "validity").values.tolist()
+    >>> judge_properties(runs.assign(vacuous=["", "", "", "validity"]), "validity").values.tolist()
     [1.0, 0.0, nan, nan]
     """
     require(runs, properties, "a share")
     values, gaps = decide_properties(runs, properties, fails)
-    return Outcome(values, True, gaps, (0, 1))
+    return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 
 
-def outcome_of(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Outcome:
+def read_outcome(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Outcome:
     """Return a property, a column with numbers, one of `quantities` or an issue, under the rule of this module.
 
     With `as_stored`, the agreement of a negotiation without a deal stays inconclusive. Raises InputError if the runs
     have no such result, or if it has texts.
 
     >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "steps": [3, 9]})
-    >>> outcome_of(runs, "steps").gaps["unfinished"].tolist()
+    >>> read_outcome(runs, "steps").gaps["unfinished"].tolist()
     [False, True]
     """
     if not as_stored and (name in ("agreement", "agreement_held") or name in quantities):
         runs = with_failed_negotiations(runs)
     if derived := find_quantity(runs, name):  # its column does not say why a value is missing
-        return _of_quantity(runs, name, derived)
+        return _read_quantity(runs, name, derived)
+
     if name not in runs.columns:
         if name in quantities:
-            return _of_quantity(runs, name, quantities[name])
+            return _read_quantity(runs, name, quantities[name])
         runs = add_needed_trade_names(runs, [name])
         if issue := issues([*runs.columns]).get(name):
-            return outcome_of(runs, issue)
+            return read_outcome(runs, issue)
         if name not in runs.columns:
-            raise UnknownNameError("result", name, _results(runs))
+            raise UnknownNameError("result", name, _list_result_names(runs))
+    return _read_column(runs, name)
+
+
+def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
+    """Return a stored column as a property, a duration, a share or a plain number."""
     column = runs[name]
     if not pd.api.types.is_numeric_dtype(column) and has_verdicts(column):
-        outcome = held(runs, name)
+        outcome = judge_properties(runs, name)
         if column.count() == 0 and not is_property(runs, name):  # a reporter has returned only None
             return outcome._replace(gaps={"missing": is_ok(runs)})
         return outcome
+
     try:
         values = as_floats(column).where(is_ok(runs))
     except (TypeError, ValueError):
         kind = "lists" if has_lists(column) else "strings"
         raise InputError(
-            f"{name} contains {kind}, which have no mean; use one of {', '.join(_results(runs))}"
+            f"{name} contains {kind}, which have no mean; use one of {', '.join(_list_result_names(runs))}"
         ) from None
     missing = values.isna() & is_ok(runs)
     if (unfinished := is_unfinished(runs, name)) is not None:
-        return Outcome(values, False, {"unfinished": unfinished}, (0, None))
+        return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
+
     is_declared = has_declared_share(runs, name)
     is_share = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_declared)
     bounds = (0, 1) if is_share else find_bounds(runs, name, find_declaration(runs, name))
-    outcome = Outcome(values, is_share, {"missing": missing}, bounds)
+    outcome = Outcome(values, is_share=is_share, gaps={"missing": missing}, bounds=bounds)
     return outcome.declare_share() if is_declared else outcome
 
 
@@ -196,12 +204,12 @@ def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
     return has_tolerance and bool(0 < outcome.values.abs().max() < CONVERGED)
 
 
-def title_of(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> str:
+def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> str:
     """Return the name of a result for readers. `columns` tell a quantity from a user's column of the same name.
 
     With the frame of runs as `columns`, the values also count, which identifies a reporter in a built-in model.
 
-    >>> title_of("tolerated"), title_of("honest_gain")
+    >>> find_result_title("tolerated"), find_result_title("honest_gain")
     ('Agreed and stayed valid', 'Honest gain')
     """
     if isinstance(columns, pd.DataFrame):
@@ -209,9 +217,8 @@ def title_of(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> str:
             return heading(name)
         columns = [*columns.columns]
 
-    if name == "round" and {"outcome_count", "proposer_share"} & {
-        *columns
-    }:  # it counts from 0, and pages from 1
+    is_negotiation = "outcome_count" in columns or "proposer_share" in columns
+    if name == "round" and is_negotiation:  # the column counts from 0, and pages from 1
         return "Rounds before the deal"
     if name in issues(columns).values():
         return heading(name.removeprefix("issue_"))
@@ -220,7 +227,9 @@ def title_of(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> str:
     return heading(name)
 
 
-def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: ArrayLike) -> pd.DataFrame:
+def read_values_at_steps(
+    steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: ArrayLike
+) -> pd.DataFrame:
     """Return the values of a column at some steps, with the index of `runs` and one column for each step.
 
     A run that ended keeps its last value. A run that was cut has NaN at later steps, and a failed run at all steps.
@@ -232,15 +241,20 @@ def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: Array
     --------
     >>> runs = pd.DataFrame({"run": [0, 1], "termination": ["held", "inconclusive"]})
     >>> steps = pd.DataFrame({"run": [0, 0, 1, 1], "step": [0, 1, 0, 1], "range": [1.0, 0.0, 1.0, 0.5]})
-    >>> at_steps(steps, runs, "range", [1, 2]).to_numpy().tolist()
+    >>> read_values_at_steps(steps, runs, "range", [1, 2]).to_numpy().tolist()
     [[0.0, 0.0], [0.5, nan]]
     """
-    asked, numbers = np.atleast_1d(np.asarray(wanted)), runs["run"].to_numpy()
+    asked = np.atleast_1d(np.asarray(wanted))
+    numbers = runs["run"].to_numpy()
     table = np.full((len(runs), len(asked)), np.nan)
-    owners, times = steps["run"].to_numpy(), steps["step"].to_numpy()
+    owners = steps["run"].to_numpy()
+    times = steps["step"].to_numpy()
     values = steps[column].to_numpy(dtype=float, na_value=np.nan)
+
     starts, ends = (np.searchsorted(owners, numbers, side=side) for side in ("left", "right"))
-    is_shown, cut = is_ok(runs).to_numpy() & (ends > starts), is_stopped(runs).to_numpy()
+    is_shown = is_ok(runs).to_numpy() & (ends > starts)
+    cut = is_stopped(runs).to_numpy()
+
     for row in np.flatnonzero(is_shown).tolist():
         own = times[starts[row] : ends[row]]
         latest = own.searchsorted(asked, side="right") - 1
@@ -249,37 +263,33 @@ def at_steps(steps: pd.DataFrame, runs: pd.DataFrame, column: str, wanted: Array
     return pd.DataFrame(table, index=runs.index, columns=asked)
 
 
-def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
+def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     """Return how many runs in some rows of a summary did not end normally; empty if all did.
 
     With a `name`, the text also counts the runs that lack this result.
 
     >>> table = pd.DataFrame({"runs": [30, 29], "failed": [0, 1], "cut": [22, 0], "steps_unfinished": [22, 0]})
-    >>> counts_in_words(table, "steps")  # doctest: +NORMALIZE_WHITESPACE
+    >>> describe_endings(table, "steps")  # doctest: +NORMALIZE_WHITESPACE
     'Of 60 runs, 1 failed, and 22 hit the step or event limit.
     Means with unfinished durations (22 runs) are lower bounds.'
     """
     total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
     later = table.loc[:, "runs":].columns.tolist()  # a setting can also have the name `cut`
-    counts = {
-        each: int(table[column].sum())
-        for each, column in {
-            "failed": "failed",
-            "cut": "cut_runs" if "cut_runs" in later else "cut",
-            **{gap: f"{name}_{gap}" for gap in GAPS},
-        }.items()
-        if column in later
-    }
+    columns = {"failed": "failed", "cut": "cut_runs" if "cut_runs" in later else "cut"}
+    columns |= {gap: f"{name}_{gap}" for gap in GAPS}
+    counts = {ending: int(table[column].sum()) for ending, column in columns.items() if column in later}
+
     verbs = {
-        "failed": ("failed", "failed"),
-        "cut": ("hit the step or event limit",) * 2,
-        "untested": ("did not test this", "did not test this"),
-        "inconclusive": ("was inconclusive", "were inconclusive"),
-        "missing": ("has no value", "have no value"),
+        "failed": "failed",
+        "cut": "hit the step or event limit",
+        "untested": "did not test this",
+        "inconclusive": "was inconclusive" if counts.get("inconclusive") == 1 else "were inconclusive",
+        "missing": "has no value" if counts.get("missing") == 1 else "have no value",
     }
-    parts = [f"{counts[each]:,} {verb[counts[each] > 1]}" for each, verb in verbs.items() if counts.get(each)]
+    parts = [f"{counts[ending]:,} {verb}" for ending, verb in verbs.items() if counts.get(ending)]
     listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
     sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
+
     if counts.get("inconclusive") and f"{name}_upper" in later:
         sentences.append(RANGES)
     elif counts.get("untested") or counts.get("inconclusive"):
@@ -291,43 +301,48 @@ def counts_in_words(table: pd.DataFrame, name: str = "") -> str:
     return " ".join(sentences)
 
 
-def _of_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
+def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     """Return a quantity that combines several columns."""
     require(runs, quantity.needs, name)
     if quantity.properties:
-        return held(runs, *quantity.properties, fails=quantity.fails(runs) if quantity.fails else None)
+        return judge_properties(
+            runs, *quantity.properties, fails=quantity.fails(runs) if quantity.fails else None
+        )
+
     ok = is_ok(runs)
     values, undecided = decide_quantity(runs, quantity)
     if quantity.is_duration:
-        return Outcome(values, False, {"unfinished": (values.isna() & ok) | is_cut(runs)}, (0, None))
+        return Outcome(
+            values, is_share=False, gaps={"unfinished": (values.isna() & ok) | is_cut(runs)}, bounds=(0, None)
+        )
     gaps = {"missing": values.isna() & ok, **undecided}
     if quantity.is_distance:
-        return Outcome(values, False, gaps, (0, None))
+        return Outcome(values, is_share=False, gaps=gaps, bounds=(0, None))
+
     is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
     known = values.mask(np.any([*gaps.values()], axis=0))
-    return Outcome(known, is_share, gaps, (0, 1), None if is_share else (values, 1)).declare_share()
+    return Outcome(
+        known, is_share=is_share, gaps=gaps, bounds=(0, 1), possible=None if is_share else (values, 1)
+    ).declare_share()
 
 
 def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:
     """Return whether the values are 0 and 1, and both occur."""
-    zeros, ones = int((values == 0).sum()), int((values == 1).sum())
+    zeros = int((values == 0).sum())
+    ones = int((values == 1).sum())
     return min(zeros, ones) > 0 and zeros + ones == values.count()
 
 
-def _results(runs: pd.DataFrame) -> list[str]:
+def _list_result_names(runs: pd.DataFrame) -> list[str]:
     """Return the names of the results that have a share or a mean."""
     later = runs.columns[[*runs.columns].index("status") + 1 :] if "status" in runs.columns else runs.columns
-    return [
-        *(
-            str(each)
-            for each in later
-            if is_property(runs, each)
-            or (
-                each not in ("seconds", *NO_OUTCOMES)
-                and find_quantity(runs, each) is None
-                and pd.api.types.is_numeric_dtype(runs[each])
-                and not (str(each).endswith("_step") and is_property(runs, str(each).removesuffix("_step")))
-            )
-        ),
-        *(name for name, each in quantities.items() if each.fits_columns(set(runs.columns))),
-    ]
+    stored = [str(name) for name in later if is_property(runs, name) or _is_numeric_result(runs, name)]
+    derived = [name for name, quantity in quantities.items() if quantity.fits_columns(set(runs.columns))]
+    return stored + derived
+
+
+def _is_numeric_result(runs: pd.DataFrame, name: str) -> bool:
+    if name in ("seconds", *NO_OUTCOMES) or find_quantity(runs, name) is not None:
+        return False
+    is_step_of_verdict = str(name).endswith("_step") and is_property(runs, name.removesuffix("_step"))
+    return pd.api.types.is_numeric_dtype(runs[name]) and not is_step_of_verdict

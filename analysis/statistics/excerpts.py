@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from ..runs.frames import group_numbers
 
-__all__ = ["ROWS", "excerpt", "left_out", "with_all_levels"]
+__all__ = ["ROWS", "add_missing_levels", "describe_excerpt", "select_excerpt"]
 
 ROWS = 40
 """Number of rows to which a long table is shortened, unless its levels need more. The CSV files have all rows."""
@@ -18,59 +18,61 @@ ROWS = 40
 _LEVELS = 250  # a factor with more levels is a fine grid or a sample, whose points nobody reads one by one
 
 
-def excerpt(table: pd.DataFrame, most: int = ROWS) -> pd.DataFrame:
+def select_excerpt(table: pd.DataFrame, most: int = ROWS) -> pd.DataFrame:
     """Return the first row of each level, and further rows from the top until there are `most`.
 
     A table with ``attrs["is_excerpt"]`` has chosen its rows already.
 
-    >>> excerpt(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6).index.tolist()
+    >>> select_excerpt(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6).index.tolist()
     [0, 1, 2, 3, 4, 6]
     """
     if len(table) <= most or table.attrs.get("is_excerpt"):
         return table
-    is_shown = _with_levels(table, np.zeros(len(table), dtype=bool))
+    is_shown = _mark_missing_levels(table, np.zeros(len(table), dtype=bool))
     is_shown[np.flatnonzero(~is_shown)[: max(most - is_shown.sum(), 0)]] = True
     shown = table[is_shown]
     shown.attrs["is_excerpt"] = True
     return shown
 
 
-def with_all_levels(table: pd.DataFrame, chosen: pd.DataFrame) -> pd.DataFrame:
+def add_missing_levels(table: pd.DataFrame, chosen: pd.DataFrame) -> pd.DataFrame:
     """Return the `chosen` rows of a table, followed by one row for each level that they lack.
 
     >>> table = pd.DataFrame({"rule": [*"aabbcc"], "f": [0, 1] * 3})
-    >>> with_all_levels(table, table.loc[[3]]).index.tolist()
+    >>> add_missing_levels(table, table.loc[[3]]).index.tolist()
     [3, 0, 4]
     """
     is_chosen = table.index.isin(chosen.index)
-    return table.loc[[*chosen.index, *table.index[_with_levels(table, is_chosen) & ~is_chosen]]]
+    return table.loc[[*chosen.index, *table.index[_mark_missing_levels(table, is_chosen) & ~is_chosen]]]
 
 
-def left_out(table: pd.DataFrame, most: int = ROWS, noun: str = "rows") -> str:
-    """Return a sentence about the rows that `excerpt` keeps; empty if it keeps all of them.
+def describe_excerpt(table: pd.DataFrame, most: int = ROWS, noun: str = "rows") -> str:
+    """Return a sentence about the rows that `select_excerpt` keeps; empty if it keeps all of them.
 
-    >>> left_out(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6)
+    >>> describe_excerpt(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6)
     'These are 6 of 9 rows, with every level of each factor.'
     """
-    shown = excerpt(table, most)
+    shown = select_excerpt(table, most)
     if len(shown) == len(table):
         return ""
-    factors = _factors(table)
+
+    factors = _list_factors(table)
     lacking = [
-        f"{_count(shown[factor]):,} of the {_count(table[factor]):,} levels of {factor}"
+        f"{_count_levels(shown[factor]):,} of the {_count_levels(table[factor]):,} levels of {factor}"
         for factor in factors
-        if _count(shown[factor]) < _count(table[factor])
+        if _count_levels(shown[factor]) < _count_levels(table[factor])
     ]
+
     first = "the first " if shown.index.equals(table.index[: len(shown)]) else ""
     levels = " and ".join(lacking) or ("" if table.attrs.get("is_sample") else "every level of each factor")
     counted = f"These are {first}{len(shown):,} of {len(table):,} {noun}"
     return f"{counted}, with {levels}." if factors and levels else f"{counted}."
 
 
-def _with_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> NDArray[np.bool_]:
+def _mark_missing_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> NDArray[np.bool_]:
     """Return the mask of the shown rows, extended by the first row of each missing level."""
     is_shown = is_shown.copy()
-    for factor in _factors(table):
+    for factor in _list_factors(table):
         levels = group_numbers(table, [factor]).to_numpy()
         firsts = np.unique(levels, return_index=True)[1]
         if len(firsts) <= _LEVELS:
@@ -78,15 +80,18 @@ def _with_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> NDArray[np
     return is_shown
 
 
-def _factors(table: pd.DataFrame) -> list[str]:
+def _list_factors(table: pd.DataFrame) -> list[str]:
     columns = [*table.columns]
     if "factors" in table.attrs:
         return [factor for factor in table.attrs["factors"] if factor in columns]
     if "runs" in columns:
         return columns[: columns.index("runs")]
-    counts = range(1, len(columns))
-    return columns[: next((n for n in counts if not table.duplicated(columns[:n]).any()), len(columns))]
+
+    for count in range(1, len(columns)):
+        if not table.duplicated(columns[:count]).any():
+            return columns[:count]
+    return columns
 
 
-def _count(levels: pd.Series) -> int:
+def _count_levels(levels: pd.Series) -> int:
     return levels.nunique(dropna=False)

@@ -1,8 +1,8 @@
 """Confidence intervals for means and shares of independent observations.
 
 An interval describes the uncertainty that random numbers cause. The replicates of a sweep are independent observations.
-Runs of the same replicate are not independent, because they share random numbers. `accord.analysis.statistics.summary`
-therefore combines them into one observation.
+Runs of the same replicate are not independent, because they share random numbers.
+`accord.analysis.statistics.observations` therefore combines them into one observation.
 
 References
 ----------
@@ -13,7 +13,7 @@ References
        proportions", Computational Statistics & Data Analysis 53 (2009) 1080-1085, doi:10.1016/j.csda.2008.09.033.
 """
 
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -26,17 +26,26 @@ from ...experiments.frames.interval_choice import record_padding
 from ...experiments.frames.padding import Padding, compute_padding_weights, is_within
 
 __all__ = [
+    "Estimates",
+    "combine_strata",
     "compute_padded_interval",
     "compute_padded_intervals",
     "mean_interval",
     "mean_intervals",
     "share_interval",
-    "stratified",
 ]
 
 Floats = NDArray[np.float64]
 
 _ROUNDING = 1e-12  # smaller relative differences between means are rounding errors
+
+
+class Estimates(NamedTuple):
+    """The mean of each group, and the ends of its confidence interval."""
+
+    mean: Floats
+    low: Floats
+    high: Floats
 
 
 def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 0.95) -> tuple[float, float]:
@@ -91,6 +100,7 @@ def compute_padded_intervals(
     added_groups = padded.repeat(2)
     # an added replicate has as many runs as an average one
     added_counts = np.bincount(groups, counts, size)[added_groups] / observations[added_groups]
+
     _, low, high = mean_intervals(
         np.append(groups, added_groups),
         np.append(totals, np.tile(padding, len(padded)) * added_counts),
@@ -110,7 +120,7 @@ def mean_intervals(
     confidence: float = 0.95,
     *,
     weights: Floats | None = None,
-) -> tuple[Floats, Floats, Floats]:
+) -> Estimates:
     """Return the mean of each of `size` groups, and the ends of its interval, as in `mean_interval`.
 
     All arrays have one entry for each observation. An observation with the weight 0.5 counts as half of one.
@@ -122,22 +132,26 @@ def mean_intervals(
     _check(confidence)
     if weights is None:
         weights = np.ones(len(groups))
+
     n = np.bincount(groups, weights, size)
     whole = np.bincount(groups, weights * counts, size)
     with np.errstate(all="ignore"):
         means = np.bincount(groups, weights * totals, size) / whole
-        own = totals / counts
-        least, most = np.full(size, np.inf), np.full(size, -np.inf)
-        np.minimum.at(least, groups, own)
-        np.maximum.at(most, groups, own)
+
+        observed_means = totals / counts
+        least = np.full(size, np.inf)
+        most = np.full(size, -np.inf)
+        np.minimum.at(least, groups, observed_means)
+        np.maximum.at(most, groups, observed_means)
         scale = np.maximum(np.abs(least), np.abs(most))
+
         # in units of the greatest value, because the squares can be too large or too small for floats
         squares = np.bincount(
             groups, weights * ((totals - means[groups] * counts) / scale[groups]) ** 2, size
         )
         half = stdtrit(n - 1, (1 + confidence) / 2) * scale * np.sqrt(squares * n / (n - 1)) / whole
         half = np.where((n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale), half, np.nan)
-        return means, means - half, means + half
+        return Estimates(means, means - half, means + half)
 
 
 def share_interval(
@@ -167,7 +181,7 @@ def share_interval(
     return share_limits(k, n, 1 - confidence)
 
 
-def stratified(
+def combine_strata(
     successes: ArrayLike, trials: ArrayLike, weights: ArrayLike, confidence: float = 0.95
 ) -> tuple[float, float, float]:
     """Return a weighted sum of the shares of independent strata, with its confidence interval [3]_.
@@ -181,11 +195,11 @@ def stratified(
 
     Examples
     --------
-    >>> [round(each, 4) for each in stratified([20, 15, 0], [20, 20, 20], [0.5, 0.25, 0.25])]
+    >>> [round(each, 4) for each in combine_strata([20, 15, 0], [20, 20, 20], [0.5, 0.25, 0.25])]
     [0.6875, 0.5839, 0.7462]
     """
     k, n, weight = np.broadcast_arrays(
-        *(np.asarray(each, dtype=float) for each in (successes, trials, weights))
+        *(np.asarray(array, dtype=float) for array in (successes, trials, weights))
     )
     low, high = share_interval(k, n, confidence)
     share = np.divide(k, n, out=np.where(weight > 0, np.nan, 0.0), where=n > 0)

@@ -15,22 +15,22 @@ from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
 from ..runs.frames import as_floats, group_numbers, require
-from ..runs.headlines import headlines
-from ..runs.outcomes import one_replicate
-from ..runs.reporters import with_reporter_advice, with_reporters
+from ..runs.headlines import find_headlines
+from ..runs.outcomes import describe_single_replicate
+from ..runs.reporters import add_reporter_advice, add_reporter_means
 from ..runs.setting_columns import recorded_model
-from .endings import Outcome, describe_violation_steps, outcome_of
+from .endings import Outcome, describe_violation_steps, read_outcome
 from .summary import summarise
 
 __all__ = [
     "Pairs",
-    "column_names",
     "describe_versus",
+    "list_column_names",
     "list_varied_factors",
-    "pairs_against",
-    "pairs_of",
+    "pair_runs",
+    "pair_with_baseline",
     "summarise_changes",
-    "summary_of",
+    "summarise_result",
 ]
 
 
@@ -64,14 +64,17 @@ class Pairs(NamedTuple):
 
     def difference(self, outcome: Outcome) -> Outcome:
         """Return the value of each run minus that of its partner. A pair has the gaps of both runs."""
-        index, has_partner = outcome.values.index[self.treated], self.partners >= 0
+        index = outcome.values.index[self.treated]
+        has_partner = self.partners >= 0
 
-        def minus(own: "pd.Series[float]", other: "pd.Series[float]") -> "pd.Series[float]":
+        def subtract_partners(own: "pd.Series[float]", other: "pd.Series[float]") -> "pd.Series[float]":
             changes = own.to_numpy()[self.treated] - other.to_numpy()[self.partners]
             return pd.Series(np.where(has_partner, changes, np.nan), index=index)
 
         lower, upper = outcome.ends()
-        least, most = minus(lower, upper), minus(upper, lower)
+        least = subtract_partners(lower, upper)
+        most = subtract_partners(upper, lower)
+
         gaps: dict[str, Any] = {}
         counted = pd.Series(False, index=index)
         for name, marks in outcome.gaps.items():
@@ -81,10 +84,18 @@ class Pairs(NamedTuple):
                 gaps[name] &= least.notna()
             counted |= gaps[name]
         gaps["missing"] = gaps.get("missing", False) | (least.isna() & ~counted)
+
         low, high = outcome.bounds
         bounds = (None, None) if low is None or high is None else (low - high, high - low)
         padding = CHANGE if outcome.is_share or outcome.padding else None
-        return Outcome(minus(outcome.values, outcome.values), False, gaps, bounds, (least, most), padding)
+        return Outcome(
+            subtract_partners(outcome.values, outcome.values),
+            is_share=False,
+            gaps=gaps,
+            bounds=bounds,
+            possible=(least, most),
+            padding=padding,
+        )
 
 
 def list_varied_factors(result: Result) -> list[str]:
@@ -92,10 +103,10 @@ def list_varied_factors(result: Result) -> list[str]:
     return [factor for factor, levels in result.factors.items() if len(levels) > 1]
 
 
-def column_names(columns: Iterable[Any]) -> list[str]:
+def list_column_names(columns: Iterable[Any]) -> list[str]:
     """Return the different names in some arguments, each of which is a name or a list of names.
 
-    >>> column_names([["price", "steps"], "price"])
+    >>> list_column_names([["price", "steps"], "price"])
     ['price', 'steps']
     """
     lists = (given if pd.api.types.is_list_like(given) else [given] for given in columns)
@@ -108,7 +119,7 @@ def column_names(columns: Iterable[Any]) -> list[str]:
     return list(dict.fromkeys(names))
 
 
-def summary_of(
+def summarise_result(
     result: Result,
     columns: Sequence[str | Sequence[str]] = (),
     against: Mapping[str, Any] | None = None,
@@ -121,28 +132,31 @@ def summary_of(
             "versus compares the changes from a baseline; name one, as in against={'traitors': 0}"
         )
 
-    given = column_names(columns)
-    runs = with_reporters(result, given).runs
-    names, note = (given, "") if given else headlines(result)
+    given = list_column_names(columns)
+    runs = add_reporter_means(result, given).runs
+    names, note = (given, "") if given else find_headlines(result)
     notes = [note]
     for name in names:
         if name in list_varied_factors(result):
             raise InputError(
                 f'{quote_value(name)} is not a result of the runs; name results as in summary("steps")'
             )
+
     try:
-        outcomes = {name: outcome_of(runs, name) for name in names}
+        outcomes = {name: read_outcome(runs, name) for name in names}
     except UnknownNameError as error:
-        raise with_reporter_advice(error, result, *names) from None
+        raise add_reporter_advice(error, result, *names) from None
+
     if against is None:
         with watch_padding() as padding:
             table = summarise(runs, list_varied_factors(result) or ["model"], outcomes=outcomes)
         _add_coverage(table, runs, list_varied_factors(result) or ["model"])
     else:
-        pairs = pairs_against(result, against)
-        second = None if versus is None else pairs_against(result, versus, "versus")
+        pairs = pair_with_baseline(result, against)
+        second = None if versus is None else pair_with_baseline(result, versus, "versus")
         with watch_padding() as padding:
             table = summarise_changes(result, outcomes, pairs, second)
+
         table.attrs["against"] = _list_baseline_levels(result, pairs, against)
         further = pairs.factors[len(against) :]
         if versus is not None and second is not None:
@@ -158,7 +172,7 @@ def summary_of(
             )
 
     notes += [describe_violation_steps(runs, name) for name in names]
-    notes += [one_replicate(result), padding.note]
+    notes += [describe_single_replicate(result), padding.note]
     if padding.note:
         table.attrs["padding"] = padding.note
     if any(notes):
@@ -221,7 +235,7 @@ def _add_coverage(table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str]) ->
         table.insert(list(table.columns).index("failed") + 1, "covered", shares.to_numpy())
 
 
-def pairs_against(result: Result, against: Mapping[str, Any], option: str = "against") -> Pairs:
+def pair_with_baseline(result: Result, against: Mapping[str, Any], option: str = "against") -> Pairs:
     """Return the pairs for the baseline that a user has named in an option. Raise InputError if there are none."""
     if not isinstance(against, Mapping) or not against:
         raise InputError(
@@ -235,10 +249,11 @@ def pairs_against(result: Result, against: Mapping[str, Any], option: str = "aga
             raise InputError(
                 f"{option} has several levels of {factor}; name one, such as {quote_value(level[0])}"
             )
+
     is_baseline = result.runs["run"].isin(result.select(**against).runs["run"]).to_numpy()
     if is_baseline.all() or not is_baseline.any():
         raise InputError(f"{option}={quote_value(against)} leaves no two runs to compare; name another level")
-    pairs = pairs_of(result, list(against), is_baseline)
+    pairs = pair_runs(result, list(against), is_baseline)
     if (pairs.partners < 0).all():
         raise InputError(
             f"{option}={quote_value(against)}: "
@@ -248,7 +263,7 @@ def pairs_against(result: Result, against: Mapping[str, Any], option: str = "aga
     return pairs
 
 
-def pairs_of(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]) -> Pairs:
+def pair_runs(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]) -> Pairs:
     """Return the pairs for the runs with one level of each of some factors.
 
     Partners have the same levels of the other factors. A factor does not count if all runs of the baseline have the
@@ -257,10 +272,12 @@ def pairs_of(result: Result, factors: list[str], is_baseline: NDArray[np.bool_])
     runs = result.runs
     others = [factor for factor in list_varied_factors(result) if factor not in factors]
     shared = [factor for factor in others if runs[factor][is_baseline].nunique(dropna=False) > 1]
+
     keys = group_numbers(runs, [*shared, "seed", "replicate"]).to_numpy()
     partner = np.full(keys.max() + 1, -1)
     partner[keys[is_baseline]] = np.flatnonzero(is_baseline)
     treated = np.flatnonzero(~is_baseline)
+
     differing = [
         factor for factor in others if factor not in shared and runs[factor].nunique(dropna=False) > 1
     ]

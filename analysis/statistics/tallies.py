@@ -5,17 +5,17 @@ import pandas as pd
 
 from ..runs.frames import as_floats
 from ..runs.verdicts import is_blocked, safety_properties
-from .endings import Outcome, at_steps, counts_in_words, held, is_cut
+from .endings import Outcome, describe_endings, is_cut, judge_properties, read_values_at_steps
 
 __all__ = [
-    "by_step",
-    "duration",
-    "gap",
-    "gaps_in_words",
+    "build_duration",
+    "count_gaps",
+    "describe_gaps",
     "judge_awaited_event",
+    "judge_safety",
     "judge_termination",
-    "opposite",
-    "safe",
+    "negate_share",
+    "tabulate_steps",
 ]
 
 
@@ -28,54 +28,61 @@ def judge_awaited_event(runs: pd.DataFrame, happened: pd.Series) -> Outcome:
     """
     values = as_floats(happened).reindex(runs.index)
     is_open = is_cut(runs) & (values != 1)
-    return Outcome(values.mask(is_open), True, {"inconclusive": is_open}, (0, 1))
+    return Outcome(values.mask(is_open), is_share=True, gaps={"inconclusive": is_open}, bounds=(0, 1))
 
 
-def duration(values: pd.Series, unfinished: pd.Series, least: float | None = 0) -> Outcome:
+def build_duration(values: pd.Series, unfinished: pd.Series, least: float | None = 0) -> Outcome:
     """Return some times, which are at least `least`. The mean is a lower bound if it has `unfinished` runs."""
-    return Outcome(as_floats(values), False, {"unfinished": as_floats(unfinished) == 1}, (least, None))
+    return Outcome(
+        as_floats(values),
+        is_share=False,
+        gaps={"unfinished": as_floats(unfinished) == 1},
+        bounds=(least, None),
+    )
 
 
-def opposite(outcome: Outcome) -> Outcome:
+def negate_share(outcome: Outcome) -> Outcome:
     """Return the opposite of a share. The same runs leave it undecided."""
     return outcome._replace(values=1 - outcome.values)
 
 
-def safe(runs: pd.DataFrame) -> Outcome:
+def judge_safety(runs: pd.DataFrame) -> Outcome:
     """Return whether all safety properties held. A run without two decisions to compare did not test this."""
-    return held(runs, *safety_properties(runs))
+    return judge_properties(runs, *safety_properties(runs))
 
 
 def judge_termination(runs: pd.DataFrame) -> Outcome:
     """Return whether all honest parties decided or got their answers. Parties that wait forever did not."""
-    return held(runs, "termination", fails=is_blocked(runs))
+    return judge_properties(runs, "termination", fails=is_blocked(runs))
 
 
-def gap(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
+def count_gaps(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
     """Return for each row of a summary how many runs lack a result in some ways, such as "untested"."""
-    columns = [each for kind in kinds if (each := f"{name}_{kind}") in table.columns]
+    columns = [column for kind in kinds if (column := f"{name}_{kind}") in table.columns]
     return table[columns].sum(axis=1).astype(int) if columns else pd.Series(0, index=table.index)
 
 
-def gaps_in_words(table: pd.DataFrame, name: str) -> str:
+def describe_gaps(table: pd.DataFrame, name: str) -> str:
     """Return sentences about the runs that lack a result in a summary, for a figure; empty if there are none.
 
-    >>> gaps_in_words(pd.DataFrame({"runs": [10], "cut": [8], "agreed_untested": [8]}), "agreed")
+    >>> describe_gaps(pd.DataFrame({"runs": [10], "cut": [8], "agreed_untested": [8]}), "agreed")
     'Of 10 runs, 8 did not test this. Only the runs that decided it count.'
     """
-    return counts_in_words(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
+    return describe_endings(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
 
 
-def by_step(steps: pd.DataFrame, column: str) -> pd.DataFrame:
+def tabulate_steps(steps: pd.DataFrame, column: str) -> pd.DataFrame:
     """Return a column of a frame of steps with the settings of its runs: a row for each step, a column for each run.
 
     A run that ended keeps its last value. A run that reached its `max_steps` has NaN at later steps.
 
     >>> steps = pd.DataFrame({"run": [0, 1, 2, 2], "step": [1, 1, 1, 2], "max_steps": [9, 1, 9, 9], "gini": 0.5})
-    >>> by_step(steps, "gini").loc[2].tolist()
+    >>> tabulate_steps(steps, "gini").loc[2].tolist()
     [0.5, nan, 0.5]
     """
     steps = steps.sort_values(["run", "step"])
     last = steps.drop_duplicates("run", keep="last")
     runs = last.filter(["run", "max_steps"]).assign(steps=last["step"]).set_index(last["run"].to_numpy())
-    return at_steps(steps, runs if "max_steps" in runs else runs[["run"]], column, np.unique(steps["step"])).T
+    return read_values_at_steps(
+        steps, runs if "max_steps" in runs else runs[["run"]], column, np.unique(steps["step"])
+    ).T

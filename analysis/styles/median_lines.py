@@ -4,7 +4,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ..labels import level_labels
-from ..statistics.tallies import by_step
+from ..statistics.tallies import tabulate_steps
 from .levels import draw_curve
 
 __all__ = ["median_lines"]
@@ -20,7 +20,7 @@ def median_lines(steps: DataFrame, by: str, shown: str, ax: Axes) -> None:
     """
     for place, (name, label) in enumerate(level_labels(steps[by]).items()):
         part = steps[steps[by] == name]
-        medians = by_step(part, shown).median(axis=1)
+        medians = tabulate_steps(part, shown).median(axis=1)
         medians = medians[(medians.index > 0) & (medians >= _SMALLEST)]
         draw_curve(ax, medians.index, medians, place, label)
     ax.set_xscale("log")

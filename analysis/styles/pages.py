@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 from pandas import DataFrame
 
 from ..labels import find_name, level_labels, panel_title
-from ..runs.frames import marked_rows
+from ..runs.frames import select_marked_rows
 from .fitting import NARROWEST, fit, panels_across, wrap_rows
 from .lettering import keep_as_text
 from .style import COLUMN, PAGE, Page, font_size, recolour, style
@@ -50,13 +50,13 @@ def panels_of(
         wrap = 2 if len(sequence) in (2, 4) else _WRAP
         wrap = wrap if width is None else panels_across(len(sequence), width)
         return [
-            Panel(divmod(i, wrap), marked_rows(frame, part), title)
+            Panel(divmod(i, wrap), select_marked_rows(frame, part), title)
             for i, (title, part) in enumerate(sequence)
         ]
     return [
         Panel(
             (i, j),
-            marked_rows(frame, strip & part),
+            select_marked_rows(frame, strip & part),
             title if i == 0 else "",
             margin if j == len(across) - 1 else "",
         )

@@ -28,7 +28,7 @@ from ...models.declarations import Theory
 from ...models.networks.topologies import Topology
 from ...models.networks.topologies.complete import Complete
 from ..labels import level_labels, number
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..theory.savings import gamma_gini, savings_shape
 from ..theory.wealth import coin_distribution, coin_gini, mean_wealth_beside_defaulters
 from ..theory.yard_sale import RATIOS, condensed_gini, taxed_distribution, taxed_gini
@@ -172,7 +172,7 @@ def _harmless(conduct: Conduct, traitors: int) -> bool:
 
 def runs_with_wealth(result: Result) -> DataFrame:
     """Return the finished runs with all their settings. Raise an InputError if the model has no wealth."""
-    return finished_runs(result, ("mean_wealth",), "a figure of wealth")
+    return require_finished_runs(result, ("mean_wealth",), "a figure of wealth")
 
 
 def economies(frame: DataFrame) -> Iterator[tuple[str, DataFrame]]:

@@ -24,11 +24,11 @@ from ...models.declarations import Feature, Theory
 from ...models.opinions.equal_weights import EqualWeights
 from ...models.opinions.setup import build_fixed_network_and_weights
 from ...models.verdict import Kind
-from ..runs.frames import finished, group_numbers
+from ..runs.frames import group_numbers, select_finished_runs
 from ..runs.setting_columns import recorded_model
 from ..runs.verdicts import is_unsafe
 from ..statistics.endings import Outcome
-from ..statistics.tallies import safe
+from ..statistics.tallies import judge_safety
 from ..theory.robustness import tolerated_traitors
 from . import prediction
 from .chains import double_spend
@@ -137,9 +137,11 @@ def guarantee_counts(
 
     `kept` says whether the guaranteed properties held. By default, these are safety and a guaranteed termination.
     """
-    covered = runs["covered"].eq(True).fillna(False).astype(bool) & runs.index.isin(finished(runs).index)
+    covered = runs["covered"].eq(True).fillna(False).astype(bool) & runs.index.isin(
+        select_finished_runs(runs).index
+    )
     if kept is None:
-        kept, broken = safe(runs), is_unsafe(runs) | (runs["termination"] == "violated")
+        kept, broken = judge_safety(runs), is_unsafe(runs) | (runs["termination"] == "violated")
     else:
         broken = kept.values == 0
     marks = {"covered": covered, "broken": covered & broken}

@@ -13,7 +13,7 @@ import pandas as pd
 from scipy.stats import binom, norm, t
 
 from ...core.errors import InputError
-from ..runs.frames import at_the_end
+from ..runs.frames import select_last_steps
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK
 from ..statistics.endings import is_cut
@@ -90,7 +90,7 @@ def _pair_runs(runs: pd.DataFrame) -> pd.DataFrame:
 
 def accounts(parties: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame, pd.DataFrame]:
     """Return the last gain, the lying and the role, by run and party. A run with changing sides has no roles."""
-    rows = at_the_end(parties)
+    rows = select_last_steps(parties)
     sides = rows.get("side", rows.get("role", ""))
     sides = rows["buys"].map({True: "buyer", False: "seller"}) if "buys" in rows else sides
     own = rows.assign(side=sides, is_lost=rows["gain"].isna()).groupby(["run", "party"])

@@ -17,7 +17,7 @@ from ...models.networks.topologies.given import Given
 from ...models.seeds import Purpose, Seed
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import UNKNOWN, values
+from ..runs.stored_scenarios import UNKNOWN, read_field_values
 
 __all__ = ["SEATS", "agrees", "spoken"]
 
@@ -65,7 +65,9 @@ def spoken(runs: DataFrame) -> DataFrame:
     places = {run: place for place, run in enumerate(runs["run"])}
     controls = runs["control"] if "control" in runs.columns else [None] * len(runs)
     parts = zip(
-        *(values(runs, each) for each in ("domain", "tactic", "rivals", "tactics")), controls, strict=True
+        *(read_field_values(runs, each) for each in ("domain", "tactic", "rivals", "tactics")),
+        controls,
+        strict=True,
     )
     rows = []
     for place, (domain, first, second, own, control) in enumerate(parts):
@@ -105,9 +107,14 @@ def spoken(runs: DataFrame) -> DataFrame:
 
 def _with_roles(runs: DataFrame) -> dict[int, Any]:
     """Return the models of the runs whose seats the domain alone does not determine, by their places."""
-    parts = zip(runs.to_dict("records"), values(runs, "domain"), values(runs, "roles"), strict=True)
+    parts = zip(
+        runs.to_dict("records"),
+        read_field_values(runs, "domain"),
+        read_field_values(runs, "roles"),
+        strict=True,
+    )
     # nodes from a file or a list can have the names of roles
-    has_names = [isinstance(each, File | Given) for each in values(runs, "network")]
+    has_names = [isinstance(each, File | Given) for each in read_field_values(runs, "network")]
     models = {}
     for place, (row, domain, roles) in enumerate(parts):
         if UNKNOWN in (domain, roles):
@@ -121,7 +128,9 @@ def _with_roles(runs: DataFrame) -> dict[int, Any]:
 def _gains(runs: DataFrame, models: dict[int, Any]) -> NDArray[np.float64]:
     """Return the gains of both parties in each run, (runs, 2); NaN if the run did not finish."""
     gains = np.full((len(runs), 2), nan)
-    for place, (row, domain) in enumerate(zip(runs.to_dict("records"), values(runs, "domain"), strict=True)):
+    for place, (row, domain) in enumerate(
+        zip(runs.to_dict("records"), read_field_values(runs, "domain"), strict=True)
+    ):
         if row["status"] != "ok" or domain is UNKNOWN:
             continue
         gains[place] = 0.0

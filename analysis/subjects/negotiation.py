@@ -15,11 +15,11 @@ from ...experiments.result import Result
 from ...models.bargaining.deal_quality import POINTS, solve_bargain
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.session import Table
-from ..runs.frames import at_the_end, require
+from ..runs.frames import require, select_last_steps
 from ..runs.rebuilding import repeat_run
-from ..runs.scenarios import finished_runs
+from ..runs.scenarios import require_finished_runs
 from ..runs.setting_columns import Row
-from ..runs.stored_scenarios import values
+from ..runs.stored_scenarios import read_field_values
 from ..styles.style import GREEN, GREY, ORANGE, PURPLE
 
 __all__ = ["SOLUTIONS", "Bids", "OfferSpace", "bids", "examples", "session_of", "with_prices", "with_seller"]
@@ -121,7 +121,7 @@ def examples(result: Result) -> DataFrame:
 
     If the sweep has runs in which all parties use a tactic, only these runs are examples of this tactic.
     """
-    runs = finished_runs(
+    runs = require_finished_runs(
         result, ("tactic", "rivals", "seed", "replicate"), "picking examples of negotiations"
     )
     runs = runs[runs["replicate"] == runs["replicate"].min()]
@@ -142,7 +142,7 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     InputError
         If no run has exactly one seller.
     """
-    last = at_the_end(parties)
+    last = select_last_steps(parties)
     sellers = last[last["side"] == "seller"].groupby("run")
     is_single = runs["run"].map(sellers["party"].nunique()) == 1
     if not is_single.any():
@@ -165,14 +165,14 @@ def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     """Return the runs with one value and one lower cost, with their number of `sellers`, mean and stable prices."""
     limits = [
         (domain.cost, domain.value) if isinstance(domain, Trade) and domain.discount == 1 else (None, None)
-        for domain in values(runs, "domain")
+        for domain in read_field_values(runs, "domain")
     ]
     cost, value = DataFrame(limits, runs.index).apply(to_numeric, errors="coerce").T.to_numpy(float)
     runs = runs.assign(cost=cost, surplus=value - cost)[(cost < value) & runs["capacity"].notna()]
     if runs.empty:
         raise InputError(f"{asker} needs roles, a capacity and a domain such as 'trade(value=80, cost=30)'")
     require(parties, ("side", "gain", "stable_low"), asker)
-    last = at_the_end(parties)
+    last = select_last_steps(parties)
     buys, sells = (last[last["side"] == side] for side in ("buyer", "seller"))
     buyers, sellers = (side.drop_duplicates(["run", "party"]).groupby("run") for side in (buys, sells))
     gains = {

@@ -15,10 +15,10 @@ from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ...models.catalogue.averaging import Averaging
 from ...models.declarations import Feature, features
-from ..runs.frames import at_the_end
+from ..runs.frames import select_last_steps
 from ..runs.rebuilding import repeat_run
-from ..runs.setting_columns import Row, origin
-from ..runs.stored_scenarios import values
+from ..runs.setting_columns import Row, list_origin_columns
+from ..runs.stored_scenarios import read_field_values
 from ..theory.bounded_confidence import expected_clusters
 from ..theory.capture import captured_rate
 from ..theory.matrix_cache import cached_by_matrix
@@ -220,7 +220,7 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
             "label": np.array(model.network.node_labels, dtype=object),
             "role": roles.astype(object),
             "opinion": opinions[0],
-            **{column: row[column] for column in origin(row, type(model))},
+            **{column: row[column] for column in list_origin_columns(row, type(model))},
         }
     )
     # pandas repeats rows with texts much faster than it converts the same number of texts
@@ -253,14 +253,14 @@ def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     honest = parties[(parties["role"] != "traitor") & parties["run"].isin(runs["run"])]
     first = honest[honest["step"] == 0].groupby("run")["opinion"]
     widths = (first.max() - first.min()).to_dict()
-    last = at_the_end(honest).groupby("run")["opinion"]
+    last = select_last_steps(honest).groupby("run")["opinion"]
     sizes = {run: _sizes(opinions.to_numpy(), widths[run]) for run, opinions in last}
     large = {run: np.count_nonzero(each >= _LARGE * each.sum()) for run, each in sizes.items()}
     theory = [
         expected_clusters(rule.epsilon, widths[run])
         if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in widths
         else np.nan
-        for run, rule in zip(runs["run"], values(runs, "rule"), strict=True)
+        for run, rule in zip(runs["run"], read_field_values(runs, "rule"), strict=True)
     ]
     return runs.assign(
         clusters=runs["run"].map({run: len(each) for run, each in sizes.items()}).astype(float),

@@ -15,9 +15,10 @@ from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
 from ..labels import plural
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import UNKNOWN, values
+from ..runs.stored_scenarios import UNKNOWN, read_field_values
 from ..runs.verdicts import ATTACK
-from ..statistics.summary import factors, keys, ratio_terms, summarise
+from ..statistics.summary import compute_ratio_terms, factors, summarise
+from ..statistics.summary_tables import list_key_columns
 from ..theory.reputation import Bounds, bounds
 from . import prediction
 
@@ -63,7 +64,9 @@ def _rule_name(rule: Any, text: str, escrow: bool) -> str:
 
 def rule_names(runs: DataFrame) -> list[str]:
     """Return the rule of each run in words, including escrow."""
-    rules = zip(values(runs, "reputation"), runs["reputation"].astype(str), runs["escrow"], strict=True)
+    rules = zip(
+        read_field_values(runs, "reputation"), runs["reputation"].astype(str), runs["escrow"], strict=True
+    )
     return [_rule_name(*rule) for rule in rules]
 
 
@@ -99,7 +102,9 @@ def with_rules(runs: DataFrame) -> DataFrame:
             runs = runs.assign(honest_due=before)[~is_control]
     by = ["valuation", "periods", "conduct"]
     first = runs.drop_duplicates(by)
-    markets = map(_market, values(first, "valuation"), first["periods"], values(first, "conduct"))
+    markets = map(
+        _market, read_field_values(first, "valuation"), first["periods"], read_field_values(first, "conduct")
+    )
     known = dict(zip(first[by].itertuples(index=False), markets, strict=True))
     return runs.assign(
         rule=rule_names(runs), market=[known[each] for each in runs[by].itertuples(index=False)]
@@ -119,7 +124,7 @@ def with_profits(runs: DataFrame) -> DataFrame:
 def kept_gains(runs: DataFrame, by: Sequence[str], *counts: str) -> DataFrame:
     """Return `gain`, the ratio of the means of `honest_gain` and `honest_due`, some counts, and other gains."""
     part, whole = runs["honest_gain"].astype(float), runs["honest_due"].astype(float)
-    gain = ratio_terms(part, whole.where(part.notna()), [runs[each] for each in by])
+    gain = compute_ratio_terms(part, whole.where(part.notna()), [runs[each] for each in by])
     means = {"gain": gain, **{each: runs[each].astype(float) for each in counts}}
     means |= {name: runs[name].astype(float) for name in ("traitor_gain", "profit", "peace") if name in runs}
     return summarise(runs, by, means=means, ranges=dict.fromkeys(counts, (0, np.inf)))
@@ -135,7 +140,11 @@ def table_of(runs: DataFrame) -> DataFrame:
 
 def settings_of(table: DataFrame) -> list[str]:
     """Return the columns of a table that neither the rule nor the traitors choose."""
-    return [each for each in keys(table) if each.partition(".")[0] not in ("rule", "traitors", *ATTACK)]
+    return [
+        each
+        for each in list_key_columns(table)
+        if each.partition(".")[0] not in ("rule", "traitors", *ATTACK)
+    ]
 
 
 def worst(table: DataFrame) -> DataFrame:

@@ -13,8 +13,8 @@ from ...core.parameters import get_public_name
 from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
 from ..labels import level_labels
-from ..runs.stored_scenarios import UNKNOWN, values
-from ..statistics.summary import spread
+from ..runs.stored_scenarios import UNKNOWN, read_field_values
+from ..statistics.summary_tables import spread_levels
 from ..theory.merkle import false_accept
 from . import prediction
 
@@ -70,7 +70,7 @@ def by_protocol(table: DataFrame, *results: str) -> DataFrame:
     columns = {
         str(name).replace("protocol=", f"{result}: "): column
         for result in results
-        for name, column in spread(table, "protocol", result).to_dict("series").items()
+        for name, column in spread_levels(table, "protocol", result).to_dict("series").items()
     }
     return DataFrame(columns)
 
@@ -88,7 +88,7 @@ def nemeses(runs: DataFrame) -> "Series[str]":
     """
     conduct = runs["conduct"].where(runs["traitors"] > 0, "")
     settings = DataFrame({"conduct": conduct, "channel": runs["channel"]})
-    objects = values(runs, "conduct"), values(runs, "channel")
+    objects = read_field_values(runs, "conduct"), read_field_values(runs, "channel")
     names = [_name_faults(*each) for each in zip(*objects, conduct, runs["channel"], strict=True)]
     apart = settings.assign(name=names, protocol=runs["protocol"]).drop_duplicates()
     unclear = set(apart.loc[apart.duplicated(["protocol", "name"]), "name"])

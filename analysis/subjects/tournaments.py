@@ -20,10 +20,10 @@ from pandas import DataFrame, Index, concat
 from scipy.special import stdtrit
 
 from ...core.errors import InputError
-from ..runs.frames import finished
+from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
 from ..statistics.comparisons import compute_sign_test
-from ..statistics.endings import is_cut, outcome_of
+from ..statistics.endings import is_cut, read_outcome
 from ..statistics.summary import factors
 
 __all__ = [
@@ -90,7 +90,7 @@ def _encounters(runs: DataFrame) -> DataFrame:
     runs = runs[runs["tactic"].isin(both) & runs["rivals"].isin(both)]
     several = "replicate" in runs.columns and runs["replicate"].nunique() > 1
     kept = runs[[each for each in ("status",) if each in runs.columns]].assign(
-        agreed=outcome_of(runs, "deal_share").values,
+        agreed=read_outcome(runs, "deal_share").values,
         cut=is_cut(runs),
         sample=runs["replicate" if several else "domain"],
     )
@@ -210,7 +210,7 @@ def payoffs(met: DataFrame) -> Payoffs:
     [[False, True], [True, False]]
     """
     by = ["sample", "entry", "opponent"]
-    ended = finished(met)
+    ended = select_finished_runs(met)
     if len(ended) < len(met) and "side" in met.columns:
         sides = met.assign(utility=met["utility"].where(met["status"] == "ok"))
         ended = sides.groupby([*by, "side"], sort=False)["utility"].mean().reset_index()

@@ -13,7 +13,7 @@ from ...models.bargaining.domains.random import Random
 from ...models.declarations import Theory
 from ..labels import level_labels
 from ..runs.scenarios import described
-from ..runs.sizes import number_of_parties
+from ..runs.sizes import count_parties
 from ..theory import ratification as theory
 from ..theory.connectivity import least_connectivity
 from . import prediction
@@ -93,7 +93,7 @@ def treaties(runs: DataFrame) -> DataFrame:
     first = ids.map(lambda nodes: "traitor" if "0" in str(nodes).split() else "honest").where(ids.notna())
     runs = runs.assign(proposer=runs["proposer"].fillna(first) if "proposer" in runs else first)
     alike = ["network", "protocol", "traitors", "placement"]
-    filled = {"nodes": number_of_parties(runs)}
+    filled = {"nodes": count_parties(runs)}
     for column, otherwise in (("needed", 0), ("proposer", "honest")):
         filled[column] = runs[column].fillna(runs.groupby(alike)[column].transform("first")).fillna(otherwise)
     runs = runs.assign(**filled)

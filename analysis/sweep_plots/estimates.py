@@ -12,21 +12,21 @@ from ...experiments.frames.outcomes import find_quantity, has_lists, is_stopped,
 from ...experiments.result import Result
 from ..labels import heading
 from ..runs.frames import group_numbers
-from ..runs.reporters import reporter_means, reporters
+from ..runs.reporters import average_reporters, find_reporters
 from ..statistics.endings import (
     CONVERGED,
     Outcome,
-    at_steps,
-    counts_in_words,
+    describe_endings,
     describe_violation_steps,
+    find_result_title,
     has_converged,
     is_cut,
-    outcome_of,
-    title_of,
+    read_outcome,
+    read_values_at_steps,
 )
 from ..statistics.of_result import Pairs
 from ..statistics.summary import summarise
-from ..statistics.tallies import gap
+from ..statistics.tallies import count_gaps
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
@@ -78,7 +78,7 @@ def by_setting(
     An `outcome`, such as paired differences, replaces the values of the runs. Raises InputError if the runs have no
     such result, if it has texts, or if no run has a value.
     """
-    outcome = outcome or outcome_of(runs, name)
+    outcome = outcome or read_outcome(runs, name)
     reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
     if outcome.values.isna().all() and not any(reasons):
         raise InputError(f"no run has a value of {name}; draw another result")
@@ -90,14 +90,14 @@ def by_setting(
         numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean_upper"]})
     numbers["is_bound"] = table.get(f"{_NAME}_unfinished", 0) > 0
     if outcome.is_share:
-        counts = zip(table["runs"] - gap(table, _NAME, "untested"), table["runs"], strict=True)
+        counts = zip(table["runs"] - count_gaps(table, _NAME, "untested"), table["runs"], strict=True)
         numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
-    label = title_of(name, runs)
+    label = find_result_title(name, runs)
     quantity = find_quantity(runs, name)
     if outcome.is_share and (quantity is None or quantity.is_share):  # a fraction can be 0 or 1 in all runs
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
-    note = f"{counts_in_words(table, _NAME)} {describe_violation_steps(runs, name)}".strip()
+    note = f"{describe_endings(table, _NAME)} {describe_violation_steps(runs, name)}".strip()
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span, note = (
@@ -116,7 +116,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     were not recorded, if the column has texts, or if no run has a value.
     """
     runs = result.runs
-    steps = reporter_means(result) if name in reporters(result) else result.steps_with([name])
+    steps = average_reporters(result) if name in find_reporters(result) else result.steps_with([name])
     if not pd.api.types.is_numeric_dtype(steps[name]):
         kind = "lists" if has_lists(steps[name]) else "strings"
         raise InputError(f"{name} contains {kind}, which have no mean; draw a column with numbers")
@@ -124,7 +124,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         raise InputError(f"no run has a value of {name}; draw another result")
     every = np.sort(steps[STEP].unique())
     wanted = every[_choose_places(len(every), int(np.clip(_VALUES // len(runs), 20, _STEPS)))]
-    values = at_steps(steps, runs, name, wanted)
+    values = read_values_at_steps(steps, runs, name, wanted)
     column = result.columns.get("steps", {}).get(name)
     is_share = _reports_truth_values(result, steps, name)
     bounds = (0, 1) if is_share else find_bounds(steps, name, column)
@@ -154,7 +154,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     levels = levels.iloc[np.repeat(np.arange(len(levels)), len(wanted))]
     levels = levels.assign(**{STEP: np.tile(wanted, len(table))})
 
-    sentences = [counts_in_words(table)]
+    sentences = [describe_endings(table)]
     if (last[~is_cut(runs)] < ends[groups[~is_cut(runs)]].clip(max=every[-1])).any():
         sentences.append("A run that has ended keeps its last value.")
     if (last[is_cut(runs)] < every[-1]).any():

@@ -8,7 +8,7 @@ import pandas as pd
 from matplotlib.figure import Figure as Page
 
 from ..labels import heading, level_labels
-from ..statistics.by_factor import MOST, factors_of, groups_of, mean_of, quantities_of
+from ..statistics.by_factor import MOST, average_points, find_varied_factors, group_points, list_quantities
 from ..styles.lettering import keep_as_text
 from ..styles.style import BLUE, GREY, PAGE, recolour, style
 
@@ -16,9 +16,9 @@ __all__ = ["draw"]
 
 
 def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({})) -> Page:
-    """Draw the first quantity of a summary against each factor: a dot for each point, and the means of `by_factor`."""
-    quantity = quantities_of(table)[0]
-    factors = [*factors_of(table, control)]
+    """Draw the first quantity of a summary against each factor: a dot for each point, and the main effects."""
+    quantity = list_quantities(table)[0]
+    factors = [*find_varied_factors(table, control)]
     across = 2 if len(factors) == 4 else min(len(factors), 3)
     down = -(-len(factors) // across)
     with style():
@@ -37,9 +37,9 @@ def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}))
                 ax.set_xscale("log")
             values = table.loc[levels.index, quantity]
             ax.plot(places, values, "o", color=GREY, markersize=2.5, alpha=0.5, markeredgewidth=0)
-            parts = [part for _, part in groups_of(table, levels)]
+            parts = [part for _, part in group_points(table, levels)]
             middles = [places[part.index].median() for part in parts]
-            means = [mean_of(part, quantity) for part in parts]
+            means = [average_points(part, quantity) for part in parts]
             ax.plot(middles, means, "o-" if is_numeric else "o", color=BLUE, markersize=4)
             ax.set_xlabel(heading(factor))
         for ax in grid[len(factors) :]:

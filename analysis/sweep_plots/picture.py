@@ -19,14 +19,14 @@ from ...models.records import choose_unused_column_names
 from ..figures import figures
 from ..labels import heading
 from ..runs.cautions import describe_cautions_of
-from ..runs.frames import finished, group_numbers, require
-from ..runs.headlines import headlines
-from ..runs.outcomes import numbers, properties
+from ..runs.frames import group_numbers, require, select_finished_runs
+from ..runs.headlines import find_headlines
+from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
-from ..runs.reporters import reporters, with_reporter_advice, with_reporters
+from ..runs.reporters import add_reporter_advice, add_reporter_means, find_reporters
 from ..statistics.by_factor import is_sample
-from ..statistics.endings import outcome_of, title_of
-from ..statistics.of_result import Pairs, column_names, list_varied_factors, pairs_against
+from ..statistics.endings import find_result_title, read_outcome
+from ..statistics.of_result import Pairs, list_column_names, list_varied_factors, pair_with_baseline
 from ..styles.fitting import check_place, fit_axes
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import GREY, font_size, style
@@ -77,13 +77,13 @@ def draw(
     A report switches `shows_cautions` off, because it lists them above its figures.
     """
     check_place(ax, width)
-    y, *more = column_names([] if y is None else [y]) or [""]
+    y, *more = list_column_names([] if y is None else [y]) or [""]
     if more and ax is not None:
         raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
     stored = {
         *add_trade_names(result.runs).columns,
         *_list_step_columns(result),
-        *reporters(result),
+        *find_reporters(result),
         *issues([*result.runs.columns]),
     }
     is_result = y in quantities or y in stored - {*result.design.levels}
@@ -100,16 +100,16 @@ def draw(
             )
         return figures[figure](result, ax=ax, width=width)
     by, col, row = _take_factors(by, options)
-    pairs = None if against is None else pairs_against(result, against).complete()
+    pairs = None if against is None else pair_with_baseline(result, against).complete()
     original = result
-    result = with_reporters(result.without_absolute_paths(), filter(None, (y, *more)))
+    result = add_reporter_means(result.without_absolute_paths(), filter(None, (y, *more)))
     baseline = "" if pairs is None else _name(result, pairs.factors, int(pairs.partners[0]))
     if STEP in list_varied_factors(result):  # this name belongs to the steps of the runs
         name = choose_unused_column_names([STEP], {*result.runs.columns}, "_level")[STEP]
         result = _rename_factor(result, STEP, name)
         by, col, row = (name if factor == STEP else factor for factor in (by, col, row))
     _check_factors(result, x, {"by": by, "col": col, "row": row})
-    require(finished(result.runs), (), "plot")
+    require(select_finished_runs(result.runs), (), "plot")
     runs = result.runs if pairs is None else result.runs.iloc[pairs.treated]
     # a selection of runs can have fewer levels than its sweep
     factors = [
@@ -216,9 +216,9 @@ def _estimates(
     if is_over_time:
         estimates = over_time(result, name, places, pairs)
     else:
-        change = pairs.difference(outcome_of(result.runs, name))
+        change = pairs.difference(read_outcome(result.runs, name))
         estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
-    title = title_of(name, result.runs)
+    title = find_result_title(name, result.runs)
     # a difference of lower bounds is no lower bound
     note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
     note = note.replace("are lower bounds", "are uncertain in both directions")
@@ -240,7 +240,7 @@ def _rename_factor(result: Result, factor: str, name: str) -> Result:
 
 def _default(result: Result, x: str) -> tuple[str, str]:
     """Return the first headline result that suits the horizontal axis, and the note about missing ones."""
-    names, note = headlines(result)
+    names, note = find_headlines(result)
     if x == STEP:
         recorded = _list_step_columns(result)
         names = (*(each for each in names if each in recorded), *recorded, *names)
@@ -262,11 +262,17 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
     is_final = y in columns or y in issues([*columns]) or (y in quantities and y not in recorded)
     if not is_final and y not in recorded:
         combined = [name for name, each in quantities.items() if each.fits_columns(set(columns))]
-        known = [*properties(result), *numbers(result), *combined, *recorded, *reporters(result)]
-        raise with_reporter_advice(UnknownNameError("column of this result", y, known), result, y)
+        known = [
+            *list_properties(result),
+            *list_numeric_outcomes(result),
+            *combined,
+            *recorded,
+            *find_reporters(result),
+        ]
+        raise add_reporter_advice(UnknownNameError("column of this result", y, known), result, y)
     if x == STEP and y not in recorded:
         column = result.columns["runs"].get(y)
-        is_reporter = y in reporters(result) or (column is not None and column.meaning == y)
+        is_reporter = y in find_reporters(result) or (column is not None and column.meaning == y)
         advice = ""
         if is_reporter and "trajectories" not in result.manifest["plan"]["record"]:
             advice = '; to draw a reporter of agents over time, repeat the sweep with record=["trajectories"]'
@@ -284,7 +290,7 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
 
 def _list_step_columns(result: Result) -> list[str]:
     """Return the columns of the frame of steps, and the reporters of agents, that can be drawn over time."""
-    reported = reporters(result) if "trajectories" in result.manifest["plan"]["record"] else {}
+    reported = find_reporters(result) if "trajectories" in result.manifest["plan"]["record"] else {}
     return [name for name in (*result.columns.get("steps", ()), *reported) if name not in ("run", STEP)]
 
 

@@ -9,10 +9,10 @@ from pandas import DataFrame
 from scipy import stats
 
 from ...analysis.runs.frames import group_numbers
-from ...analysis.statistics.digests import some_levels
+from ...analysis.statistics.digests import select_levels
 from ...analysis.statistics.endings import GAPS
 from ...analysis.statistics.intervals import _check, share_interval
-from ...analysis.statistics.tallies import gap
+from ...analysis.statistics.tallies import count_gaps
 
 
 def wilson(
@@ -65,7 +65,7 @@ def some_quotas(table: DataFrame, most: int) -> DataFrame:
     """Return the rows of at most `most` quotas. They are evenly spread from the first quota to the last one."""
     if "quota" not in table.columns or table["quota"].nunique() <= most:
         return table
-    return some_levels(table, "quota", most).reset_index(drop=True)
+    return select_levels(table, "quota", most).reset_index(drop=True)
 
 
 def under_worst(table: DataFrame, share: str, by: Sequence[str], harm: Sequence[str]) -> DataFrame:
@@ -74,7 +74,7 @@ def under_worst(table: DataFrame, share: str, by: Sequence[str], harm: Sequence[
     The upper end is the smallest one. The gaps count the runs of all levels, because each of them could be the worst.
     """
     gaps = [name for kind in GAPS if (name := f"{share}_{kind}") in table.columns]
-    runs = table["runs"] - gap(table, share, "untested", "missing")
+    runs = table["runs"] - count_gaps(table, share, "untested", "missing")
     counted = table.assign(hits=(table[share].fillna(0) * runs).round().astype(int), runs=runs)[
         table["runs"] > 0
     ]

@@ -7,9 +7,9 @@ import accord
 import mesa
 import pandas as pd
 import pytest
-from accord.analysis.runs.headlines import headlines
+from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.statistics import carried_steps
-from accord.analysis.statistics.endings import outcome_of
+from accord.analysis.statistics.endings import read_outcome
 from accord.analysis.sweep_plots.estimates import over_time
 from accord.experiments import estimates
 from accord.models import models
@@ -25,7 +25,7 @@ def sweep_model(name: str) -> accord.Result:
 def test_pandas_gives_the_means_of_the_summary_and_of_the_plot(name: str) -> None:
     result = sweep_model(name)
     frame, summary = result.to_pandas(), result.summary().iloc[0]
-    for headline in headlines(result).names:
+    for headline in find_headlines(result).names:
         column = f"{headline}_held" if f"{headline}_held" in result.runs else headline
         if f"{headline}_inconclusive" in summary:
             assert result.runs[column].isna().sum() == summary[f"{headline}_inconclusive"]
@@ -73,7 +73,7 @@ def test_until_accepts_derived_columns() -> None:
 
 def test_a_column_of_the_user_keeps_its_meaning() -> None:
     runs = pd.DataFrame({"model": "mine.py:Mine", "deals": [1], "tables": [4], "deal_share": [0.7]})
-    assert outcome_of(runs, "deal_share").values.tolist() == [0.7]
+    assert read_outcome(runs, "deal_share").values.tolist() == [0.7]
 
 
 class Court(mesa.Model):

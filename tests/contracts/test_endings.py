@@ -15,7 +15,7 @@ from accord import Result
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
 from accord.analysis.reports.tables import markdown
-from accord.analysis.statistics.endings import counts_in_words, is_cut
+from accord.analysis.statistics.endings import describe_endings, is_cut
 from accord.core.errors import InputError
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
@@ -62,7 +62,7 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
     short = _sweep(model, **point | {"max_steps": 1})
     with suppress(InputError):  # some measures need a run that ended
         table = measure.of(short)
-        assert ("hit the step or event limit" in counts_in_words(table)) == is_cut(short.runs).any()
+        assert ("hit the step or event limit" in describe_endings(table)) == is_cut(short.runs).any()
         assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
 
 

@@ -5,7 +5,7 @@ import re
 import accord
 import numpy as np
 import pytest
-from accord.analysis.runs.headlines import headlines
+from accord.analysis.runs.headlines import find_headlines
 from accord.models import models
 from accord.models.seeds import Purpose
 
@@ -181,7 +181,7 @@ def sweep_faults(name, **faults):
 
 def is_worse(faulty, healthy):
     """Check that the first headline has no gaps, and return whether it is worse by two standard errors."""
-    headline = headlines(faulty).names[0]
+    headline = find_headlines(faulty).names[0]
     before, after = (result.runs[headline].astype(float) for result in (healthy, faulty))
     assert np.isfinite([before, after]).all()
     harm = after - before if headline in LOWER_IS_BETTER else before - after

@@ -19,7 +19,7 @@ from accord.analysis.measures import measures
 from accord.analysis.runs.scenarios import described
 from accord.analysis.runs.verdicts import ATTACK
 from accord.analysis.statistics.endings import GAPS
-from accord.analysis.statistics.summary import keys
+from accord.analysis.statistics.summary_tables import list_key_columns
 from accord.core.errors import InputError
 from accord.models import models
 
@@ -439,7 +439,7 @@ def test_separates_every_setting(name: str, tmp_path: Path) -> None:
         return measure(*together)
 
     def is_pooled(found: pd.DataFrame) -> bool:
-        return bool(_rows(alone) - _rows(found)) or found.duplicated(keys(found)).any()
+        return bool(_rows(alone) - _rows(found)) or found.duplicated(list_key_columns(found)).any()
 
     def is_ignored(field: str) -> bool:
         """Return whether the other level has no row, although the measure applies to it."""

@@ -10,8 +10,8 @@ import pandas as pd
 import pytest
 from accord import Result, sweep
 from accord.analysis.figures import Figure, figures
-from accord.analysis.runs.frames import finished
-from accord.analysis.runs.scenarios import beside_runs, described
+from accord.analysis.runs.frames import select_finished_runs
+from accord.analysis.runs.scenarios import described, join_run_settings
 from accord.core.errors import InputError
 from matplotlib.axes import Axes
 from matplotlib.backends.backend_agg import FigureCanvasAgg
@@ -134,7 +134,7 @@ def columns_of(figure: Figure, result: Result) -> set[str]:
 
 @cache
 def frame_of(figure: Figure, result: Result, runs: int) -> pd.DataFrame:
-    some = finished(result.runs).iloc[:runs]
+    some = select_finished_runs(result.runs).iloc[:runs]
     if figure is figures["incentives"]:  # its rows are pairs of runs
         return figure.cases(result).iloc[:runs]
     if figure in (
@@ -145,7 +145,7 @@ def frame_of(figure: Figure, result: Result, runs: int) -> pd.DataFrame:
         figures["language-models"],
     ):  # they have own columns
         return figure.cases(result.only(some["run"]))
-    return described(some) if figure.frame == "runs" else beside_runs(result, figure.frame, some)
+    return described(some) if figure.frame == "runs" else join_run_settings(result, figure.frame, some)
 
 
 def pixels(drawn: Page) -> bytes:

@@ -2,7 +2,7 @@
 
 import pandas as pd
 from accord.analysis.questions.tally import count_undecided, describe_tally, has_gaps, marks_of, tally_of
-from accord.analysis.statistics.endings import outcome_of
+from accord.analysis.statistics.endings import read_outcome
 
 RUNS = pd.DataFrame(
     {
@@ -16,7 +16,7 @@ RUNS = pd.DataFrame(
 
 
 def test_each_ending_is_counted() -> None:
-    tally = tally_of(marks_of(RUNS, outcome_of(RUNS, "agreement")))
+    tally = tally_of(marks_of(RUNS, read_outcome(RUNS, "agreement")))
     assert tally == {"ok": 3, "failed": 1, "cut": 1, "untested": 1, "inconclusive": 1, "too_short": 1}
     assert count_undecided(tally) == 2
     assert (
@@ -26,7 +26,7 @@ def test_each_ending_is_counted() -> None:
 
 
 def test_a_cut_run_with_a_result_needs_no_advice() -> None:
-    tally = tally_of(marks_of(RUNS, outcome_of(RUNS, "validity")))
+    tally = tally_of(marks_of(RUNS, read_outcome(RUNS, "validity")))
     assert not has_gaps(tally)
     assert describe_tally(tally) == "Of 4 runs, 1 failed, and 1 hit the step or event limit."
     assert not describe_tally({"ok": 4})

@@ -9,8 +9,8 @@ import numpy as np
 import pytest
 from accord.analysis.reports.answer import Comparison
 from accord.analysis.reports.study_answer import fill_in_answer
-from accord.analysis.statistics.directions import baseline_of, directions
-from accord.analysis.statistics.endings import outcome_of
+from accord.analysis.statistics.directions import choose_baseline, compute_directions
+from accord.analysis.statistics.endings import read_outcome
 from accord.experiments import Answer, cell, estimates
 
 SHAPES = {
@@ -34,11 +34,11 @@ class Known(mesa.Model):
 
 
 def compared(result: accord.Result, name: str = "y", **against: Any) -> Comparison:
-    return Comparison(result, name, baseline_of(result, against or None))
+    return Comparison(result, name, choose_baseline(result, against or None))
 
 
 def cells_of(result: accord.Result, name: str = "y") -> Any:
-    return directions(result, outcome_of(result.runs, name), baseline_of(result))
+    return compute_directions(result, read_outcome(result.runs, name), choose_baseline(result))
 
 
 def test_opposite_directions_do_not_cancel() -> None:

@@ -6,7 +6,12 @@ from typing import Any
 import pytest
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.conducts.breach import Breach
-from accord.analysis.runs.deal_results import honest_settings, in_words, tiles, without_lies
+from accord.analysis.runs.deal_results import (
+    build_tiles,
+    describe_tiles,
+    find_honest_settings,
+    repeat_without_lies,
+)
 from accord.models import Averaging, Dispatch, Legislature, Market, Negotiation, Settlement
 from accord.models.catalogue import models
 
@@ -27,7 +32,7 @@ def test_the_same_parties_are_compared_with_a_run_without_traitors(
 ) -> None:
     model = models[name](**settings, traitors=2, conduct="breach", rng=3, replicate=2).run()
     honest = models[name](**settings, rng=3, replicate=2).run()
-    row, counts, usual = model.outcome(), model.verdict.deal_counts, without_lies(model)
+    row, counts, usual = model.outcome(), model.verdict.deal_counts, repeat_without_lies(model)
     assert (counts.kept, counts.broken) == (row[kept], row["breached"])
     assert counts.broken > 0
     assert (usual["kept"], usual["broken"]) == (honest.outcome()[kept], 0)
@@ -44,7 +49,7 @@ def test_a_cheated_market_is_told_with_its_losses() -> None:
         "By step 20, there were 112 deals: 40 kept, 72 broken (without lies: 112 kept). Efficiency 28 % instead "
         "of 94 %, gain per honest party 3.02 instead of 5.75, gain per liar 0 instead of 7.46."
     )
-    assert in_words(model, tiles(model, without_lies(model))) == told
+    assert describe_tiles(model, build_tiles(model, repeat_without_lies(model))) == told
     html = model._repr_html_()
     assert told in html
     assert "<details>" in html
@@ -54,11 +59,11 @@ def test_a_cheated_market_is_told_with_its_losses() -> None:
 def test_a_running_model_is_compared_at_its_step_and_an_ended_one_at_the_end() -> None:
     model = Market(**CHEATED)
     model.step()
-    assert without_lies(model)["kept"] == Market(periods=1, rng=1).run().outcome()["trades"]
+    assert repeat_without_lies(model)["kept"] == Market(periods=1, rng=1).run().outcome()["trades"]
     early = Dispatch(
         case="ieee", network="complete(n=6)", traitors=1, conduct="stubborn(value=5)", rng=1
     ).run()
-    assert without_lies(early)["kept"] == 1
+    assert repeat_without_lies(early)["kept"] == 1
 
 
 def test_sessions_without_a_deal_count() -> None:
@@ -68,34 +73,34 @@ def test_sessions_without_a_deal_count() -> None:
     assert model.verdict.story.endswith(f"{row['deals']} deals in 6 sessions ({row['outbid']} outbid).")
     failed = Negotiation(tactic="stubborn", rivals="stubborn", deadline=4, rng=1).run()
     assert failed.verdict.story == "By step 4, there was no deal."
-    assert ("Efficiency", "0 %", "") in tiles(failed)
+    assert ("Efficiency", "0 %", "") in build_tiles(failed)
 
 
 def test_faulty_servers_are_liars_too() -> None:
     model = Settlement(servers=7, faulty_servers=3, server_conduct="silent", periods=2, rng=1).run()
     assert model.verdict.deal_counts[:3] == (0, 0, 12)
-    assert without_lies(model)["kept"] == 12
+    assert repeat_without_lies(model)["kept"] == 12
 
 
 def test_a_shortage_is_no_saving() -> None:
     model = Dispatch(traitors=1, conduct="breach", placement="first", rng=1).run()
-    assert "Excess cost" not in [title for title, *_ in tiles(model)]
+    assert "Excess cost" not in [title for title, *_ in build_tiles(model)]
 
 
 def test_nothing_is_compared_without_lies_or_with_a_player() -> None:
     played = Negotiation(traitors=1, conduct="breach", rng=1)
-    assert honest_settings(played)
+    assert find_honest_settings(played)
     played.wait_for([0])
     person = Negotiation(tactic="person", traitors=1, conduct="breach", rng=1)
     others = Market(rng=1), Market(traitors=2, conduct="honest", rng=1), Legislature(rng=1)
-    assert not any(map(honest_settings, (played, person, *others)))
-    assert tiles(Averaging(traitors=1, rng=1)) == []
+    assert not any(map(find_honest_settings, (played, person, *others)))
+    assert build_tiles(Averaging(traitors=1, rng=1)) == []
 
 
 def test_a_cancelled_comparison_has_no_results() -> None:
     cancelled = Event()
     cancelled.set()
-    assert without_lies(Market(**CHEATED).run(), cancelled) == {}
+    assert repeat_without_lies(Market(**CHEATED).run(), cancelled) == {}
 
 
 def test_a_notebook_does_not_run_honest_agents_of_the_user_again() -> None:
@@ -107,7 +112,7 @@ def test_a_notebook_does_not_run_honest_agents_of_the_user_again() -> None:
 
     settings: dict[str, Any] = {"traitors": 1, "conduct": Faithless(), "deadline": 6, "rng": 1}
     own = Negotiation(tactic=Patient(), **settings).run()
-    assert without_lies(own)
+    assert repeat_without_lies(own)
     assert "without lies" not in own._repr_html_()
     assert "without lies" in Negotiation(**settings).run()._repr_html_()
 
@@ -115,12 +120,16 @@ def test_a_notebook_does_not_run_honest_agents_of_the_user_again() -> None:
 def test_a_run_that_goes_on_has_no_deal_yet() -> None:
     talks, dispatch = Negotiation(traitors=1, conduct="breach", rng=1), Dispatch(rng=1)
     talks.step()
-    assert in_words(talks, tiles(talks, without_lies(talks))).startswith("By step 1, there was no deal yet. ")
+    assert describe_tiles(talks, build_tiles(talks, repeat_without_lies(talks))).startswith(
+        "By step 1, there was no deal yet. "
+    )
     assert talks.run().verdict.story.endswith("there was 1 deal, but it was broken.")
     dispatch.step()
-    assert in_words(dispatch, tiles(dispatch)).startswith("If the schedule of step 1 were delivered: ")
-    assert "Deals kept" not in [title for title, *_ in tiles(dispatch)]
-    assert tiles(dispatch.run())[0] == ("Deals kept", "1", "")
+    assert describe_tiles(dispatch, build_tiles(dispatch)).startswith(
+        "If the schedule of step 1 were delivered: "
+    )
+    assert "Deals kept" not in [title for title, *_ in build_tiles(dispatch)]
+    assert build_tiles(dispatch.run())[0] == ("Deals kept", "1", "")
 
 
 PATIENT = {
@@ -151,4 +160,4 @@ TRADE = {"domain": "trade(value=80, cost=30)"}
 )
 def test_a_negotiation_is_told_with_its_price_and_its_split(settings: dict[str, Any], told: str) -> None:
     model = Negotiation(**settings, rng=1).run()
-    assert in_words(model, tiles(model)).endswith(f"Efficiency 100 %, {told}.")
+    assert describe_tiles(model, build_tiles(model)).endswith(f"Efficiency 100 %, {told}.")

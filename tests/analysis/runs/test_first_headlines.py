@@ -7,7 +7,7 @@ import accord
 import networkx as nx
 import pandas as pd
 import pytest
-from accord.analysis.runs.headlines import headlines
+from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.runs.quantities import quantities
 from scipy import stats
 
@@ -75,12 +75,12 @@ def test_an_error_within_the_tolerance_is_zero() -> None:
 )
 def test_the_settings_decide_whether_the_error_leads(model: str, factors: dict[str, Any], first: str) -> None:
     result = accord.sweep(model, factors, max_steps=3)
-    assert headlines(result).names[0] == first
+    assert find_headlines(result).names[0] == first
     assert result.runs["final_error"].notna().all()
 
 
 def test_the_mean_latency_follows_the_median() -> None:
-    names = headlines(accord.sweep("servers", commands=1)).names
+    names = find_headlines(accord.sweep("servers", commands=1)).names
     assert names == ("served_share", "consistent", "all_answered", "latency_median", "latency")
 
 
@@ -109,4 +109,4 @@ def test_a_reporter_keeps_its_name_and_its_values() -> None:
     )
     assert result.summary("final_error")["final_error"].tolist() == [-9, -9]
     assert "final error" in result.plot("final_error").ax.get_ylabel().lower()
-    assert headlines(result).names[0] == "tolerated"
+    assert find_headlines(result).names[0] == "tolerated"

@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.runs.frames import at_the_end, finished, marked_rows, require
+from accord.analysis.runs.frames import require, select_finished_runs, select_last_steps, select_marked_rows
 from accord.core.errors import InputError
 
 
@@ -20,20 +20,20 @@ def test_require_names_the_first_missing_column() -> None:
 
 def test_finished_leaves_out_whatever_did_not_end_by_itself() -> None:
     runs = pd.DataFrame({"status": ["ok", "failed", "timeout", "crashed", "ok"]})
-    assert finished(runs).index.tolist() == [0, 4]
-    assert len(finished(pd.DataFrame({"run": [1, 2]}))) == 2
+    assert select_finished_runs(runs).index.tolist() == [0, 4]
+    assert len(select_finished_runs(pd.DataFrame({"run": [1, 2]}))) == 2
 
 
 def test_runs_end_at_steps_of_their_own() -> None:
     steps = pd.DataFrame({"run": [0, 0, 1, 1, 1], "step": [0, 1, 0, 2, 2]})
-    assert at_the_end(steps).index.tolist() == [1, 3, 4]
+    assert select_last_steps(steps).index.tolist() == [1, 3, 4]
 
 
 @pytest.mark.parametrize("marks", ["", "0000", "1111", "0110", "1001", "0101", "0001"])
 def test_marked_rows_are_those_that_pandas_selects(marks: str) -> None:
     frame = pd.DataFrame({"step": np.arange(len(marks))}, index=[7, 7, 3, 5][: len(marks)])
     marked = np.array([each == "1" for each in marks], dtype=bool)
-    found = marked_rows(frame, marked)
+    found = select_marked_rows(frame, marked)
     pd.testing.assert_frame_equal(found, frame[marked])
     if marks == "0110":
         assert np.shares_memory(found["step"], frame["step"])

@@ -2,7 +2,7 @@
 
 import accord
 import pytest
-from accord.analysis.runs.headlines import headlines
+from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.runs.quantities import quantities
 from accord.models import Market, models
 from mesa.examples import BoltzmannWealth
@@ -24,12 +24,12 @@ class Mine(Market):
 
 
 def test_a_model_of_the_user_has_its_own_or_its_numbers() -> None:
-    assert headlines(accord.sweep(Mine, {"periods": 1})).names == ("revenue", "trades")
-    assert headlines(accord.sweep(BoltzmannWealth, {"n": 5, "max_steps": 2})).names == ("Gini", "Wealth")
+    assert find_headlines(accord.sweep(Mine, {"periods": 1})).names == ("revenue", "trades")
+    assert find_headlines(accord.sweep(BoltzmannWealth, {"n": 5, "max_steps": 2})).names == ("Gini", "Wealth")
 
 
 def test_a_result_without_values_is_left_out() -> None:
-    assert "traitor_gain" not in headlines(accord.sweep("matching", {"max_steps": 2})).names
+    assert "traitor_gain" not in find_headlines(accord.sweep("matching", {"max_steps": 2})).names
 
 
 @pytest.mark.parametrize(
@@ -39,4 +39,4 @@ def test_a_comparison_of_tactics_begins_with_their_advantage(factor: dict[str, l
     result = accord.sweep(
         "negotiation", {"tactic": "time-dependent", "rivals": "time-dependent", **factor, "deadline": 4}
     )
-    assert headlines(result).names[:2] == ("advantage", "realised_efficiency")
+    assert find_headlines(result).names[:2] == ("advantage", "realised_efficiency")

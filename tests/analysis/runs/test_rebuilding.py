@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 from accord import Result, sweep
-from accord.analysis.runs.rebuilding import rebuild, rebuilt
+from accord.analysis.runs.rebuilding import rebuild, rebuild_models
 from accord.analysis.runs.scenarios import described
 from accord.analysis.runs.setting_columns import recorded_model
 from accord.core.errors import InputError
@@ -26,7 +26,7 @@ def test_dotted_factors_rebuild_too() -> None:
     ).runs
     assert [rebuild(row).network.n for row in runs.to_dict("records")] == [5, 5, 7, 7]
     assert [str(rebuild(row).scenario.rule) for row in runs.to_dict("records")][:2] == ["w-msr", "w-msr(f=1)"]
-    for row, model in zip(runs.to_dict("records"), rebuilt(runs), strict=True):
+    for row, model in zip(runs.to_dict("records"), rebuild_models(runs), strict=True):
         assert model.scenario == rebuild(row).scenario
         assert model.seed == rebuild(row).seed
     assert described(runs)["rule"].tolist()[:2] == ["w-msr", "w-msr(f=1)"]

@@ -8,7 +8,7 @@ import matplotlib.pyplot as plt
 import mesa
 import pytest
 from accord.__main__ import main
-from accord.analysis.runs.reporters import reporters
+from accord.analysis.runs.reporters import find_reporters
 
 
 class Saver(accord.Negotiator):
@@ -49,7 +49,7 @@ def test_a_summary_has_the_last_mean_of_the_honest_parties(result: accord.Result
     assert table["messages_reported"].tolist() == [7, 7]
     assert table["loot"].tolist() == [5, 5]
     assert result.summary("wealth", against={"rule.wage": 1})["wealth"].tolist() == [3]
-    assert reporters(result) == {name: name for name in ("wealth", "is_rich", "loot")} | {
+    assert find_reporters(result) == {name: name for name in ("wealth", "is_rich", "loot")} | {
         "messages_reported": "messages"
     }
 
@@ -134,7 +134,7 @@ def test_a_mesa_model_has_the_means_of_its_last_agents(record: tuple[str, ...]) 
         [2, 6.5, 6.5],
         [0, -1, -1],
     ]
-    assert [*reporters(result)] == (["size_reported", "age"] if "parties" in record else [])
+    assert [*find_reporters(result)] == (["size_reported", "age"] if "parties" in record else [])
 
 
 def test_a_reporter_that_an_earlier_version_did_not_record_gets_advice() -> None:

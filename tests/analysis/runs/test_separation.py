@@ -2,50 +2,50 @@ import numpy as np
 import pandas as pd
 from accord import Result, sweep
 from accord.analysis.figures import figures
-from accord.analysis.runs.separation import described_choice, unmixed
+from accord.analysis.runs.separation import describe_shown_levels, select_unmixed_runs
 
 
 def test_each_place_keeps_the_first_level_that_it_has() -> None:
     runs = pd.DataFrame(
         {"model": "generals", "nodes": [4, 4, 7, 7], "scheduler": ["random", "blind", "blind", "rushing"]}
     )
-    chosen, thinned = unmixed(runs, runs[["nodes"]])
+    chosen, thinned = select_unmixed_runs(runs, runs[["nodes"]])
     assert chosen["scheduler"].tolist() == ["random", "blind"]
     assert thinned == ["scheduler"]
-    assert unmixed(runs, runs[["nodes"]], ["scheduler"])[0] is runs
+    assert select_unmixed_runs(runs, runs[["nodes"]], ["scheduler"])[0] is runs
 
 
 def test_a_missing_level_is_a_level() -> None:
     runs = pd.DataFrame({"model": "legislature", "deadline": [np.nan, 5.0, np.nan]})
-    chosen, _ = unmixed(runs, runs[[]])
+    chosen, _ = select_unmixed_runs(runs, runs[[]])
     assert chosen.index.tolist() == [0, 2]
-    assert described_choice(runs, chosen) == "Shown: deadline = none (1 of 2 levels)."
+    assert describe_shown_levels(runs, chosen) == "Shown: deadline = none (1 of 2 levels)."
 
 
 def test_the_conduct_counts_only_with_traitors() -> None:
     runs = pd.DataFrame(
         {"model": "averaging", "traitors": [0, 1, 1], "conduct": ["silent", "stubborn", "breach"]}
     )
-    assert described_choice(runs, runs[:2]) == "Shown: conduct = stubborn (1 of 2 levels)."
+    assert describe_shown_levels(runs, runs[:2]) == "Shown: conduct = stubborn (1 of 2 levels)."
 
 
 def test_levels_that_are_left_out_only_in_some_places_are_told() -> None:
     runs = pd.DataFrame({"model": "averaging", "traitors": [0, 0, 1], "rule": ["linear", "median", "median"]})
-    chosen, thinned = unmixed(runs, runs[["traitors"]])
-    assert described_choice(runs, chosen, thinned=thinned) == "Shown: only one rule in each mark."
+    chosen, thinned = select_unmixed_runs(runs, runs[["traitors"]])
+    assert describe_shown_levels(runs, chosen, thinned=thinned) == "Shown: only one rule in each mark."
 
 
 def test_a_few_omitted_levels_are_named_instead_of_many_shown_ones() -> None:
     runs = pd.DataFrame({"model": "averaging", "traitors": range(7)})
-    assert described_choice(runs, runs[:6]) == "Not shown: traitors = 6 (1 of 7 levels)."
-    assert described_choice(runs, runs[:4]) == "Shown: traitors = 0, 1, 2, 3 (4 of 7 levels)."
+    assert describe_shown_levels(runs, runs[:6]) == "Not shown: traitors = 6 (1 of 7 levels)."
+    assert describe_shown_levels(runs, runs[:4]) == "Shown: traitors = 0, 1, 2, 3 (4 of 7 levels)."
 
 
 def test_factors_of_an_unknown_model_are_settings_too() -> None:
     runs = pd.DataFrame(
         {"run": [0, 1], "model": "gone.py:Gone", "charm": [1, 2], "replicate": 0, "steps": [3, 4]}
     )
-    assert unmixed(runs, runs[[]])[0]["charm"].tolist() == [1]
+    assert select_unmixed_runs(runs, runs[[]])[0]["charm"].tolist() == [1]
 
 
 def test_a_frame_with_several_rules_is_not_mixed(result: Result) -> None:

@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 import pytest
 from accord import sweep
-from accord.analysis.runs.rebuilding import rebuilt
-from accord.analysis.runs.starts import starts
+from accord.analysis.runs.rebuilding import rebuild_models
+from accord.analysis.runs.starts import generate_starts
 from accord.analysis.subjects.opinions import decay
 from accord.models import Averaging
 
@@ -20,7 +20,7 @@ from accord.models import Averaging
 )
 def test_a_start_has_the_numbers_of_its_model(factors: dict[str, Any]) -> None:
     runs = sweep("averaging", {**factors, "max_steps": 1}, replicates=3, seed=1, record=()).runs
-    for start, model in zip(starts(runs), rebuilt(runs), strict=True):
+    for start, model in zip(generate_starts(runs), rebuild_models(runs), strict=True):
         assert not isinstance(start, Averaging)
         np.testing.assert_array_equal(start.opinions, model.opinions, strict=True)
         np.testing.assert_array_equal(start.traitors, model.traitors, strict=True)
@@ -38,10 +38,10 @@ def test_a_start_has_the_numbers_of_its_model(factors: dict[str, Any]) -> None:
 )
 def test_other_runs_start_as_their_models(model: str, factors: dict[str, Any]) -> None:
     runs = sweep(model, {**factors, "max_steps": 2}, record=()).runs
-    assert type(next(starts(runs))) is type(next(rebuilt(runs)))
+    assert type(next(generate_starts(runs))) is type(next(rebuild_models(runs)))
 
 
 def test_a_large_complete_network_has_a_matrix_for_predictions() -> None:
     factors = {"network": "complete(n=1001)", "weights": "uniform", "max_steps": 1}
-    start = next(starts(sweep("averaging", factors, record=()).runs))
+    start = next(generate_starts(sweep("averaging", factors, record=()).runs))
     assert start.matrix[3, 7] == pytest.approx(1 / 1001)

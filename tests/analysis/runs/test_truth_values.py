@@ -14,7 +14,7 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.selection import outcomes
 from accord.analysis.browser.small_sweep import SmallSweep
 from accord.analysis.questions.response import Response
-from accord.analysis.runs.outcomes import equal_replicates
+from accord.analysis.runs.outcomes import describe_equal_replicates
 from accord.analysis.sweep_plots.estimates import over_time
 from accord.core.errors import NoEffectWarning
 from accord.experiments.frames.outcomes import fill_idle_runs
@@ -93,7 +93,7 @@ def test_the_shell_and_the_browser_show_it(result: accord.Result, capsys: pytest
         main(["plot", str(result.folder)])
     assert "Heads: share of runs" in capsys.readouterr().out
     assert next(iter(outcomes(result))) == "heads"
-    assert equal_replicates(result) == ""
+    assert describe_equal_replicates(result) == ""
 
 
 def test_a_small_sweep_allows_missing_values() -> None:

@@ -8,14 +8,14 @@ from accord import Study, sweep
 from accord.analysis.figures import figures
 from accord.analysis.reports.odd import write_odd
 from accord.analysis.reports.report import write_report
-from accord.analysis.statistics.by_factor import by_factor
+from accord.analysis.statistics.by_factor import summarise_by_factor
 
 
 def test_means_are_weighted_by_runs_and_ignore_missing_values() -> None:
     table = pd.DataFrame(
         {"rule": ["a", "a", "b"], "runs": [1, 3, 2], "time": [4.0, 8.0, None], "time_low": 1.0}
     )
-    found = by_factor(table)
+    found = summarise_by_factor(table)
     assert found["time"].tolist()[0] == 7
     assert found["time"].isna().tolist() == [False, True]
     assert "time_low" not in found.columns
@@ -29,7 +29,7 @@ def test_many_texts_become_names_and_numbers() -> None:
             "time": range(20),
         }
     )
-    found = by_factor(table).set_index(["factor", "levels"])["time"]
+    found = summarise_by_factor(table).set_index(["factor", "levels"])["time"]
     assert found["network"].to_dict() == {"path": 9.0, "ring": 10.0}
     assert found["network.n"].to_dict() == {"0 to 4": 2.0, "5 to 9": 7.0, "10 to 14": 12.0, "15 to 19": 17.0}
 
@@ -79,6 +79,6 @@ def test_control_points_count_only_for_the_treatment() -> None:
     table = pd.DataFrame(
         {"conduct": ["lie", "honest"] * 2, "traitors": [1, 1, 2, 2], "runs": 1, "gain": [1.0, 5.0, 3.0, 5.0]}
     )
-    found = by_factor(table, {"conduct": "honest"}).set_index(["factor", "levels"])["gain"]
+    found = summarise_by_factor(table, {"conduct": "honest"}).set_index(["factor", "levels"])["gain"]
     assert found["conduct"].to_dict() == {"lie": 2.0, "honest": 5.0}
     assert found["traitors"].to_dict() == {"1": 1.0, "2": 3.0}

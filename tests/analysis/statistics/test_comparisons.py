@@ -3,7 +3,7 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.statistics.comparisons import significant
+from accord.analysis.statistics.comparisons import mark_significant_rows
 from scipy.stats import norm
 
 
@@ -16,7 +16,7 @@ def test_it_is_holms_procedure() -> None:
     # Holm rejects the smallest p-value if p <= 0.05 / 4, the next if p <= 0.05 / 3, and so on, until one is too large
     p = np.array([0.04, 0.012, 0.016, 0.9])
     means = norm.isf(p / 2) * [1, -1, 1, 1]
-    assert significant(lambda level: summary(means, level), "mean", 0, 0).tolist() == [
+    assert mark_significant_rows(lambda level: summary(means, level), "mean", 0, 0).tolist() == [
         False,
         True,
         True,
@@ -26,14 +26,16 @@ def test_it_is_holms_procedure() -> None:
 
 def test_a_range_and_missing_intervals() -> None:
     means = np.array([9.0, 9.0, np.nan])
-    found = significant(lambda level: summary(means, level), "mean", [0, 0, 0], [1, 10, 0])
+    found = mark_significant_rows(lambda level: summary(means, level), "mean", [0, 0, 0], [1, 10, 0])
     assert found.tolist() == [True, False, False]
-    unknown = significant(lambda level: summary(means, level), "mean", np.full(3, np.nan), 0)
+    unknown = mark_significant_rows(lambda level: summary(means, level), "mean", np.full(3, np.nan), 0)
     assert not unknown.any()
 
 
 @pytest.mark.slow
 def test_chance_misleads_in_at_most_5_percent_of_tables() -> None:
     drawn = np.random.default_rng(1).normal(size=(150, 20))
-    wrong = [significant(lambda level, row=row: summary(row, level), "mean", 0, 0).any() for row in drawn]
+    wrong = [
+        mark_significant_rows(lambda level, row=row: summary(row, level), "mean", 0, 0).any() for row in drawn
+    ]
     assert np.mean(wrong) < 0.1  # without the correction, 0.64

@@ -1,14 +1,14 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.statistics.effects import effects
+from accord.analysis.statistics.effects import compute_effects
 
 
 def test_a_known_example() -> None:
     # three groups with the means 2, 3 and 7: F = 12 with 2 and 6 degrees of freedom, so epsilon squared is 22/30
     runs = pd.DataFrame({"dose": ["a"] * 3 + ["b"] * 3 + ["c"] * 3})
     values = [1, 2, 3, 2, 3, 4, 5, 7, 9]
-    row = effects(runs, ["dose"], {"score": values}).iloc[0]
+    row = compute_effects(runs, ["dose"], {"score": values}).iloc[0]
     between, within = 42.0, 12.0
     expected = (between - 2 * within / 6) / (between + within)
     assert row["explains"] == pytest.approx(expected)
@@ -19,14 +19,16 @@ def test_a_known_example() -> None:
 def test_a_factor_without_effect_explains_nothing_on_average() -> None:
     rng = np.random.default_rng(1)
     runs = pd.DataFrame({"level": np.tile(np.arange(5), 8)})
-    found = [effects(runs, ["level"], {"y": rng.normal(size=40)})["explains"].item() for _ in range(300)]
+    found = [
+        compute_effects(runs, ["level"], {"y": rng.normal(size=40)})["explains"].item() for _ in range(300)
+    ]
     # without the correction for chance, the mean would be 4/39 = 0.10
     assert np.mean(found) < 0.05
 
 
 def test_constant_outcomes_are_left_out_and_many_numbers_are_combined() -> None:
     runs = pd.DataFrame({"x": np.linspace(0, 1, 40)})
-    table = effects(runs, ["x"], {"constant": np.ones(40), "line": runs["x"]})
+    table = compute_effects(runs, ["x"], {"constant": np.ones(40), "line": runs["x"]})
     assert table["outcome"].tolist() == ["line"]
     assert table["explains"].item() > 0.9
     assert str(table["most_at"].item()).endswith("to 1")

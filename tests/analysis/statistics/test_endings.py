@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.agents import InputError
-from accord.analysis.statistics.endings import at_steps, is_cut, outcome_of
+from accord.analysis.statistics.endings import is_cut, read_outcome, read_values_at_steps
 from accord.analysis.statistics.summary import summarise
 from accord.experiments.frames.outcomes import is_stopped
 from mesa.examples import BoltzmannWealth
@@ -83,7 +83,7 @@ def test_a_model_without_a_verdict_is_cut_only_if_it_can_end() -> None:
 def test_results_of_single_runs(
     model: str, factors: dict[str, Any], name: str, value: float, gap: str | None
 ) -> None:
-    outcome = outcome_of(accord.sweep(model, factors, record=()).runs, name)
+    outcome = read_outcome(accord.sweep(model, factors, record=()).runs, name)
     assert outcome.values.item() == pytest.approx(value, nan_ok=True)
     assert [each for each, marks in outcome.gaps.items() if marks.item()] == ([gap] if gap else [])
 
@@ -93,7 +93,7 @@ def test_a_run_that_ended_keeps_its_value_and_a_cut_run_has_none() -> None:
     cut = (result.runs["termination"] != "held").to_numpy()
     assert 0 < cut.sum() < 20
     filled = result.steps.pivot(index="run", columns="step", values="range").ffill(axis=1)
-    table = at_steps(result.steps, result.runs, "range", [3, 6, 7])
+    table = read_values_at_steps(result.steps, result.runs, "range", [3, 6, 7])
     assert np.array_equal(table[[3, 6]], filled[[3, 6]])
     assert np.array_equal(table[7], np.where(cut, np.nan, 0), equal_nan=True)
 
@@ -101,7 +101,7 @@ def test_a_run_that_ended_keeps_its_value_and_a_cut_run_has_none() -> None:
 @pytest.mark.parametrize(("model", "column"), [(BoltzmannWealth, "Gini"), ("locks", "turns")])
 def test_a_model_that_runs_to_its_limit_has_no_later_values(model: Any, column: str) -> None:
     result = accord.sweep(model, {"max_steps": 200})
-    assert at_steps(result.steps, result.runs, column, [200, 201]).isna().to_numpy().tolist() == [
+    assert read_values_at_steps(result.steps, result.runs, column, [200, 201]).isna().to_numpy().tolist() == [
         [False, True]
     ]
 
@@ -109,9 +109,9 @@ def test_a_model_that_runs_to_its_limit_has_no_later_values(model: Any, column: 
 def test_texts_and_unknown_names_are_refused() -> None:
     runs = accord.sweep("negotiation", record=()).runs
     with pytest.raises(InputError, match=r"ended contains strings, .* use one of agreement"):
-        outcome_of(runs, "ended")
+        read_outcome(runs, "ended")
     with pytest.raises(InputError, match="did you mean 'welfare'"):
-        outcome_of(runs, "wellfare")
+        read_outcome(runs, "wellfare")
 
 
 @pytest.mark.parametrize("model", [{"deals": 0, "tables": 1}, {"proposals": 2, "proposer_share": np.nan}])
@@ -123,7 +123,7 @@ def test_a_negotiation_that_ended_without_a_deal_is_no_agreement(model: dict[str
     runs = pd.DataFrame({"group": 0, **verdicts, "agreement_step": np.nan, **model})
     row = summarise(runs, ["group"], outcomes=["agreement"]).iloc[0]
     assert row[["agreement", "agreement_upper", "agreement_inconclusive"]].tolist() == [0.25, 0.5, 1]
-    assert outcome_of(runs, "agreement", as_stored=True).values.count() == 1
+    assert read_outcome(runs, "agreement", as_stored=True).values.count() == 1
 
 
 def test_a_cut_run_keeps_the_deals_that_it_has() -> None:

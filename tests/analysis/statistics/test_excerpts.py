@@ -9,7 +9,7 @@ from accord.analysis.measures import measures
 from accord.analysis.reports.first_screen import FirstScreen
 from accord.analysis.reports.short_summary import short_summary
 from accord.analysis.reports.tables import latex, markdown, plain
-from accord.analysis.statistics.excerpts import excerpt, left_out
+from accord.analysis.statistics.excerpts import describe_excerpt, select_excerpt
 
 GRID = pd.DataFrame(product(["ring", "grid", "star"], range(5), range(9)), columns=["network", "f", "k"])
 
@@ -17,10 +17,10 @@ GRID = pd.DataFrame(product(["ring", "grid", "star"], range(5), range(9)), colum
 @pytest.mark.parametrize("results", [{"runs": 2, "share": 0.5}, {"share": range(135)}])
 def test_levels_come_before_the_limit(results: dict) -> None:
     table = GRID.assign(**results)
-    assert excerpt(table, 12).index.tolist() == [*range(9), 9, 18, 27, 36, 45, 90]
-    assert excerpt(table, 17).index.tolist() == [*range(12), 18, 27, 36, 45, 90]
-    assert left_out(table) == "These are 40 of 135 rows, with every level of each factor."
-    assert left_out(table, 135) == ""
+    assert select_excerpt(table, 12).index.tolist() == [*range(9), 9, 18, 27, 36, 45, 90]
+    assert select_excerpt(table, 17).index.tolist() == [*range(12), 18, 27, 36, 45, 90]
+    assert describe_excerpt(table) == "These are 40 of 135 rows, with every level of each factor."
+    assert describe_excerpt(table, 135) == ""
     first = "\n".join(FirstScreen("", [], table=table).lines())
     for text in (plain(table), "".join(markdown(table)), latex(table, "", ""), first):
         assert "star" in text

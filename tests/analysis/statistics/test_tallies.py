@@ -5,8 +5,9 @@ import pytest
 from accord import sweep
 from accord.analysis.measures import measures
 from accord.analysis.reports.tables import markdown
-from accord.analysis.statistics.endings import counts_in_words, held
-from accord.analysis.statistics.summary import spread, summarise
+from accord.analysis.statistics.endings import describe_endings, judge_properties
+from accord.analysis.statistics.summary import summarise
+from accord.analysis.statistics.summary_tables import spread_levels
 
 RUNS = pd.DataFrame(
     {
@@ -20,8 +21,8 @@ RUNS = pd.DataFrame(
 
 
 def test_a_wide_table_keeps_the_counts() -> None:
-    table = summarise(RUNS, ["network", "traitors"], shares={"agreed": held(RUNS, "agreement")})
-    assert markdown(spread(table, "traitors", "agreed"))[2] == (
+    table = summarise(RUNS, ["network", "traitors"], shares={"agreed": judge_properties(RUNS, "agreement")})
+    assert markdown(spread_levels(table, "traitors", "agreed"))[2] == (
         "| karate | 1 | 0.25–1 (3 inconclusive) | 0–1 (4 inconclusive) |"
     )
 
@@ -30,8 +31,8 @@ def test_a_setting_can_have_the_name_cut() -> None:
     runs = pd.DataFrame({"cut": [5, 7], "termination": ["held", "inconclusive"]})
     table = summarise(runs, ["cut"])
     assert table[["cut", "cut_runs"]].to_numpy().tolist() == [[5, 0], [7, 1]]
-    assert counts_in_words(table) == "Of 2 runs, 1 hit the step or event limit."
-    assert counts_in_words(summarise(runs[:1], ["cut"])) == ""
+    assert describe_endings(table) == "Of 2 runs, 1 hit the step or event limit."
+    assert describe_endings(summarise(runs[:1], ["cut"])) == ""
 
 
 def test_the_time_of_voters_that_were_cut_is_a_lower_bound() -> None:

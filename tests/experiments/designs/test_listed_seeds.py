@@ -9,8 +9,8 @@ import pytest
 from accord import InputError, Society, sweep
 from accord.agents import SettingWarning
 from accord.analysis.browser.reopening import reopened
-from accord.analysis.runs.outcomes import one_replicate
-from accord.analysis.runs.rebuilding import rebuild, rebuilt
+from accord.analysis.runs.outcomes import describe_single_replicate
+from accord.analysis.runs.rebuilding import rebuild, rebuild_models
 from accord.experiments import Result, bundle, merge, resume
 from accord.models.mesa_model import MesaModel
 
@@ -79,7 +79,7 @@ def test_all_ways_to_repeat_a_run_use_its_seed(tmp_path):
         result.replay(1),
         unpacked.replay(1, model=Savings),
         rebuild(result.runs.iloc[1].to_dict()),
-        [*rebuilt(result.runs)][1],
+        [*rebuild_models(result.runs)][1],
         kind(address.scenario(kind), rng=address.seed, replicate=address.replicate),
     ]
     assert {run.mesa_model.total for run in repeats} == {Random(4).random()}
@@ -114,7 +114,7 @@ def test_a_built_in_model_asks_for_replicates():
 
 
 def test_the_advice_points_to_the_list():
-    assert "seed=[3, 7]" in one_replicate(sweep_savings(model_seed=[1, 2]))
+    assert "seed=[3, 7]" in describe_single_replicate(sweep_savings(model_seed=[1, 2]))
     with pytest.warns(SettingWarning, match=r"remove the factor model_seed.*seed=\[3, 7\]"):
         sweep_savings(model_seed=[1, 2], replicates=2)
     with pytest.raises(InputError, match=r"use seed=\[4, 9\]"):

@@ -3,7 +3,7 @@
 import accord
 import mesa
 import pytest
-from accord.analysis.statistics.endings import outcome_of
+from accord.analysis.statistics.endings import read_outcome
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
 from accord.experiments import estimates
 from accord.experiments.frames.bounds import find_bounds
@@ -39,4 +39,4 @@ def test_a_declared_result_has_bounds_only_if_it_is_a_share(model, name, bounds)
     assert result.steps[name].dropna().between(0, 1).all()
     assert find_bounds(result.steps, name, result.columns["steps"][name]) == bounds
     final = name if name in result.runs else f"final_{name}"
-    assert outcome_of(result.runs, final).bounds == bounds
+    assert read_outcome(result.runs, final).bounds == bounds

@@ -5,8 +5,8 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.analysis.questions.response import Response
-from accord.analysis.statistics.directions import baseline_of, directions
-from accord.analysis.statistics.endings import outcome_of
+from accord.analysis.statistics.directions import choose_baseline, compute_directions
+from accord.analysis.statistics.endings import read_outcome
 from accord.analysis.statistics.of_result import Pairs
 from accord.analysis.statistics.summary import summarise
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
@@ -108,7 +108,7 @@ def test_padding_grows_with_the_fraction_of_whole_differences(before, after, exp
     size = len(before)
     runs = make_runs(before + after)
     pairs = Pairs([], [], np.arange(2 * size) < size, np.arange(size, 2 * size), np.arange(size))
-    change = pairs.difference(outcome_of(runs, "true_share"))
+    change = pairs.difference(read_outcome(runs, "true_share"))
     assert (
         summarise(runs[size:], ["model"], outcomes={"true_share": change}).loc[0, ENDS].tolist() == expected
     )
@@ -138,7 +138,7 @@ def test_plots_have_the_intervals_of_the_summary(result):
     ].to_numpy() == pytest.approx(expected)
 
     for against in (None, {"traitors": 0}):
-        curves = over_time(result, "true_share", factors, against and baseline_of(result, against))
+        curves = over_time(result, "true_share", factors, against and choose_baseline(result, against))
         last = curves.numbers[curves.levels["step"] == curves.levels["step"].max()]
         expected = result.summary("true_share", against=against)[ENDS].to_numpy()
         assert last[["low", "high"]].to_numpy() == pytest.approx(expected)
@@ -157,10 +157,12 @@ def test_a_change_is_significant_if_its_interval_leaves_out_zero(traitors, repli
     result = accord.sweep("price-ledger", factors, replicates=replicates, seed=1)
     shares = result.runs.pivot(index="replicate", columns="traitors", values="true_share")
     assert stats.ttest_rel(shares[0], shares[traitors]).pvalue < 0.05
-    row = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result)).iloc[-1]
+    row = compute_directions(result, read_outcome(result.runs, "true_share"), choose_baseline(result)).iloc[
+        -1
+    ]
     assert row["is_clear"] == (row["change_high"] < 0) == is_clear
     with use_interval("t"):
-        plain = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result))
+        plain = compute_directions(result, read_outcome(result.runs, "true_share"), choose_baseline(result))
     assert plain["is_clear"].iloc[-1]
 
 
@@ -227,5 +229,7 @@ def test_a_change_that_is_always_the_same_needs_six_replicates(replicates, is_cl
         "witnesses": [[0, 1, 2]],
     }
     result = accord.sweep("price-ledger", factors, replicates=replicates, seed=1)
-    row = directions(result, outcome_of(result.runs, "true_share"), baseline_of(result)).iloc[-1]
+    row = compute_directions(result, read_outcome(result.runs, "true_share"), choose_baseline(result)).iloc[
+        -1
+    ]
     assert (row["change"], row["is_clear"]) == (-1, is_clear)

@@ -9,10 +9,10 @@ from typing import Any
 import pandas as pd
 import pytest
 from accord.analysis.measures import measures
-from accord.analysis.runs.object_texts import merged
+from accord.analysis.runs.object_texts import merge_object_texts
 from accord.analysis.runs.rebuilding import rebuild
 from accord.analysis.runs.scenarios import described
-from accord.analysis.runs.stored_scenarios import values
+from accord.analysis.runs.stored_scenarios import read_field_values
 from accord.core.errors import InputError
 from accord.experiments import Result, read_run, resume, sweep, write_run
 from accord.experiments.folders.store import Store
@@ -44,13 +44,13 @@ def test_runs_are_rebuilt_with_the_content_of_the_sweep(
     named = {"network": "file", "network.path": [str(network)]} if refined else {"network": [str(network)]}
     made = sweep("averaging", {**named, "max_steps": 20}, out=tmp_path / "results")
     opened = Result.open(tmp_path / "results")
-    texts = described(opened.runs), merged(opened.runs)
+    texts = described(opened.runs), merge_object_texts(opened.runs)
     change(network)
     assert measures["contraction"].of(opened)["rate"].tolist() == pytest.approx([RATE])
     assert len(opened.select(**{list(named)[-1]: str(network)}).runs) == 1
     assert rebuild(opened.runs.iloc[0].to_dict()).network.m == 8
     assert [result.replay(0).network.m for result in (made, opened)] == [8, 8]
-    for before, after in zip(texts, (described(opened.runs), merged(opened.runs)), strict=True):
+    for before, after in zip(texts, (described(opened.runs), merge_object_texts(opened.runs)), strict=True):
         assert after.equals(before)
 
 
@@ -102,7 +102,7 @@ def test_only_the_file_of_the_run_matters(
     for repeat in (lambda: result.replay(0), lambda: rebuild(result.runs.iloc[0].to_dict())):
         with pytest.raises(InputError, match=missing):
             repeat()
-    assert len(values(result.runs, "network")) == 2
+    assert len(read_field_values(result.runs, "network")) == 2
 
 
 def test_a_folder_without_copies_opens_and_gets_them(network: Path, tmp_path: Path) -> None:

@@ -9,7 +9,7 @@ import pytest
 from accord.agents import Buyer, Dealer, Seller, SettingWarning
 from accord.agents.conducts.breach import Breach
 from accord.agents.market.traders.shaded import Shaded
-from accord.analysis.runs.reporters import reporters
+from accord.analysis.runs.reporters import find_reporters
 from accord.models import Market, Schedules
 from accord.models.market.institutions import institutions
 
@@ -255,7 +255,7 @@ def test_copies_workers_and_replays_give_equal_deals():
     )
     assert result.runs["honest_gain"][0] == model.outcome()["honest_gain"]
     assert result.replay(0).run().deals == model.deals
-    assert {*reporters(result)} == {"total", "price_reported"}  # the names in `runs`
+    assert {*find_reporters(result)} == {"total", "price_reported"}  # the names in `runs`
     assert set(result.parties["mood"].dropna()) == {"calm"}
 
 

@@ -11,7 +11,7 @@ import accord
 import mesa
 import pytest
 from accord import InputError, bargain, clear, deals
-from accord.analysis.runs.reporters import reporters
+from accord.analysis.runs.reporters import find_reporters
 from accord.core.errors import NoEffectWarning, SettingWarning
 from accord.models import Market, Negotiation
 from accord.models.mesa_bridge.versions import count_steps_begun
@@ -334,7 +334,7 @@ def test_a_sweep_has_the_deals_their_totals_and_the_means_of_agents():
     assert (busy["contracts"], busy["lies"]) == (len(kept), (frame["ending"] == "breached").sum())
     assert busy["price"] == pytest.approx(kept["price"].mean())
     assert (idle["contracts"], idle["turns"], idle["price_reported"], "name" in idle) == (0, 0, 2.5, False)
-    assert reporters(result) == {"price_reported": "price", "turns": "turns"}
+    assert find_reporters(result) == {"price_reported": "price", "turns": "turns"}
 
 
 def test_a_run_without_a_call_has_no_contracts_and_no_lies():

@@ -1,0 +1,150 @@
+"""Observations: the independent units from which a summary estimates its means and intervals.
+
+A *group* has the runs of one row of a summary. Its runs with the same replicate share their random numbers, so together
+they are one *observation*. Groups and observations are numbered from 0.
+"""
+
+from functools import cached_property
+from typing import Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from ...experiments.frames.interval_choice import allows_padding, record_padding
+from ...experiments.frames.outcomes import has_lists
+from ...experiments.frames.padding import Padding, compute_padding_weights
+from ..runs.frames import group_numbers
+from ..runs.setting_columns import list_settings, recorded_model
+from .endings import Outcome
+from .intervals import Estimates, compute_padded_intervals, mean_intervals, share_interval
+
+__all__ = ["Observations"]
+
+Places = NDArray[np.integer[Any]]
+
+_NOT_RESULTS = ("run", "replicate", "seed", "seconds")  # columns that differ between equal replicates
+
+
+class _Sums(NamedTuple):
+    """For each observation that has values: its group, the sum of its values, and their number."""
+
+    groups: Places
+    totals: NDArray[Any]
+    counts: NDArray[Any]
+
+
+class Observations:
+    """The finished `runs`, combined to observations. Each method returns one entry for each group.
+
+    `groups` has the group of every run, including the failed ones. `confidence` and `chance` are as in `summarise`.
+    """
+
+    def __init__(
+        self, runs: pd.DataFrame, groups: "pd.Series[int]", *, confidence: float, chance: bool
+    ) -> None:
+        self._runs = runs
+        self._confidence = confidence
+        self._chance = chance
+        self._group_count = int(groups.max()) + 1
+        self._group_of_run = self._select_finished(groups)
+
+        # one integer encodes a group and a replicate, so the observations are sorted by group
+        base = len(runs) + 1
+        codes = self._group_of_run * base + _number_replicates(runs)
+        distinct_codes, self._observation_of_run = np.unique(codes, return_inverse=True)
+        self._group_of_observation = distinct_codes // base
+
+    def count_runs(self, marks: "pd.Series[bool] | None" = None) -> Places:
+        """Return the number of finished runs, or of the marked ones among them."""
+        groups = self._group_of_run
+        if marks is not None:
+            groups = groups[np.flatnonzero(self._select_finished(marks))]
+        return np.bincount(groups, minlength=self._group_count)
+
+    def estimate_means(self, column: "pd.Series[float]", outcome: Outcome) -> Estimates:
+        """Return the means of a column, with the kind of interval that suits the outcome."""
+        values = self._select_finished(column)
+        sums = self._sum_values(values)
+        if outcome.is_share:
+            return self._estimate_shares(sums)
+        if outcome.padding is None or not allows_padding():
+            return mean_intervals(*sums, self._group_count, self._confidence)
+        return self._estimate_padded_means(values, sums, outcome.padding)
+
+    def _select_finished(self, column: pd.Series) -> NDArray[Any]:
+        if not column.index.equals(self._runs.index):
+            column = column.loc[self._runs.index]
+        return column.to_numpy()
+
+    def _sum_values(self, values: NDArray[Any]) -> _Sums:
+        is_known = ~np.isnan(values)
+        counts = np.bincount(self._observation_of_run, weights=is_known)
+        totals = np.bincount(self._observation_of_run, weights=np.where(is_known, values, 0.0))
+        has_values = counts > 0
+        return _Sums(self._group_of_observation[has_values], totals[has_values], counts[has_values])
+
+    def _estimate_shares(self, sums: _Sums) -> Estimates:
+        size = self._group_count
+        runs = np.bincount(sums.groups, sums.counts, size)
+        successes = np.bincount(sums.groups, sums.totals, size)
+        share = np.divide(successes, runs, out=np.full(size, np.nan), where=runs > 0)
+
+        # an observation with many runs counts more, so the others together are worth fewer observations
+        squared_counts = np.bincount(sums.groups, sums.counts**2, size)
+        trials = np.divide(runs**2, squared_counts, out=np.zeros(size), where=runs > 0)
+        low, high = share_interval(np.nan_to_num(share) * trials, trials, self._confidence)
+
+        has_interval = self._is_random & (np.bincount(sums.groups, minlength=size) > 1)
+        return Estimates(share, np.where(has_interval, low, np.nan), np.where(has_interval, high, np.nan))
+
+    def _estimate_padded_means(self, values: NDArray[Any], sums: _Sums, padding: Padding) -> Estimates:
+        weights = compute_padding_weights(values, self._group_of_run, self._group_count)
+        plain = mean_intervals(*sums, self._group_count, self._confidence)
+        low, high = compute_padded_intervals(*sums, padding, weights, self._confidence)
+
+        is_certain = np.isnan(plain.low) & ~self._is_random
+        if np.any((weights > 0) & ~is_certain & ~np.isnan(low)):
+            record_padding()
+
+        # the padding shifts the interval, which at a low confidence level could leave out the mean
+        low = np.where(is_certain, np.nan, np.minimum(low, plain.mean))
+        high = np.where(is_certain, np.nan, np.maximum(high, plain.mean))
+        return Estimates(plain.mean, low, high)
+
+    @cached_property
+    def _is_random(self) -> NDArray[np.bool_]:
+        """Whether the results of each group depend on random numbers."""
+        if self._chance or "replicate" not in self._runs.columns or self._runs.empty:
+            return np.ones(self._group_count, dtype=bool)
+        return ~self._find_equal_replicates()
+
+    def _find_equal_replicates(self) -> NDArray[np.bool_]:
+        """Mark the groups whose observations all have the same sum of hashes, in every column of results."""
+        runs = self._runs
+        ignored = {*_NOT_RESULTS, *list_settings(recorded_model(runs), runs.columns)}
+        results = [runs[name] for name in runs.columns.tolist() if name not in ignored]
+        # numbers first, because they differ in almost all runs that depend on chance
+        results.sort(key=lambda column: column.dtype.kind != "f")
+
+        is_equal = self.count_runs() > 0
+        rows = np.argsort(self._observation_of_run, kind="stable")
+        for column in results:
+            rows = rows[is_equal[self._group_of_run[rows]]]  # skip the groups that already differ
+            if not len(rows):
+                break
+
+            values = column.iloc[rows]
+            hashes = pd.util.hash_array((values.map(str) if has_lists(values) else values).to_numpy())
+            observations, first_rows = np.unique(self._observation_of_run[rows], return_index=True)
+            sums = np.add.reduceat(hashes, first_rows)
+
+            groups, first_sums = np.unique(self._group_of_observation[observations], return_index=True)
+            is_equal[groups] = np.minimum.reduceat(sums, first_sums) == np.maximum.reduceat(sums, first_sums)
+        return is_equal
+
+
+def _number_replicates(runs: pd.DataFrame) -> Places:
+    if "replicate" not in runs.columns:
+        return np.arange(len(runs))  # each run is an observation
+    return group_numbers(runs, [name for name in ("seed", "replicate") if name in runs.columns]).to_numpy()

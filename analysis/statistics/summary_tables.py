@@ -1,0 +1,80 @@
+"""The layout of a summary: its key columns, the names of its rows, and shorter forms of the table."""
+
+from collections.abc import Collection
+from typing import Any
+
+import pandas as pd
+
+from ..labels import level_labels, number, panel_title, plural
+from ..runs.setting_columns import Row
+from .endings import GAPS
+
+__all__ = ["drop_intervals", "list_key_columns", "name_row", "spread_levels"]
+
+
+def list_key_columns(table: pd.DataFrame) -> list[str]:
+    """Return the columns that define the rows of a summary, which are those before `runs`."""
+    return [*table.columns[: table.columns.get_loc("runs")]]
+
+
+def name_row(
+    table: pd.DataFrame, row: "Row | pd.Series[Any]", start: str = "", but: Collection[str] = ()
+) -> str:
+    """Return a name for a row of a summary: the settings that differ between the rows of the table.
+
+    If the name starts with `start`, the settings follow in brackets. Columns in `but` are left out.
+
+    >>> table = pd.DataFrame({"rule": ["linear", "w-msr"], "traitors": [1, 2], "f": [1, 1], "pace": [1, 2], "runs": 9})
+    >>> name_row(table, table.iloc[1]), name_row(table, table.iloc[0], "Linear averaging", but=["rule"])
+    ('W-MSR, 2 traitors, pace=2', 'Linear averaging (1 traitor, pace=1)')
+    """
+    parts = []
+    for column in list_key_columns(table):
+        if column in but or table[column].nunique(dropna=False) < 2:
+            continue
+        value = row[column]
+        if isinstance(value, str):
+            parts.append(panel_title(column, level_labels(table[column])[value]))
+        elif column == "traitors":
+            parts.append(plural(int(value), "traitor"))
+        else:
+            parts.append(f"{column}={number(value) or 'none'}")
+
+    listed = ", ".join(parts)
+    return f"{start} ({listed})" if start and listed else start or listed
+
+
+def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
+    """Return one value of a summary with a column for each level of a setting, and with its upper ends and gaps.
+
+    >>> table = pd.DataFrame({"rule": ["a", "a", "b"], "traitors": [0, 1, 1], "runs": 9, "solved": [1.0, 0.5, 0.2]})
+    >>> spread_levels(table, "traitors", "solved")
+      rule  traitors=0  traitors=1
+    0    a         1.0         0.5
+    1    b         NaN         0.2
+    """
+    by = [name for name in list_key_columns(table) if name != column]
+    points = table[by].drop_duplicates()
+    place = table.groupby(by, sort=False, dropna=False).ngroup() if by else pd.Series(0, index=table.index)
+
+    gaps = [name for name in (f"{value}_{kind}" for kind in ("upper", *GAPS)) if name in table.columns]
+    wide = table.assign(place=place).pivot(index="place", columns=column, values=[value, *gaps])
+
+    columns = {
+        f"{column}={level}{name.removeprefix(value)}": wide[name][level].to_numpy()
+        for level in dict.fromkeys(table[column])
+        for name in (value, *gaps)
+        if name == value or wide[name][level].any()
+    }
+    return points.reset_index(drop=True).assign(**columns)
+
+
+def drop_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
+    """Return a summary without the intervals of the named values, or of all values if no name is given.
+
+    >>> table = pd.DataFrame({"runs": [9], "solved": [0.5], "solved_low": [0.3], "solved_high": [0.7]})
+    >>> [*drop_intervals(table, "solved")]
+    ['runs', 'solved']
+    """
+    ends = [name for name in table.columns if name.endswith(("_low", "_high"))]
+    return table.drop(columns=[name for name in ends if not names or name.rpartition("_")[0] in names])
