@@ -63,6 +63,7 @@ def show_report(report: "Report") -> None:
     from accord.analysis.reports.tables import plain
 
     first = report.first_screen
+    # users' measures answer in Markdown, whose escapes and bold marks a terminal does not need
     words = [unescape(re.sub(r"\\(.)|\*\*", r"\1", text)) for text in first.own_words]
     has_table = not first.is_complete and len(first.table)
     if "?" in first.question:
@@ -73,7 +74,7 @@ def show_report(report: "Report") -> None:
 
     notes = [*first.notes]
     if has_table:
-        _show("table", "\n".join([*_wrap_paragraphs([first.heading]), plain(first.rows)]))
+        _show_lines("table", "\n".join([*_wrap_paragraphs([first.heading]), plain(first.rows)]))
         notes += first.explain_symbols()
     _show_paragraphs("note", [" ".join(notes)])
     typer.echo(f"report   {report}")
@@ -82,18 +83,18 @@ def show_report(report: "Report") -> None:
 
 def show_summary(result: "Result") -> None:
     """Show the means of the headline results, if some runs of a whole sweep have finished."""
-    from accord.analysis.reports.circumstances import circumstances
+    from accord.analysis.reports.circumstances import describe_circumstances
     from accord.analysis.reports.short_summary import short_summary
 
     if "ok" in result.counts and not result.manifest.get("part"):
         result = result.without_absolute_paths()
         texts, notes = short_summary(result)
-        _show(
+        _show_lines(
             "summary",
             "\n".join([texts.to_string(index=False), *wrap(notes, _WIDTH, break_on_hyphens=False)]),
         )
         _show_cautions(result.cautions)
-        _show_paragraphs("setting", circumstances(result))
+        _show_paragraphs("setting", describe_circumstances(result))
 
 
 def _show_cautions(cautions: Sequence[str]) -> None:
@@ -107,7 +108,7 @@ def _show_cautions(cautions: Sequence[str]) -> None:
 
 def _show_paragraphs(label: str, paragraphs: Sequence[str]) -> None:
     if lines := _wrap_paragraphs(paragraphs):
-        _show(label, "\n".join(lines))
+        _show_lines(label, "\n".join(lines))
 
 
 def _wrap_paragraphs(paragraphs: Sequence[str]) -> list[str]:
@@ -116,14 +117,17 @@ def _wrap_paragraphs(paragraphs: Sequence[str]) -> list[str]:
     ]
 
 
-def _show(label: str, text: str) -> None:
+def _show_lines(label: str, text: str) -> None:
     """Show some lines after a label. Characters that the terminal cannot show are replaced."""
     encoding = getattr(sys.stdout, "encoding", None) or "ascii"
-    text = text if "≥".encode(encoding, "ignore") else text.replace("≥ ", ">=").replace("≥", ">=")
-    for place, line in enumerate(text.encode(encoding, "replace").decode(encoding).split("\n")):
-        typer.echo(
-            f"{'' if place else label:<8} {''.join(each if each.isprintable() else '?' for each in line)}"
-        )
+    if not "≥".encode(encoding, "ignore"):
+        text = text.replace("≥ ", ">=").replace("≥", ">=")
+    text = text.encode(encoding, "replace").decode(encoding)
+
+    for line in text.split("\n"):
+        printable = "".join(character if character.isprintable() else "?" for character in line)
+        typer.echo(f"{label:<8} {printable}")
+        label = ""  # only the first line has it
 
 
 def _show_how_to_retry(result: "Result") -> None:

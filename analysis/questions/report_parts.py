@@ -35,7 +35,7 @@ def figure_lines(drawn: Figure | Axes, title: str, folder: Path, name: str, capt
 def range_lines(ranges: Mapping[str, Range], result: Result) -> list[str]:
     """Return a table of the values of each parameter. `result` knows the names of the user's files among them."""
     files = get_stored_files(result.folder, result.manifest)
-    values = [code(files.shown(str(each))) for each in ranges.values()]
+    values = [code(files.shown(str(allowed))) for allowed in ranges.values()]
     return [*markdown(pd.DataFrame({"parameter": list(ranges), "values": values})), ""] if ranges else []
 
 

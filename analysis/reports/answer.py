@@ -11,10 +11,10 @@ from ...experiments.result import Result
 from ..labels import heading, number, plural, share, span
 from ..runs.frames import group_numbers
 from ..runs.outcomes import has_shared_seeds
-from ..statistics.by_factor import drawn_factors
-from ..statistics.directions import directions
-from ..statistics.endings import has_converged, outcome_of, title_of
-from ..statistics.excerpts import with_all_levels
+from ..statistics.by_factor import list_drawn_factors
+from ..statistics.directions import compute_directions
+from ..statistics.endings import find_result_title, has_converged, read_outcome
+from ..statistics.excerpts import add_missing_levels
 from ..statistics.of_result import Pairs, list_varied_factors
 from ..sweep_plots.factor_labels import run_labels, setting_name
 from .first_screen import MOST_ROWS
@@ -23,31 +23,38 @@ from .plain_text import code
 __all__ = ["Comparison"]
 
 _NARROW = 3  # largest number of columns with intervals, and of levels that a line names
-_COLUMNS = 6  # largest number of columns with means
+_MAX_COLUMNS = 6  # largest number of columns with means
 _ENOUGH_REPLICATES = 6  # with fewer, a change that is the same in every replicate cannot be significant
 _WAYS = {"higher": "higher", "lower": "lower", "same": "the same", "open": "undecided"}
 
 
 class Comparison:
-    """One result of a sweep at each setting, and its changes from the baseline. Without `pairs`, it has no changes."""
+    """One result of a sweep at each setting, and its changes from the baseline. Without `pairs`, it has no changes.
+
+    A *cell* is the row of `accord.analysis.statistics.directions` for one setting. It has the `mean`, the direction of
+    the change (`way`), its bounds (`least` and `most`), and whether it is significant (`is_clear`).
+    """
 
     def __init__(self, result: Result, name: str, pairs: Pairs | None) -> None:
         runs = result.runs
-        outcome = outcome_of(runs, name)
+        outcome = read_outcome(runs, name)
         self._has_converged = has_converged(runs, outcome)
         if self._has_converged:
-            outcome = outcome._replace(values=outcome.values * 0 + 0.0)
-        self.name, self.title = name, title_of(name, runs)
+            outcome = outcome._replace(values=outcome.values * 0 + 0.0)  # keeps NaN, and avoids -0.0
+
+        self.name = name
+        self.title = find_result_title(name, runs)
         self._pairs = pairs
         self._is_share = outcome.is_share
         self._replicates = result.replicates
         self._has_replicates = result.replicates > 1 and not has_shared_seeds(result)
         with watch_padding() as padding:
-            self._cells = directions(result, outcome, pairs)
+            self._cells = compute_directions(result, outcome, pairs)
         self._padding = padding
+
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())
-        self._drawn = drawn_factors(result)
+        self._drawn = list_drawn_factors(result)
         self._compared = [factor for factor in factors if pairs is None or factor in pairs.factors]
         self._is_baseline = pd.Series(
             pairs is not None and pairs.is_baseline[self._cells.index], self._cells.index
@@ -62,104 +69,139 @@ class Comparison:
         if self._has_converged:
             return f"{self.title}: 0 in every setting, apart from errors of convergence."
         if len(self._cells) == 1:
-            return f"{self.title}: {self._cell(cells.iloc[0], has_interval=True)}."
-        ordered = cells.sort_values(["mean", "mean_upper"])
-        highest = cells.sort_values(["mean_upper", "mean"])
-        ends = dict.fromkeys(map(self._mean, (ordered.iloc[0], highest.iloc[-1])))
-        spread = f"{'from ' if len(ends) > 1 else ''}{' to '.join(ends)} in {plural(len(cells), 'setting')}"
-        if self._pairs is None or (len(ends) == 1 and not self.differs):
-            return f"{self.title}: {spread}."
-        alone = len(cells[cells["way"].isna() & ~self._is_baseline[cells.index]])
-        unpaired = f" No pair has values in {plural(alone, 'other setting')}." if alone else ""
-        return self._changes(spread) + (unpaired if self._cells["way"].notna().any() else "")
+            return f"{self.title}: {self._format_cell(cells.iloc[0], has_interval=True)}."
 
-    def _changes(self, spread: str) -> str:
-        cells, baseline = self._cells.dropna(subset="way"), self._baseline()
+        lowest = self._format_mean(cells.sort_values(["mean", "mean_upper"]).iloc[0])
+        highest = self._format_mean(cells.sort_values(["mean_upper", "mean"]).iloc[-1])
+        means = lowest if lowest == highest else f"from {lowest} to {highest}"
+        spread = f"{means} in {plural(len(cells), 'setting')}"
+        if self._pairs is None or (lowest == highest and not self.differs):
+            return f"{self.title}: {spread}."
+
+        line = self._describe_changes(spread)
+        unpaired = cells[cells["way"].isna() & ~self._is_baseline[cells.index]]
+        if len(unpaired) and self._cells["way"].notna().any():
+            line += f" No pair has values in {plural(len(unpaired), 'other setting')}."
+        return line
+
+    def _describe_changes(self, spread: str) -> str:
+        """Return the line about the changes. If there are none, it has the `spread` of the means."""
+        cells = self._cells.dropna(subset="way")
+        baseline = self._name_baseline()
+        if cells.empty:
+            return f"{self.title}: {spread}. No pair with {baseline} has values."
         if not self.differs:
-            pairs = "No pair with {} has values" if cells.empty else "Each paired mean is the same as with {}"
-            return f"{self.title}: {spread}. {pairs.format(baseline)}."
-        levels = list(cells.groupby(self._names(self._compared), sort=False))
+            return f"{self.title}: {spread}. Each paired mean is the same as with {baseline}."
+
+        levels = list(cells.groupby(self._name_settings(self._compared), sort=False))
         if len(levels) > _NARROW:
-            return f"{self.title}, compared with {baseline}: {self._counts(cells, is_single=False)}."
+            return (
+                f"{self.title}, compared with {baseline}: {self._count_directions(cells, is_single=False)}."
+            )
         is_single = len(levels) == len(cells)
-        parts = [(code(level), self._counts(part, is_single=is_single)) for level, part in levels]
+        parts = [(code(level), self._count_directions(part, is_single=is_single)) for level, part in levels]
         if len(parts) == 1:
-            return f"{self.title} with {parts[0][0]}, compared with {baseline}: {parts[0][1]}."
+            name, words = parts[0]
+            return f"{self.title} with {name}, compared with {baseline}: {words}."
         counts = " ".join(f"With {level}: {words}." for level, words in parts)
         return f"{self.title}, compared with {baseline}. {counts}"
 
     def table(self) -> tuple[pd.DataFrame, str]:
         """Return the means and changes as texts, and a title. A long table keeps the extreme values and all levels."""
-        across = self._across()
-        down = [factor for factor in self._levels.columns if factor not in across]
-        rows = group_numbers(self._levels, down)
-        columns = self._names(across) if across else pd.Series(self.title, rows.index)
-        sizes = self._cells[["change", "change_upper"] if self.differs else ["mean"]].mean(axis=1)
-        extremes = sizes.fillna(0).groupby(rows).agg(lambda values: max(values, key=abs))
-        first = (
-            rows[self._is_baseline].unique().tolist() if self._is_baseline.sum() <= columns.nunique() else []
-        )
-        order = extremes.drop(first).sort_values(kind="stable").index.tolist()
-        table = self._levels[down].set_axis(rows)[~rows.duplicated().to_numpy()]
-        if len(extremes) > MOST_ROWS:
-            first = first[:1]
-            chosen = table.loc[[*first, *order[: MOST_ROWS // 2 - len(first)], *order[-MOST_ROWS // 2 :]]]
-            table.attrs = {"factors": [factor for factor in down if factor not in self._drawn]}
-            order = with_all_levels(table, chosen).index[len(first) :].tolist()
-        kept = [*first, *sorted(order)]
+        # each setting gets a row and a column
+        column_factors = self._choose_column_factors()
+        row_factors = [factor for factor in self._levels.columns if factor not in column_factors]
+        rows = group_numbers(self._levels, row_factors)
+        columns = self._name_settings(column_factors) if column_factors else pd.Series(self.title, rows.index)
+        row_levels = self._levels[row_factors].set_axis(rows)[~rows.duplicated().to_numpy()]
+        row_levels.attrs = {"factors": [factor for factor in row_factors if factor not in self._drawn]}
+        kept = self._choose_rows(rows, row_levels, columns.nunique())
+
         has_interval = columns.nunique() <= _NARROW
-        texts = {
-            (rows[place], columns[place]): self._cell(self._cells.loc[place], has_interval=has_interval)
-            for place in rows.index[rows.isin(kept)]
+        cells = {
+            (rows[place], columns[place]): self._cells.loc[place] for place in rows.index[rows.isin(kept)]
         }
-        table = table.loc[kept]
+        texts = {
+            position: self._format_cell(cell, has_interval=has_interval) for position, cell in cells.items()
+        }
+
+        table = row_levels.loc[kept]
         table.attrs = {"is_excerpt": True}
-        table.columns = pd.Index([heading(factor) for factor in down])
+        table.columns = pd.Index([heading(factor) for factor in row_factors])
         for column in dict.fromkeys([*columns[self._is_baseline], *columns]):
             name = heading(column)
             while name in table.columns:  # different names can have the same heading
                 name += "′"
             table[name] = [texts.get((row, column), "not run") for row in kept]
+
+        title = self._describe_table(has_interval=has_interval)
+        if any(self._has_star(cell) for cell in cells.values()):
+            title += (
+                " A star marks a significant change, which needs more evidence if there are more settings."
+            )
+        if len(kept) < len(row_levels):
+            extreme = "changes" if self.differs else "values"
+            title += f" Of {len(row_levels):,} rows, these include the lowest and the highest {extreme}."
+        return table.reset_index(drop=True), title
+
+    def _choose_rows(self, rows: "pd.Series[int]", row_levels: pd.DataFrame, column_count: int) -> list[int]:
+        """Return the numbers of the rows to show. `rows` has the row of each setting."""
+        baseline: list[int] = []
+        if self._is_baseline.sum() <= column_count:  # a baseline that fits in one row comes first
+            baseline = rows[self._is_baseline].unique().tolist()
+
+        sizes = self._cells[["change", "change_upper"] if self.differs else ["mean"]].mean(axis=1)
+        extremes = sizes.fillna(0).groupby(rows).agg(lambda values: max(values, key=abs))
+        others = extremes.drop(baseline).sort_values(kind="stable").index.tolist()
+        if len(row_levels) > MOST_ROWS:
+            baseline = baseline[:1]
+            lowest = others[: MOST_ROWS // 2 - len(baseline)]
+            highest = others[-MOST_ROWS // 2 :]
+            chosen = add_missing_levels(row_levels, row_levels.loc[[*baseline, *lowest, *highest]])
+            others = chosen.index[len(baseline) :].tolist()
+        return [*baseline, *sorted(others)]
+
+    def _describe_table(self, *, has_interval: bool) -> str:
+        """Return a sentence that says what the numbers and brackets of the table are."""
         title = f"{self.title}: {'share of runs' if self._is_share else 'mean'} at each setting"
         interval = "95 % interval" if has_interval and self._has_intervals() else ""
-        change = "" if self._pairs is None else f"change from {self._baseline()}"
+        change = "" if self._pairs is None else f"change from {self._name_baseline()}"
         brackets = "; its ".join(filter(None, [change, interval]))
         title += f" ({brackets})." if brackets else "."
         if interval:
             title = self._padding.extend_caption(title)
-        if any(text.endswith("*") for text in texts.values()):
-            title += (
-                " A star marks a significant change, which needs more evidence if there are more settings."
-            )
-        if len(kept) < len(extremes):
-            extreme = "changes" if self.differs else "values"
-            title += f" Of {len(extremes):,} rows, these include the lowest and the highest {extreme}."
-        return table.reset_index(drop=True), title
+        return title
+
+    def _has_star(self, cell: "pd.Series[Any]") -> bool:
+        """Return whether a cell shows a significant change."""
+        if self._pairs is None or pd.isna(cell["mean"]):
+            return False
+        return cell["way"] in ("higher", "lower") and bool(cell["is_clear"])
 
     def _has_intervals(self) -> bool:
         if self._pairs is None:
             return bool(self._cells["mean_low"].notna().any())
         return bool((self._cells["change_low"].notna() & (self._cells["least"] == self._cells["most"])).any())
 
-    def _across(self) -> list[str]:
+    def _choose_column_factors(self) -> list[str]:
         """Return the factors whose levels are the columns of the table. These are the compared ones, if they fit."""
         if self._pairs is None or not self._pairs.shared:
             return []
         shared = self._pairs.shared
-        levels, others = (self._names(factors).nunique() for factors in (self._compared, shared))
-        if levels <= min(max(others, _NARROW), _COLUMNS):
+        levels, others = (self._name_settings(factors).nunique() for factors in (self._compared, shared))
+        if levels <= min(max(others, _NARROW), _MAX_COLUMNS):
             return self._compared
-        return shared if others <= _COLUMNS else []
+        return shared if others <= _MAX_COLUMNS else []
 
-    def _names(self, factors: Sequence[str]) -> "pd.Series[str]":
+    def _name_settings(self, factors: Sequence[str]) -> "pd.Series[str]":
         """Return for each setting the text with its levels of some factors."""
         levels = self._levels[list(factors)]
         return pd.Series([setting_name(row) for row in levels.to_dict("records")], levels.index)
 
-    def _baseline(self) -> str:
+    def _name_baseline(self) -> str:
         return code(setting_name(self._levels[self._compared].iloc[self._is_baseline.argmax()].to_dict()))
 
-    def _counts(self, cells: pd.DataFrame, *, is_single: bool) -> str:
+    def _count_directions(self, cells: pd.DataFrame, *, is_single: bool) -> str:
         """Return the number of settings with each direction, with the sizes of their changes."""
         parts: list[str] = []
         for way, words in _WAYS.items():
@@ -169,47 +211,57 @@ class Comparison:
             if not is_single:
                 words += f" in {len(some):,}" if parts else f" in {plural(len(some), 'setting')}"
             if way in ("higher", "lower"):
-                notes = [self._change(some["least"].min(), some["most"].max())]
+                notes = [self._format_change(some["least"].min(), some["most"].max())]
                 if self._has_replicates:
-                    clear = int(some["is_clear"].sum())
-                    if clear == len(some):
-                        notes.append("significant")
-                    elif clear:
-                        notes.append(f"{clear:,} significant")
-                    elif self._replicates < _ENOUGH_REPLICATES:
-                        notes.append(f"not significant with only {self._replicates} replicates")
-                    else:
-                        notes.append("not significant")
+                    notes.append(self._describe_significance(some))
                 words += f" ({'; '.join(notes)})"
             parts.append(words)
         return ", ".join(parts)
 
-    def _cell(self, cell: "pd.Series[Any]", *, has_interval: bool) -> str:
+    def _describe_significance(self, cells: pd.DataFrame) -> str:
+        significant = int(cells["is_clear"].sum())
+        if significant == len(cells):
+            return "significant"
+        if significant:
+            return f"{significant:,} significant"
+        if self._replicates < _ENOUGH_REPLICATES:
+            return f"not significant with only {self._replicates} replicates"
+        return "not significant"
+
+    def _format_cell(self, cell: "pd.Series[Any]", *, has_interval: bool) -> str:
         """Return the mean of a setting, with its change in brackets."""
         if pd.isna(cell["mean"]):
             return "unfinished" if cell["mean_unfinished"] > 0 else "no value"
-        text, notes = self._mean(cell), []
+
+        text = self._format_mean(cell)
+        notes = []
         if cell["counted"]:
             text += f" [{plural(int(cell['counted']), 'run')}]"
         if self._pairs is None:
             if pd.notna(cell["mean_low"]) and not cell["mean_unfinished"] > 0:
-                notes.append(f"{self._number(cell['mean_low'])} to {self._number(cell['mean_high'])}")
+                notes.append(
+                    f"{self._format_number(cell['mean_low'])} to {self._format_number(cell['mean_high'])}"
+                )
         elif cell["way"] in ("higher", "lower"):
-            notes.append(self._change(cell["least"], cell["most"]))
+            notes.append(self._format_change(cell["least"], cell["most"]))
             if has_interval and cell["least"] == cell["most"] and pd.notna(cell["change_low"]):
-                notes.append(self._change(cell["change_low"], cell["change_high"]).removesuffix(" points"))
-        return f"{text} ({'; '.join(notes)}){'*' if cell.get('is_clear') else ''}" if notes else text
+                notes.append(self._format_change(cell["change_low"], cell["change_high"], has_unit=False))
 
-    def _mean(self, cell: "pd.Series[Any]") -> str:
-        lower, upper = self._number(cell["mean"]), self._number(cell["mean_upper"])
+        if notes:
+            text += f" ({'; '.join(notes)})"
+        return f"{text}*" if self._has_star(cell) else text
+
+    def _format_mean(self, cell: "pd.Series[Any]") -> str:
+        lower, upper = self._format_number(cell["mean"]), self._format_number(cell["mean_upper"])
         return f"≥ {lower}" if cell["mean_unfinished"] > 0 else span(lower, upper)
 
-    def _number(self, value: float) -> str:
+    def _format_number(self, value: float) -> str:
         return share(value) if self._is_share else number(value, short=True)
 
-    def _change(self, least: float, most: float) -> str:
+    def _format_change(self, least: float, most: float, *, has_unit: bool = True) -> str:
         """Return a change, or a range of changes. One end is infinite if durations are unfinished."""
-        scale, unit = (100, " points") if self._is_share else (1, "")
+        scale = 100 if self._is_share else 1
+        unit = " points" if self._is_share and has_unit else ""
         ends = [end for end in (least, most) if np.isfinite(end)] or [least]
         sizes = " to ".join(
             dict.fromkeys(f"{'+' if end > 0 else ''}{number(scale * end, short=True)}" for end in ends)

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 import pandas as pd
 
 from ..statistics.endings import RANGES
-from ..statistics.excerpts import excerpt, left_out
+from ..statistics.excerpts import describe_excerpt, select_excerpt
 from .plain_text import escaped
 from .tables import markdown, plain
 
@@ -56,12 +56,12 @@ class FirstScreen:
     @property
     def rows(self) -> pd.DataFrame:
         """The rows of the table that are shown: `MOST_ROWS`, or as many as the levels of its factors need."""
-        return excerpt(self.table, MOST_ROWS)
+        return select_excerpt(self.table, MOST_ROWS)
 
     @property
     def heading(self) -> str:
         """The title of the table, with the number of its rows if some are left out."""
-        return f"{self.title} {left_out(self.table, MOST_ROWS)}".rstrip()
+        return f"{self.title} {describe_excerpt(self.table, MOST_ROWS)}".rstrip()
 
     def explain_symbols(self) -> list[str]:
         """Return a note for each symbol in the table."""
@@ -70,11 +70,19 @@ class FirstScreen:
 
     def lines(self) -> list[str]:
         """Return the lines of Markdown, from the question to the notes."""
-        answer = [f"{'- ' if len(self.answer) > 1 else ''}{escaped(line)}" for line in self.answer]
-        table = [escaped(self.heading), "", *markdown(self.rows), ""] if len(self.table) else []
-        notes = " ".join(map(escaped, [*self.notes, *self.explain_symbols()]))
+        lines = [f"# {escaped(self.question)}", "", "## Answer", ""]
+        bullet = "- " if len(self.answer) > 1 else ""
+        lines += [bullet + escaped(line) for line in self.answer]
+        lines.append("")
+
         cautions = [f"**Caution:** {escaped(caution.removesuffix('.'))}." for caution in self.cautions]
         for paragraph in (*self.own_words, *cautions, *map(escaped, self.circumstances)):
-            answer += ["", paragraph]
-        last = [notes, ""] if notes else []
-        return [f"# {escaped(self.question)}", "", "## Answer", "", *answer, "", *self.figure, *table, *last]
+            lines += [paragraph, ""]
+
+        lines += self.figure
+        if len(self.table):
+            lines += [escaped(self.heading), "", *markdown(self.rows), ""]
+        notes = " ".join(map(escaped, [*self.notes, *self.explain_symbols()]))
+        if notes:
+            lines += [notes, ""]
+        return lines

@@ -9,12 +9,12 @@ from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..runs.frames import group_numbers
 from ..runs.level_names import name_text_columns
-from ..statistics.endings import outcome_of
-from ..statistics.excerpts import left_out
-from ..statistics.of_result import Pairs, describe_versus, list_varied_factors, pairs_of, summarise_changes
+from ..statistics.endings import read_outcome
+from ..statistics.excerpts import describe_excerpt
+from ..statistics.of_result import Pairs, describe_versus, list_varied_factors, pair_runs, summarise_changes
 from ..sweep_plots.factor_labels import run_labels
 from .plain_text import code, escaped
-from .short_summary import for_readers
+from .summary_labels import label_summary
 from .tables import markdown, write_csv
 
 __all__ = ["write_interaction"]
@@ -31,7 +31,7 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
     if not baseline.shared:
         return []
     first, second = _choose_pairs(result, baseline)
-    outcomes = {name: outcome_of(result.runs, name) for name in names}
+    outcomes = {name: read_outcome(result.runs, name) for name in names}
     try:
         with watch_padding() as padding:
             table = summarise_changes(result, outcomes, first, second)
@@ -42,14 +42,14 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
     for option, pairs in (("against", first), ("versus", second)):
         labels = run_labels(result, pairs.factors, [int(pairs.is_baseline.argmax())])
         table.attrs[option] = labels.iloc[0].to_dict()
-    shown = for_readers(result, table, names)
+    shown = label_summary(result, table, names)
     question = f"Does the effect of {code(first.factors[0])} depend on {code(second.factors[0])}?"
     sentences = [
         question,
         describe_versus(table),
         _BRACKETS if result.replicates > 1 else "",
         padding.note,
-        left_out(shown),
+        describe_excerpt(shown),
     ]
     text = f"{escaped(' '.join(filter(None, sentences)))} [{_FILE}]({_FILE}) has all rows."
     return ["## Differences of differences", "", text, "", *markdown(shown, equal=True), ""]
@@ -72,4 +72,4 @@ def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
 def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
     """Return the pairs for the level that a factor has in the first run of the report's baseline."""
     levels = group_numbers(result.runs, [factor]).to_numpy()
-    return pairs_of(result, [factor], levels == levels[baseline.is_baseline.argmax()]).complete()
+    return pair_runs(result, [factor], levels == levels[baseline.is_baseline.argmax()]).complete()

@@ -18,7 +18,7 @@ from ...experiments.user_code.origins import DECISIVE, describe_differing_versio
 from ...experiments.user_code.provenance import is_launcher
 from ...experiments.user_code.stored_files import without_folders
 from ..labels import number, plural, range_of
-from ..runs.stored_scenarios import price_ranges
+from ..runs.stored_scenarios import list_price_ranges
 from ..statistics import by_factor
 from ..sweep_plots.factor_labels import factor_labels
 from .plain_text import code, code_block, escaped
@@ -27,31 +27,23 @@ from .tables import markdown
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
-__all__ = ["design", "number_of_replicates", "provenance", "random_numbers", "table_of_factors"]
+__all__ = ["describe_random_numbers", "describe_replicates", "design", "provenance", "tabulate_factors"]
 
-_RANGES = 3  # largest number of price ranges that a report names
+_MAX_PRICE_RANGES = 3  # largest number of price ranges that a report names
 
 
 def design(result: "Result") -> Iterator[str]:
     """Yield the lines that say which runs were made: their number, model, levels, replicates and seed."""
-    plan, counts = result.manifest["plan"], result.counts
+    plan = result.manifest["plan"]
+    counts = result.counts
     counts_by_status = ", ".join(f"{count:,} {status}" for status, count in counts.items())
-    points = "every combination of the levels below"
-    if _is_listed(result):
-        points = "the levels below, matched in order (first with first, and so on)"
-    elif plan.get("side_by_side"):
-        points = f"{plural(len(result.design), 'point')}, each with one level of every factor below"
-    points += f" for which {code(plan['where'])}" if plan.get("where") else ""
-    controls = [
-        code(f"{factor}={level_to_label(result.factors[factor][-1])}") for factor in result.design.control
-    ]
-    points += f", each with a control run at {' and '.join(controls)}" if controls else ""
+    points = _describe_points(result)
     seeds = f"seed {plan['seed']}"
     if "listed_seeds" in plan:
         seeds = f"the seeds {', '.join(map(str, plan['listed_seeds']))}"
     yield (
         f"{plural(sum(counts.values()), 'run')} ({counts_by_status}) of the model {code(plan['model_name'])}: "
-        f"{points}, with {number_of_replicates(result)} each and {seeds}."
+        f"{points}, with {describe_replicates(result)} each and {seeds}."
     )
     until = result.manifest.get("until")
     if until:
@@ -61,26 +53,48 @@ def design(result: "Result") -> Iterator[str]:
             f"{until['most']:,} replicates ({widths})."
         )
     yield ""
+
     if result.factors:
-        yield from markdown(table_of_factors(result))
+        yield from markdown(tabulate_factors(result))
     yield ""
+
     networks = plan.get("networks")  # folders of earlier versions have no such entry
     if networks:
         read = [*map(without_folders, networks)]
         yield from markdown(pd.DataFrame({"your files and networks, as they were read": read}))
         yield ""
-    if ranges := price_ranges(result.runs):
-        shown = ranges[:_RANGES]
-        if len(ranges) > _RANGES:
-            shown.append(f"and at least {plural(len(ranges) - _RANGES, 'other range')}")
+
+    if ranges := list_price_ranges(result.runs):
+        shown = ranges[:_MAX_PRICE_RANGES]
+        if len(ranges) > _MAX_PRICE_RANGES:
+            shown.append(f"and at least {plural(len(ranges) - _MAX_PRICE_RANGES, 'other range')}")
         yield f"The runs permit {escaped('; '.join(shown))}. Results can depend on the price range and the tick size."
         yield ""
     yield (
-        f"{random_numbers(result)} Parameters that are not named here have their defaults; `manifest.json` lists them."
+        f"{describe_random_numbers(result)} Parameters that are not named here "
+        "have their defaults; `manifest.json` lists them."
     )
 
 
-def random_numbers(result: "Result") -> str:
+def _describe_points(result: "Result") -> str:
+    """Return words that say how the levels were combined."""
+    plan = result.manifest["plan"]
+    points = "every combination of the levels below"
+    if _is_listed(result):
+        points = "the levels below, matched in order (first with first, and so on)"
+    elif plan.get("side_by_side"):
+        points = f"{plural(len(result.design), 'point')}, each with one level of every factor below"
+    if plan.get("where"):
+        points += f" for which {code(plan['where'])}"
+    controls = [
+        code(f"{factor}={level_to_label(result.factors[factor][-1])}") for factor in result.design.control
+    ]
+    if controls:
+        points += f", each with a control run at {' and '.join(controls)}"
+    return points
+
+
+def describe_random_numbers(result: "Result") -> str:
     """Return a sentence that says which runs use the same random numbers."""
     if result.design.block > 1:
         return f"Each block of {result.design.block} consecutive points has its own random numbers."
@@ -89,7 +103,7 @@ def random_numbers(result: "Result") -> str:
     return "Replicate k uses the same random numbers at every setting."
 
 
-def number_of_replicates(result: "Result") -> str:
+def describe_replicates(result: "Result") -> str:
     """Return the number of replicates at a point, in words. Points can have different numbers of them."""
     numbers = result.manifest.get("needed") or [result.manifest["plan"]["replicates"]]
     least = f"{min(numbers):,} to " if min(numbers) < max(numbers) else ""
@@ -104,17 +118,17 @@ def _is_listed(result: "Result") -> bool:
     )
 
 
-def table_of_factors(result: "Result") -> pd.DataFrame:
+def tabulate_factors(result: "Result") -> pd.DataFrame:
     """Return a table of the factors, with a text that lists all levels. Many numbers of a sample become a range."""
     rows = {}
     files = get_stored_files(result.folder, result.manifest)
     listed = files.shown(dict(result.design.repeat_levels().levels)) if _is_listed(result) else result.factors
-    for factor, each in listed.items():
-        if result.design.side_by_side and by_factor.are_many_numbers(each):
-            rows[factor] = range_of(each)
+    for factor, levels in listed.items():
+        if result.design.side_by_side and by_factor.are_many_numbers(levels):
+            rows[factor] = range_of(levels)
         else:
             texts = {str(level): text for level, text in factor_labels(result, factor).items()}
-            rows[factor] = ", ".join(code(texts.get(str(level)) or number(str(level))) for level in each)
+            rows[factor] = ", ".join(code(texts.get(str(level)) or number(str(level))) for level in levels)
     return pd.DataFrame({"factor": list(rows), "levels": list(rows.values())})
 
 
@@ -123,12 +137,16 @@ def provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
 
     With `of_question`, the sweep is only a part of an answer, such as that of `accord attack`.
     """
-    yield from _commands(result, of_question)
+    yield from _describe_commands(result, of_question)
     yield ""
-    sessions = [each for each in result.sessions if each["runs"]] or result.sessions
+
+    sessions = [session for session in result.sessions if session["runs"]] or result.sessions
     counts: dict[str, int] = {}
-    for each, made_with in zip(sessions, describe_differing_versions(sessions), strict=True):
-        counts[made_with] = counts.get(made_with, 0) + sum(last - first + 1 for first, last in each["runs"])
+    for session, made_with in zip(sessions, describe_differing_versions(sessions), strict=True):
+        counts[made_with] = counts.get(made_with, 0) + sum(
+            last - first + 1 for first, last in session["runs"]
+        )
+
     if len(counts) > 1:
         parts = "; ".join(f"{plural(runs, 'run')} with {made_with}" for made_with, runs in counts.items())
         yield f"**Different software versions computed the runs in this folder:** {parts}."
@@ -141,36 +159,38 @@ def provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
     yield "The same versions give the same numbers, even with another number of workers or after an interruption."
 
 
-def _commands(result: "Result", of_question: bool) -> Iterator[str]:
+def _describe_commands(result: "Result", of_question: bool) -> Iterator[str]:
     """Yield the lines that repeat all runs of a folder.
 
     A folder accepts only its own sweep or a larger one. The last command that names a sweep therefore covers all runs.
     """
     is_part = bool(result.manifest.get("part"))
-    calls = [(_words(each["command"], is_part), bool(each["runs"])) for each in result.sessions]
-    calls = [(words, has_runs) for words, has_runs in calls if _subcommand(words) != "resume"]
+    calls = [
+        (_split_command(session["command"], is_part), bool(session["runs"])) for session in result.sessions
+    ]
+    calls = [(words, has_runs) for words, has_runs in calls if _find_subcommand(words) != "resume"]
     last = calls[-1][0] if calls else ("python",)
     different = [*dict.fromkeys(words for words, has_runs in calls if has_runs and words != last), last]
-    if _subcommand(last):
+
+    if _find_subcommand(last):
         # `until` keeps the replicates of earlier commands, even if it needs fewer
-        is_series = "until" in result.manifest and all(_subcommand(each) for each in different)
+        is_series = "until" in result.manifest and all(_find_subcommand(words) for words in different)
         if is_series and len(different) > 1:
             yield from ("These commands made the runs. Run them in this order, with a new folder:", "")
-        yield code_block(
-            "\n".join(format_shell_command(*each) for each in (different if is_series else [last]))
-        )
+        commands = different if is_series else [last]
+        yield code_block("\n".join(format_shell_command(*words) for words in commands))
     elif is_launcher(last[0]) or (len(different) > 1 and not of_question):
-        yield from _repetition(result)  # a script may have only resumed the sweep of another program
+        yield from _describe_repetition(result)  # a script may have only resumed the sweep of another program
     else:
         yield code_block(format_shell_command(*last))
 
 
-def _words(line: str, is_part: bool) -> tuple[str, ...]:
+def _split_command(line: str, is_part: bool) -> tuple[str, ...]:
     """Return the words of a recorded command. It loses `--part` if the folder has the whole sweep.
 
     It also loses `--overwrite`, which does not affect the results.
 
-    >>> _words("/bin/accord sweep chain --part 1/2 --overwrite --seed 3", False)
+    >>> _split_command("/bin/accord sweep chain --part 1/2 --overwrite --seed 3", False)
     ('accord', 'sweep', 'chain', '--seed', '3')
     """
     program, *arguments = shlex.split(line)
@@ -182,21 +202,22 @@ def _words(line: str, is_part: bool) -> tuple[str, ...]:
     return (Path(program).name, *kept)
 
 
-def _subcommand(words: tuple[str, ...]) -> str:
+def _find_subcommand(words: tuple[str, ...]) -> str:
     """Return the name of a command of accord, such as "sweep"; empty for other programs."""
     if words[:3] == ("python", "-m", "accord"):
         words = words[2:]
     is_accord = Path(words[0]).stem == "accord"
-    return next((each for each in words[1:] if is_accord and not each.startswith("-")), "")
+    return next((word for word in words[1:] if is_accord and not word.startswith("-")), "")
 
 
-def _repetition(result: "Result") -> Iterator[str]:
+def _describe_repetition(result: "Result") -> Iterator[str]:
     """Yield lines that repeat a sweep without a command, such as one that a notebook or a console has started."""
     manifest = result.manifest
-    plan, until = manifest["plan"], manifest.get("until")
-    uses_own = ":" in plan["model"] or any(manifest.get(each) for each in ("files", "parts", "answers"))
+    plan = manifest["plan"]
+    uses_own = ":" in plan["model"] or any(manifest.get(key) for key in ("files", "parts", "answers"))
     # the text of an object ends with its checksum
     has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"])) or plan.get("networks")
+
     if uses_own or has_objects or plan.get("side_by_side"):
         copied = (
             "A Python session made these runs. To repeat them, copy this folder without its `.parquet` files to a new "
@@ -210,7 +231,14 @@ def _repetition(result: "Result") -> Iterator[str]:
             )
         else:
             yield from (f"{copied} Then run:", "", code_block("accord resume again"))
-        return
+    else:
+        yield code_block(_format_sweep_call(result))
+
+
+def _format_sweep_call(result: "Result") -> str:
+    """Return the Python code that repeats a sweep."""
+    plan = result.manifest["plan"]
+    until = result.manifest.get("until")
     factors = plan["factors"]
     options = {
         "where": plan.get("where"),
@@ -220,21 +248,23 @@ def _repetition(result: "Result") -> Iterator[str]:
         "until": until and until["widths"],
         "most": until and until["most"],
     }
-    given = [f"{name}={_literal(value)}" for name, value in options.items() if value or name == "seed"]
+    given = [f"{name}={_format_literal(value)}" for name, value in options.items() if value or name == "seed"]
     if plan["record"] != ["steps"]:
-        given.append(f"record={_literal(plan['record'])}")
-    arguments = "".join(f"    {each},\n" for each in (repr(plan["model"]), _literal(factors), *given))
-    yield code_block(f"import accord\n\nresult = accord.sweep(\n{arguments})")
+        given.append(f"record={_format_literal(plan['record'])}")
+    arguments = "".join(
+        f"    {argument},\n" for argument in (repr(plan["model"]), _format_literal(factors), *given)
+    )
+    return f"import accord\n\nresult = accord.sweep(\n{arguments})"
 
 
-def _literal(value: Any) -> str:
+def _format_literal(value: Any) -> str:
     """Return a value of a manifest as Python code.
 
-    >>> _literal({"deadline": [3, math.inf]})
+    >>> _format_literal({"deadline": [3, math.inf]})
     "{'deadline': [3, float('inf')]}"
     """
     if isinstance(value, dict):
-        return "{" + ", ".join(f"{name!r}: {_literal(each)}" for name, each in value.items()) + "}"
+        return "{" + ", ".join(f"{name!r}: {_format_literal(item)}" for name, item in value.items()) + "}"
     if isinstance(value, list):
-        return f"[{', '.join(map(_literal, value))}]"
+        return f"[{', '.join(map(_format_literal, value))}]"
     return f"float('{value}')" if isinstance(value, float) and not math.isfinite(value) else repr(value)

@@ -35,15 +35,16 @@ def escaped(text: str) -> str:
     >>> print(escaped("5 * 3 <b>, [a](b), _c_, d_e and `<f>`"))
     5 \* 3 &lt;b>, [a]\(b), \_c\_, d_e and `<f>`
     """
-    parts, end = [], 0
-    text = _on_one_line(text)
+    parts = []
+    end = 0
+    text = _join_lines(text)
     for span in _CODE.finditer(text):
-        parts += [_MARKUP.sub(_literal, text[end : span.start()]), span[0]]
+        parts += [_MARKUP.sub(_escape_character, text[end : span.start()]), span[0]]
         end = span.end()
-    return "".join([*parts, _MARKUP.sub(_literal, text[end:])])
+    return "".join([*parts, _MARKUP.sub(_escape_character, text[end:])])
 
 
-def _literal(found: re.Match[str]) -> str:
+def _escape_character(found: re.Match[str]) -> str:
     return _ENTITIES.get(found[0], f"\\{found[0]}")
 
 
@@ -53,7 +54,7 @@ def code(text: Any) -> str:
     >>> print(code("ring(n=5)"), code("a`b"))
     `ring(n=5)` ``a`b``
     """
-    text = _on_one_line(str(text))
+    text = _join_lines(str(text))
     fence = "`" * (max(map(len, re.findall("`+", text)), default=0) + 1)
     blank = " " if text[:1] == "`" or text[-1:] == "`" else ""
     return f"{fence}{blank}{text}{blank}{fence}"
@@ -71,7 +72,7 @@ def link(text: str, file: Path) -> str:
     >>> print(link("[x]", Path("report/figures/50 % (net).pdf")))
     [\[x\]](figures/50%20%25%20%28net%29.pdf)
     """
-    shown = re.sub(r"[\\\[\]`*_<&$~]", r"\\\g<0>", _on_one_line(text))
+    shown = re.sub(r"[\\\[\]`*_<&$~]", r"\\\g<0>", _join_lines(text))
     return f"[{shown}]({quote(f'{file.parent.name}/{file.name}')})"
 
 
@@ -80,7 +81,7 @@ def image(title: str, file: Path) -> str:
     return f"!{link(title, file)}"
 
 
-def _on_one_line(text: str) -> str:
+def _join_lines(text: str) -> str:
     return " ".join(text.splitlines())
 
 
@@ -88,9 +89,8 @@ def csv_text(table: "pd.DataFrame") -> str:
     """Return a table as the text of a CSV file, which spreadsheets can open safely. All CSV files come from here."""
     table = for_spreadsheets(table)
     text = table.to_csv(index=False, lineterminator="\n")
-    if (
-        "\r" in text
-    ):  # Python's writer would leave this line break without quotes, so that it would begin a new row
+    if "\r" in text:
+        # Python's writer would leave this line break without quotes, so that it would begin a new row
         return table.to_csv(index=False, lineterminator="\n", quoting=csv.QUOTE_NONNUMERIC)
     return text
 
@@ -106,28 +106,32 @@ def for_spreadsheets(table: "pd.DataFrame") -> "pd.DataFrame":
     >>> for_spreadsheets(pd.DataFrame(columns=["step", "@Ann", "step"])).columns.tolist()
     ['step', "'@Ann", 'step (2)']
     """
-    table = table.set_axis(_distinct([_no_formula(name) for name in table.columns]), axis="columns").copy()
+    table = table.set_axis(
+        _number_duplicates([_escape_formula(name) for name in table.columns]), axis="columns"
+    ).copy()
     if table.empty:
         return table
     for name in table.columns:
         if table[name].dtype.kind not in "biufc":
-            table[name] = table[name].map(_no_formula)
+            table[name] = table[name].map(_escape_formula)
     return table
 
 
-def _distinct(names: list[Any]) -> list[Any]:
-    given, distinct = set(names), {}
+def _number_duplicates(names: list[Any]) -> list[Any]:
+    """Return the names, with the next free number after each repeated one."""
+    given = set(names)
+    distinct = {}
     numbers = dict.fromkeys(names, 1)
     for name in names:
-        own = name
-        while own in distinct or (own != name and own in given):
+        candidate = name
+        while candidate in distinct or (candidate != name and candidate in given):
             numbers[name] += 1
-            own = f"{name} ({numbers[name]})"
-        distinct[own] = name
+            candidate = f"{name} ({numbers[name]})"
+        distinct[candidate] = name
     return list(distinct)
 
 
-def _no_formula(value: Any) -> Any:
+def _escape_formula(value: Any) -> Any:
     if not isinstance(value, str) or value[:1] not in ("=", "+", "-", "@", "\t", "\r"):
         return value
     try:

@@ -9,9 +9,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
-from itertools import product
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from ...core.errors import InputError
 from ...experiments.folders.links import check_destination
@@ -23,23 +22,31 @@ from ...experiments.user_code.stored_files import without_folders
 from ..figures import figures
 from ..labels import heading, number, plural
 from ..measures import measures
-from ..runs.frames import finished
-from .circumstances import circumstances
+from ..runs.frames import select_finished_runs
+from .circumstances import describe_circumstances
 from .document import Report, write_document
 from .first_screen import FirstScreen
-from .methods import design, number_of_replicates, provenance, random_numbers, table_of_factors
-from .overview import headline_figure, overview
+from .further_figures import choose_further_figures, explain_figures
+from .methods import describe_replicates, design, provenance, tabulate_factors
+from .overview import Overview, build_overview, draw_headline_figure
 from .plain_text import code, escaped
 from .prompts import prompts
-from .sections import Section, sections
-from .sources import sources
-from .study_answer import columns_of, fill_in_answer
+from .sections import MeasureSection, compute_sections
+from .sources import collect_references
+from .study_answer import fill_in_answer, list_cited_columns
 from .tables import write_latex
 
 __all__ = ["fitting", "write_report"]
 
-_FAILURES = 5  # largest number of different errors in the report
-_SAMPLE = 50  # approximate number of runs on which measures are tried
+_MAX_ERRORS = 5  # largest number of different errors in the report
+_SAMPLE_SIZE = 50  # approximate number of runs on which measures are tried
+
+
+class _StudyAnswer(NamedTuple):
+    """The study's answer with its numbers, or the reason why it does not fit the runs. Both can be empty."""
+
+    text: str = ""
+    refusal: str = ""
 
 
 def write_report(
@@ -81,109 +88,147 @@ def write_report(
     InputError
         If the folder is in a results folder with links, or is such a folder itself.
     """
-    check_destination(Path(folder))
-    result = result.without_absolute_paths()
-    some = result.select(**only) if only else result
     folder = Path(folder)
+    check_destination(folder)
+    result = result.without_absolute_paths()
+    selected = result.select(**only) if only else result
     folder.mkdir(parents=True, exist_ok=True)
-    measured, drawn = sections(some, study, folder, workers)
-    is_overview = bool(columns or against or not study.measures)
-    shown = columns or (() if study.answer is None or against else columns_of(study.answer, some))
-    first, general = (
-        overview(some, folder, shown, against) if is_overview else (_main_table(study, measured), [])
-    )
-    figure = next((part.lines for part in drawn if part.is_drawn), None)
-    if figure is not None:
-        general += first.figure
-    elif not (is_overview or study.figures):
-        figure = headline_figure(some, folder, shown)
-    named = dict(zip(study.measures, measured, strict=True))
-    cautions = [
-        f"The check `{name}` contradicts the theory in {plural(part.failures, 'row')} of its table."
-        for name, part in named.items()
-        if part.failures
-    ]
-    explanations, own = [] if study.measures or study.figures else [*_available(some)], []
-    if study.answer is not None and not (columns or against):
-        try:
-            own = [
-                fill_in_answer(
-                    study.answer,
-                    some,
-                    {name: part.table for name, part in named.items() if part.table is not None},
-                )
-            ]
-        except InputError as error:
-            explanations += [escaped(f"The study's answer is not shown, because {error}."), ""]
-            cautions.append("The study's answer does not fit these runs.")
-    words = [part.answer for part in measured if part.answer]
-    preview = f" (Preview with {number_of_replicates(result)})" if study.preview else ""
-    is_printed = any(
-        measures[name].is_printed for name, part in [*named.items()][:1] if part.digest is not None
-    )
+
+    # compute the tables and figures; a comparison that the user asks for replaces the study's answer
+    sections = compute_sections(selected, study, folder, workers)
+    is_comparison = bool(columns or against)
+    if study.answer is not None and not is_comparison:
+        columns = list_cited_columns(study.answer, selected)
+    if is_comparison or not study.measures:
+        overview = build_overview(selected, folder, columns, against)
+    else:
+        headline = None if study.figures else draw_headline_figure(selected, folder, columns)
+        overview = Overview(_choose_main_table(sections.measures), figures=[headline] if headline else [])
+
+    # fill the first screen
+    answer = _StudyAnswer() if is_comparison else _answer_study(study, selected, sections.measures)
+    study_figures = [section.figure for section in sections.figures if section.figure]
+    main_figure = next(iter(study_figures or overview.figures), None)
     first = replace(
-        first,
-        question=(study.question or heading(study.name)) + preview,
-        answer=own or ([] if words and not is_overview else first.answer),
-        figure=figure or first.figure,
-        cautions=[*cautions, *some.cautions],
-        is_complete=bool(own or words) and not (columns or against or is_printed),
-        own_words=words,
-        circumstances=circumstances(some),
+        _add_answers(overview.first_screen, answer, sections.measures, is_comparison=is_comparison),
+        question=_format_question(study, result),
+        figure=main_figure.to_markdown() if main_figure else (),
+        cautions=[*_list_cautions(sections.measures, answer), *selected.cautions],
+        circumstances=describe_circumstances(selected),
     )
     if not allows_padding():
         first = replace(first, notes=[*first.notes, "Means have plain t intervals, without padding."])
-    # the main table stays among the tables, even if it is a check
-    checks = [part for part in measured[1:] if part.failures == 0]
-    tables = [part for part in measured if not any(part is check for check in checks)]
-    levels = []
-    if result.factors:
-        write_latex(table_of_factors(result), "Factors and their levels.", folder / "tables" / "factors.tex")
-        levels = ["For papers, the table of levels is also in [tables/factors.tex](tables/factors.tex).", ""]
-    notes = _figure_notes(some, drawn)
-    further = _figures(study, drawn, folder, [*first.figure, *general])
-    has_section = "## Figures" in general  # the overview has further figures
-    if further or has_section:
-        further, notes = [*([] if has_section else ["## Figures", ""]), *notes, *further], []
-    lines = [
-        "## What was run",
-        "",
-        *design(result),
-        "",
-        *([f"Study: {code(study.name)}.", ""] if study.question else []),
-        *explanations,
-        *levels,
-        *notes,
-        *_describe_selection(only or {}),
-        *_failures(result),
-        *_tables(tables),
-        *general,
-        *further,
-        *prompts(result),
-        "## How to reproduce",
-        "",
-        *provenance(result),
-        *_changed_code(result),
-        "",
-        *_citation(result, folder),
-    ]
-    if checks:
-        lines += ["", "## Checks against theory", "", *(line for check in checks for line in check.lines)]
+
+    # write the Markdown
+    further_figures = choose_further_figures(sections.figures, overview, main_figure, folder)
+    figure_notes = explain_figures(selected, sections.figures)
+    tables, checks = _split_off_passed_checks(sections.measures)
+    lines = ["## What was run", "", *design(result), ""]
+    lines += _describe_study(study, selected, answer)
+    lines += _write_factor_table(result, folder)
+    if not further_figures.has_section:
+        lines += figure_notes
+    lines += _describe_selection(only or {})
+    lines += _describe_failed_runs(result)
+    lines += _format_tables(tables)
+    lines += overview.table_lines
+    lines += further_figures.to_markdown(figure_notes)
+    lines += prompts(result)
+    lines += ["## How to reproduce", "", *provenance(result), *_describe_changed_code(result), ""]
+    lines += _write_citations(result, folder)
+    lines += _format_checks(checks)
+
     report = write_document(first, lines, folder / "report.md")
-    parts = [*named.items(), *zip(study.figures, drawn, strict=True)]
-    report.refusals = [(name, part.refusal) for name, part in parts if part.refusal]
-    report.has_bug = any(part.has_bug for _, part in parts)
+    failures = sections.list_failures()
+    report.refusals = [(name, failure.reason) for name, failure in failures if not failure.is_bug]
+    report.has_bug = any(failure.is_bug for _, failure in failures)
     return report
 
 
-def _main_table(study: Study, measured: list[Section]) -> FirstScreen:
+def _choose_main_table(sections: list[MeasureSection]) -> FirstScreen:
     """Return a first screen with the table of the first measure that could be computed."""
-    for name, part in zip(study.measures, measured, strict=True):
-        if part.digest is not None:
-            has_intervals = any(str(column).endswith("_low") for column in part.digest.columns)
-            notes = [part.padding_note] if part.padding_note and has_intervals else []
-            return FirstScreen("", ["See the table."], (), part.digest, measures[name].title, notes=notes)
+    for section in sections:
+        if section.digest is not None:
+            table = section.digest.rows
+            has_intervals = any(str(column).endswith("_low") for column in table.columns)
+            notes = [section.padding_note] if section.padding_note and has_intervals else []
+            return FirstScreen(
+                "", ["See the table."], table=table, title=measures[section.name].title, notes=notes
+            )
     return FirstScreen("", ["No table could be computed; the reasons follow."])
+
+
+def _answer_study(study: Study, result: Result, sections: list[MeasureSection]) -> _StudyAnswer:
+    if study.answer is None:
+        return _StudyAnswer()
+    tables = {section.name: section.table for section in sections if section.table is not None}
+    try:
+        return _StudyAnswer(text=fill_in_answer(study.answer, result, tables))
+    except InputError as error:
+        return _StudyAnswer(refusal=str(error))
+
+
+def _add_answers(
+    first: FirstScreen, answer: _StudyAnswer, sections: list[MeasureSection], *, is_comparison: bool
+) -> FirstScreen:
+    """Add the answers of the study and its measures. They replace the general answer, except in a comparison."""
+    own_words = [section.answer for section in sections if section.answer]
+    if is_comparison or not (answer.text or own_words):
+        return replace(first, own_words=own_words)
+
+    has_main_table = bool(sections) and sections[0].digest is not None
+    must_print_table = has_main_table and measures[sections[0].name].is_printed
+    paragraphs = [answer.text] if answer.text else []
+    return replace(first, answer=paragraphs, own_words=own_words, is_complete=not must_print_table)
+
+
+def _format_question(study: Study, result: Result) -> str:
+    question = study.question or heading(study.name)
+    return f"{question} (Preview with {describe_replicates(result)})" if study.preview else question
+
+
+def _list_cautions(sections: list[MeasureSection], answer: _StudyAnswer) -> list[str]:
+    cautions = [
+        f"The check `{section.name}` contradicts the theory in {plural(section.contradictions, 'row')} of its table."
+        for section in sections
+        if section.contradictions
+    ]
+    if answer.refusal:
+        cautions.append("The study's answer does not fit these runs.")
+    return cautions
+
+
+def _split_off_passed_checks(
+    sections: list[MeasureSection],
+) -> tuple[list[MeasureSection], list[MeasureSection]]:
+    """Return the tables, and the checks that agree with theory. The main table stays, even if it is such a check."""
+    tables = [section for section in sections[1:] if section.contradictions != 0]
+    checks = [section for section in sections[1:] if section.contradictions == 0]
+    return sections[:1] + tables, checks
+
+
+def _format_checks(checks: list[MeasureSection]) -> Iterator[str]:
+    if checks:
+        yield from ("", "## Checks against theory", "")
+    for check in checks:
+        yield from check.to_markdown()
+
+
+def _describe_study(study: Study, result: Result, answer: _StudyAnswer) -> Iterator[str]:
+    if study.question:
+        yield from (f"Study: {code(study.name)}.", "")
+    if not (study.measures or study.figures):
+        yield from _suggest_measures_and_figures(result)
+    if answer.refusal:
+        yield from (escaped(f"The study's answer is not shown, because {answer.refusal}."), "")
+
+
+def _write_factor_table(result: Result, folder: Path) -> list[str]:
+    """Write the levels of the factors as LaTeX, and return the lines with the link."""
+    if not result.factors:
+        return []
+    write_latex(tabulate_factors(result), "Factors and their levels.", folder / "tables" / "factors.tex")
+    return ["For papers, the table of levels is also in [tables/factors.tex](tables/factors.tex).", ""]
 
 
 @lru_cache(maxsize=1)  # the report and the command line both call this
@@ -192,23 +237,27 @@ def fitting(result: Result) -> dict[str, tuple[str, ...]]:
 
     The keys are "measure" and "figure". Measures are tried on a sample of the runs.
     """
-    some = finished(result.runs)
-    some = some.iloc[:: max(1, len(some) // _SAMPLE)]
-    fit: dict[str, tuple[str, ...]] = {"measure": (), "figure": ()}
-    for kind, name in [*product(["measure"], measures), *product(["figure"], figures)]:
-        with suppress(Exception):  # a bug is reported when the user asks for this measure or figure
-            measures[name].of(result, some) if kind == "measure" else figures[name].cases(result)
-            fit[kind] += (name,)
-    return fit
+    runs = select_finished_runs(result.runs)
+    sample = runs.iloc[:: max(1, len(runs) // _SAMPLE_SIZE)]
+
+    # a bug is reported only when the user asks for its measure or figure
+    working: dict[str, tuple[str, ...]] = {"measure": (), "figure": ()}
+    for name in list(measures):
+        with suppress(Exception):
+            measures[name].of(result, sample)
+            working["measure"] += (name,)
+    for name in list(figures):
+        with suppress(Exception):
+            figures[name].cases(result)
+            working["figure"] += (name,)
+    return working
 
 
-def _available(result: Result) -> Iterator[str]:
+def _suggest_measures_and_figures(result: Result) -> Iterator[str]:
     """Yield a sentence with the measures and figures that the user can select."""
     fit = fitting(result)
     available = " ".join(
-        f"Available {kind}s: {', '.join(f'`{each}`' for each in names)}."
-        for kind, names in fit.items()
-        if names
+        f"Available {kind}s: {', '.join(map(code, names))}." for kind, names in fit.items() if names
     )
     if available:
         example = " ".join(f"--{kind} {names[0]}" for kind, names in fit.items() if names)
@@ -216,9 +265,9 @@ def _available(result: Result) -> Iterator[str]:
         yield ""
 
 
-def _tables(measured: list[Section]) -> list[str]:
+def _format_tables(sections: list[MeasureSection]) -> list[str]:
     """Return the section of the report with the tables."""
-    if not measured:
+    if not sections:
         return []
     return [
         "## Tables",
@@ -229,75 +278,36 @@ def _tables(measured: list[Section]) -> list[str]:
         "Each replicate is one observation. A single replicate has no interval, and "
         "nor does a model without randomness. Columns without values are left out.",
         "",
-        *(line for part in measured for line in part.lines),
+        *(line for section in sections for line in section.to_markdown()),
     ]
-
-
-def _figure_notes(result: Result, drawn: list[Section]) -> list[str]:
-    """Return what a reader must know about all figures of a study, including the one on the first screen."""
-    notes = []
-    if drawn and result.manifest["plan"]["replicates"] > 1:
-        notes += [
-            f"Each setting has {number_of_replicates(result)}. {random_numbers(result)} "
-            + ("" if result.design.own_seeds else "The points of a figure are therefore not independent. ")
-            + "Marks that would hide each other are drawn next to each other.",
-            "",
-        ]
-    if any(part.hides_levels for part in drawn):
-        notes += [
-            "Some figures show only some levels of a factor, or combine them. To draw others, use "
-            "`accord plot FOLDER --set FACTOR=LEVEL`.",
-            "",
-        ]
-    return notes
-
-
-def _figures(study: Study, drawn: list[Section], folder: Path, general: list[str]) -> list[str]:
-    """Return the figures that the report has not shown yet, and links to those of earlier reports in the folder.
-
-    `general` are the lines of the first screen and of the overview, whose pictures can have the names of figures.
-    """
-    shown = "".join(general)
-    left = [
-        each
-        for each in (*figures, *figures.synonyms)
-        if each not in study.figures
-        and f"(figures/{each}.png)" not in shown
-        and (folder / "figures" / f"{each}.png").exists()
-    ]
-    section = [line for part in drawn if part.lines[0] not in general for line in part.lines]
-    if left:
-        links = ", ".join(f"[{each}](figures/{each}.png)" for each in left)
-        section += [f"Figures from an earlier report, which were not drawn again: {links}.", ""]
-    return section
 
 
 def _describe_selection(only: Mapping[str, Any]) -> list[str]:
     if not only:
         return []
-    levels = (each if isinstance(each, list | tuple) else [each] for each in only.values())
-    texts = [
-        f"{code(factor)} = {', '.join(code(number(level)) for level in some)}"
-        for factor, some in zip(only, levels, strict=True)
-    ]
+    texts = []
+    for factor, selection in only.items():
+        levels = selection if isinstance(selection, list | tuple) else [selection]
+        texts.append(f"{code(factor)} = {', '.join(code(number(level)) for level in levels)}")
     return [f"The answer, the tables and the figures use only runs with {' and '.join(texts)}.", ""]
 
 
-def _failures(result: Result) -> list[str]:
+def _describe_failed_runs(result: Result) -> list[str]:
     failed = result.failed
     if failed.empty:
         return []
-    kinds: dict[tuple[str, str], list[int]] = {}
+    runs_by_error: dict[tuple[str, str], list[int]] = {}
     for row in failed.to_dict("records"):
         message = without_folders(row["error"]) if isinstance(row["error"], str) else "no message"
-        kinds.setdefault((row["status"], message), []).append(row["run"])
+        runs_by_error.setdefault((row["status"], message), []).append(row["run"])
     lines = [
         f"- {plural(len(runs), 'run')} with the status {status}, first in run {runs[0]}: {escaped(message)}"
-        for (status, message), runs in list(kinds.items())[:_FAILURES]
+        for (status, message), runs in list(runs_by_error.items())[:_MAX_ERRORS]
     ]
-    if len(kinds) > _FAILURES:
+    if len(runs_by_error) > _MAX_ERRORS:
         lines.append(
-            f"- There are {len(kinds)} different errors in total. The column `error` of the runs has all of them."
+            f"- There are {len(runs_by_error)} different errors in total. "
+            "The column `error` of the runs has all of them."
         )
     return [
         f"**{plural(len(failed), 'run')} did not finish.** The tables count them as failed and exclude them "
@@ -308,9 +318,9 @@ def _failures(result: Result) -> list[str]:
     ]
 
 
-def _citation(result: Result, folder: Path) -> list[str]:
+def _write_citations(result: Result, folder: Path) -> list[str]:
     """Return the section of the report with the works to cite, and write them to a BibTeX file."""
-    references = sources(result.runs)
+    references = collect_references(result.runs)
     (folder / "citations.bib").write_text(references.bibtex() + "\n", encoding="utf-8", newline="\n")
     return [
         "## How to cite",
@@ -322,9 +332,9 @@ def _citation(result: Result, folder: Path) -> list[str]:
     ]
 
 
-def _changed_code(result: Result) -> Iterator[str]:
-    sessions = [each for each in result.sessions if each["runs"]] or result.sessions
-    if any(each["code"]["accord"] != fingerprint_accord_code() for each in sessions):
+def _describe_changed_code(result: Result) -> Iterator[str]:
+    sessions = [session for session in result.sessions if session["runs"]] or result.sessions
+    if any(session["code"]["accord"] != fingerprint_accord_code() for session in sessions):
         yield ""
         yield (
             "**The code has changed since these runs were made.** To compute some predictions, networks and "

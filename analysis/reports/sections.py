@@ -18,120 +18,180 @@ from ..figures import figures
 from ..labels import heading, show_names
 from ..measures import measures
 from ..runs.level_names import list_names, name_columns, name_text_columns
-from ..runs.object_texts import spelled_out
+from ..runs.object_texts import spell_out_texts
 from ..runs.scenarios import described
-from ..runs.setting_columns import recorded_model, settings
+from ..runs.setting_columns import list_settings, recorded_model
 from ..statistics import by_factor
 from ..sweep_plots import main_effects
-from .document import figure_lines, table_lines
+from .document import SavedFigure, SavedTable, save_figure, save_table
 from .plain_text import code_block, escaped
 from .side_by_side import side_by_side
 
-__all__ = ["Section", "sections"]
+__all__ = ["BUG", "Failure", "FigureSection", "MeasureSection", "Sections", "compute_sections"]
+
+BUG = "because of a bug"
+"""A report contains these words where a measure or figure raised an unexpected error."""
 
 _DOTS = "Each grey dot is a point of the sample, and blue dots are the means of the table."
-_LONG = 1_000  # length of an answer that lists the points of a sample, and is therefore left out
+_MAX_ANSWER_LENGTH = 1_000  # length of an answer that lists the points of a sample, and is therefore left out
 
 
-class Section(NamedTuple):
-    """The section of a report about one measure or figure.
+class Failure(NamedTuple):
+    """Why a measure or figure is missing. The `reason` is a line for invalid input, and a traceback for a bug."""
 
-    `table` is the complete table of a measure, and `digest` is the one that readers see. Both are None if the measure
-    failed. `answer` has the own words of a user's measure. `failures` is the number of rows that contradict theory, or
-    None if the section is no such check. `is_drawn` marks a figure that could be drawn, and `hides_levels` one that
-    omits or combines levels. If the section failed, `refusal` has the reason, or `has_bug` is true.
-    `padding_note` is empty unless the table has padded intervals.
-    """
+    reason: str
+    is_bug: bool
 
-    lines: list[str]
-    table: pd.DataFrame | None = None
-    digest: pd.DataFrame | None = None
-    answer: str = ""
-    failures: int | None = None
-    is_drawn: bool = False
-    hides_levels: bool = False
-    refusal: str = ""
-    has_bug: bool = False
-    padding_note: str = ""
+    def describe(self) -> str:
+        """Return the Markdown that replaces the table or figure."""
+        if self.is_bug:
+            return f"*Not available {BUG}:*\n\n{code_block(self.reason)}"
+        return f"*Not available: {escaped(self.reason)}.*"
 
 
-def sections(result: Result, study: Study, folder: Path, workers: int) -> tuple[list[Section], list[Section]]:
-    """Compute the measures and draw the figures. Return their sections."""
+class MeasureSection(NamedTuple):
+    """The results of one measure, or its `failure`."""
+
+    name: str
+    table: pd.DataFrame | None = None  # with all rows and columns
+    digest: SavedTable | None = None  # the table that readers see
+    figure: SavedFigure | None = None  # the effects of the factors of a sample
+    answer: str = ""  # the own words of a user's measure
+    contradictions: int | None = None  # rows that contradict theory; None if the measure is no check
+    padding_note: str = ""  # empty unless the table has padded intervals
+    failure: Failure | None = None
+
+    def to_markdown(self) -> list[str]:
+        """Return the lines of the section."""
+        lines = [f"### {escaped(heading(self.name))}", ""]
+        if self.failure:
+            lines += [self.failure.describe(), ""]
+        if self.digest:
+            lines += self.digest.to_markdown()
+        if self.figure:
+            lines += self.figure.to_markdown()
+        return lines
+
+
+class FigureSection(NamedTuple):
+    """One figure of a study, or its `failure`."""
+
+    name: str
+    figure: SavedFigure | None = None
+    hides_levels: bool = False  # whether the figure omits or combines levels
+    failure: Failure | None = None
+
+    def to_markdown(self) -> list[str]:
+        """Return the lines of the section."""
+        if self.failure:
+            return [f"**{escaped(heading(self.name))}.** {self.failure.describe()}", ""]
+        return self.figure.to_markdown() if self.figure else []
+
+
+class Sections(NamedTuple):
+    """The sections of all measures and figures, in the order of the study."""
+
+    measures: list[MeasureSection]
+    figures: list[FigureSection]
+
+    def list_failures(self) -> list[tuple[str, Failure]]:
+        """Return the name and the failure of each measure or figure that is missing."""
+        sections: list[MeasureSection | FigureSection] = [*self.measures, *self.figures]
+        return [(section.name, section.failure) for section in sections if section.failure]
+
+
+def compute_sections(result: Result, study: Study, folder: Path, workers: int) -> Sections:
+    """Compute the measures and draw the figures of a study, and save their files."""
+    # load the entries once, so that the processes need not import their files again
     for entries, names in ((measures, study.measures), (figures, study.figures)):
         for name in names:
             with suppress(Exception):  # its section shows the error
-                entries[name]  # the processes need not import the file again
-    legible = _legible(result) if study.measures else None
+                entries[name]
+    complete_texts = _build_text_completer(result) if study.measures else None
+
     # figures take longest, so they come first
-    tasks = [partial(_write_figure, result, name, folder) for name in study.figures]
-    tasks += [partial(_write_measure, result, name, folder, legible) for name in study.measures]
-    parts, count = side_by_side(tasks, workers), len(study.figures)
-    return parts[count:], parts[:count]
+    tasks: list[Callable[[], MeasureSection | FigureSection]] = []
+    tasks += [partial(_write_figure, result, name, folder) for name in study.figures]
+    tasks += [partial(_write_measure, result, name, folder, complete_texts) for name in study.measures]
+    sections = side_by_side(tasks, workers)
+    return Sections(
+        measures=[section for section in sections if isinstance(section, MeasureSection)],
+        figures=[section for section in sections if isinstance(section, FigureSection)],
+    )
 
 
 def _write_measure(
-    result: Result, name: str, folder: Path, legible: Callable[[pd.DataFrame], pd.DataFrame] | None
-) -> Section:
+    result: Result, name: str, folder: Path, complete_texts: Callable[[pd.DataFrame], pd.DataFrame] | None
+) -> MeasureSection:
     """Compute a measure, and write its table."""
-    title = [f"### {escaped(heading(name))}", ""]
     try:
         measure = measures[name]
         names = list_names(result)
         with watch_padding() as padding:
             table = measure.of(result, named=False)
-        shown = table if legible is None else legible(table)
-        answer = measure.answer(_escaped_texts(name_text_columns(result, shown))) if measure.has_words else ""
-        failures = None if measure.check is None else int(measure.check(table).sum())
+        shown = table if complete_texts is None else complete_texts(table)
+        answer = measure.answer(_escape_texts(name_text_columns(result, shown))) if measure.has_words else ""
+        contradictions = None if measure.check is None else int(measure.check(table).sum())
         caption = padding.extend_caption(measure.caption)
-        figure = []
-        if by_factor.suits(
-            result, shown
-        ):  # the report of a sample shows what each factor changes, and not each point
+
+        figure = None
+        if by_factor.is_summary_of_sample(result, shown):
+            # the report of a sample shows what each factor changes, and not each point
             control = {factor: result.factors[factor][-1] for factor in result.design.control}
-            digest, caption = by_factor.by_factor(shown, control), f"{caption} {by_factor.CAPTION}"
-            page, file = main_effects.draw(shown, control), folder / "figures" / f"{name}-by-factor"
-            figure = figure_lines(page, f"{heading(name)} by factor", _DOTS, file)
-            answer = answer if len(answer) < _LONG else ""
+            digest = by_factor.summarise_by_factor(shown, control)
+            caption = f"{caption} {by_factor.CAPTION}"
+            page = main_effects.draw(shown, control)
+            file = folder / "figures" / f"{name}-by-factor"
+            figure = save_figure(page, f"{heading(name)} by factor", _DOTS, file)
+            answer = answer if len(answer) < _MAX_ANSWER_LENGTH else ""
         else:
             with show_names(names):
                 digest = name_columns(measure.digest(shown), names)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
-        return _describe_failure(f"{title[0]}\n\n", error)
-    lines = table_lines(digest, caption, folder, name, complete=name_text_columns(result, table))
-    return Section([*title, *lines, *figure], table, digest, answer, failures, padding_note=padding.note)
+        return MeasureSection(name, failure=_record_failure(error))
+
+    saved = save_table(digest, caption, folder, name, complete=name_text_columns(result, table))
+    return MeasureSection(
+        name,
+        table=table,
+        digest=saved,
+        figure=figure,
+        answer=answer,
+        contradictions=contradictions,
+        padding_note=padding.note,
+    )
 
 
-def _legible(result: Result) -> Callable[[pd.DataFrame], pd.DataFrame] | None:
+def _build_text_completer(result: Result) -> Callable[[pd.DataFrame], pd.DataFrame] | None:
     """Return a function that completes the texts of objects, such as networks, in a table.
 
     The text of an object can omit parameters that have their defaults. The function adds those that vary in the sweep.
     If all texts are complete, the result is None.
     """
     runs = described(result.runs)
-    kind = recorded_model(runs)
+    model_class = recorded_model(runs)
     complete: dict[str, dict[Any, Any]] = {}
-    for field in settings(kind, runs.columns):
-        texts = spelled_out(kind, field, runs[field].unique())
+    for field in list_settings(model_class, runs.columns):
+        texts = spell_out_texts(model_class, field, runs[field].unique())
         complete[field] = {text: spelled for text, spelled in texts.items() if spelled != text}
     if not any(complete.values()):
         return None
     everywhere = {text: spelled for texts in complete.values() for text, spelled in texts.items()}
 
-    def rewrite(table: pd.DataFrame) -> pd.DataFrame:
-        texts = [each for each in table.columns if not pd.api.types.is_numeric_dtype(table[each])]
-        return table.assign(
-            **{
-                each: [complete.get(each, everywhere).get(text, text) for text in table[each]]
-                for each in texts
-            }
-        )
+    def complete_texts(table: pd.DataFrame) -> pd.DataFrame:
+        table = table.copy()
+        for column in table.columns:
+            if not pd.api.types.is_numeric_dtype(table[column]):
+                replacements = complete.get(column, everywhere)
+                table[column] = [replacements.get(text, text) for text in table[column]]
+        return table
 
-    return rewrite
+    return complete_texts
 
 
-def _escaped_texts(table: pd.DataFrame) -> pd.DataFrame:
+def _escape_texts(table: pd.DataFrame) -> pd.DataFrame:
     """Return a table whose texts have no effects in Markdown, for a measure's answer in words."""
     table = table.copy()
     for name in table.columns:
@@ -140,27 +200,25 @@ def _escaped_texts(table: pd.DataFrame) -> pd.DataFrame:
     return table
 
 
-def _write_figure(result: Result, name: str, folder: Path) -> Section:
+def _write_figure(result: Result, name: str, folder: Path) -> FigureSection:
     """Draw and save a figure."""
     try:
         figure = figures[name]
         with watch_padding() as padding:
             page = figure.page(result)
         hides_levels = bool(page.get_suptitle())  # the only text above the panels names these levels
-        lines = figure_lines(
+        saved = save_figure(
             page, heading(name), padding.extend_caption(figure.caption), folder / "figures" / name
         )
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other figures
-        return _describe_failure(f"**{escaped(heading(name))}.** ", error)
-    return Section(lines, is_drawn=True, hides_levels=hides_levels)
+        return FigureSection(name, failure=_record_failure(error))
+    return FigureSection(name, saved, hides_levels)
 
 
-def _describe_failure(title: str, error: Exception) -> Section:
-    """Return why a measure or figure is missing: a line for invalid input, and the whole traceback for a bug."""
+def _record_failure(error: Exception) -> Failure:
     if isinstance(error, InputError):
-        reason = without_folders(str(error))
-        return Section([f"{title}*Not available: {escaped(reason)}.*", ""], refusal=reason)
-    trace = without_folders("".join(traceback.format_exception(error)).rstrip())
-    return Section([f"{title}*Not available because of a bug:*\n\n{code_block(trace)}", ""], has_bug=True)
+        return Failure(without_folders(str(error)), is_bug=False)
+    trace = "".join(traceback.format_exception(error)).rstrip()
+    return Failure(without_folders(trace), is_bug=True)

@@ -32,20 +32,20 @@ def side_by_side(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", DeprecationWarning)  # Python 3.12 warns of native threads
         # forks inherit the initial arguments, so they need not be pickled
-        pool = ProcessPoolExecutor(workers, get_context("fork"), _begin, (tasks,))
+        pool = ProcessPoolExecutor(workers, get_context("fork"), _start_worker, (tasks,))
         try:
             with postponed_interrupts():  # the first task starts the processes
-                results = pool.map(_perform, range(len(tasks)))
+                results = pool.map(_run_task, range(len(tasks)))
             return list(results)  # type: ignore[arg-type]
         finally:
             pool.shutdown(cancel_futures=True)
 
 
-def _begin(tasks: Sequence[Callable[[], object]]) -> None:
+def _start_worker(tasks: Sequence[Callable[[], object]]) -> None:
     global _tasks
     _tasks = tasks
     signal(SIGINT, SIG_IGN)  # the first process handles Ctrl-C
 
 
-def _perform(place: int) -> object:
+def _run_task(place: int) -> object:
     return _tasks[place]()

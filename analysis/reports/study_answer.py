@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from string import Formatter
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -13,12 +13,19 @@ from ...experiments.frames.summary_names import ENDS
 from ...experiments.result import Result
 from ...models.spreadsheets.conditions import evaluate_condition
 from ..labels import number, span
-from ..runs.outcomes import numbers, properties
+from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
-from ..statistics.of_result import summary_of
-from ..statistics.tallies import gap
+from ..statistics.of_result import summarise_result
+from ..statistics.tallies import count_gaps
 
-__all__ = ["columns_of", "fill_in_answer"]
+__all__ = ["fill_in_answer", "list_cited_columns"]
+
+
+class _Bounds(NamedTuple):
+    """The value of a cell and its upper end. They differ if runs were inconclusive or unfinished."""
+
+    value: Any
+    upper: Any
 
 
 def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataFrame]) -> str:
@@ -26,82 +33,91 @@ def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataF
 
     Raises InputError if a cell is missing, or the cells do not meet the answer's condition.
     """
-    found = {name: _found(name, cell, _table(cell, result, tables)) for name, cell in answer.cells.items()}
-    if not _true_rows(answer.holds, pd.DataFrame([{name: ends[0] for name, ends in found.items()}])).all():
+    found = {
+        name: _read_cell(name, cell, _find_table(cell, result, tables)) for name, cell in answer.cells.items()
+    }
+    values = pd.DataFrame([{name: bounds.value for name, bounds in found.items()}])
+    if not _match_rows(answer.holds, values).all():
         raise InputError(f"these runs do not meet its condition {answer.holds}")
 
     pieces = []
     for text, name, form, conversion in Formatter().parse(answer.text):
         pieces.append(text)
         if name:
-            pieces.append(_span(*found[name], form or ""))
-            if conversion == "i":
+            pieces.append(_format_bounds(*found[name], form or ""))
+            if conversion == "i":  # as in "{gain!i}"
                 cell = answer.cells[name]
-                pieces.append(_write_interval(name, cell, _table(cell, result, tables), form or ""))
+                pieces.append(_format_interval(name, cell, _find_table(cell, result, tables), form or ""))
     return "".join(pieces)
 
 
-def _write_interval(name: str, cell: Cell, table: pd.DataFrame, form: str) -> str:
+def _format_interval(name: str, cell: Cell, table: pd.DataFrame, form: str) -> str:
     """Return the interval of a cell in brackets. There is none if all replicates are equal, for example."""
     try:
         low, high = (
-            _found(name, cell.but(column=f"{cell.column}_{end}"), table)[0] for end in ("low", "high")
+            _read_cell(name, cell.but(column=f"{cell.column}_{end}"), table).value for end in ("low", "high")
         )
     except InputError:
         return " (no interval)"
     return f" ({span(_format_value(low, form), _format_value(high, form))})"
 
 
-def columns_of(answer: Answer, result: Result) -> list[str]:
+def list_cited_columns(answer: Answer, result: Result) -> list[str]:
     """Return the results of the runs that the text of an answer names, so that a report can show its evidence."""
     named = (answer.cells[name].column for _, name, _, _ in Formatter().parse(answer.text) if name)
     return [
-        name for name in dict.fromkeys(named) if name in (*numbers(result), *properties(result), *quantities)
+        name
+        for name in dict.fromkeys(named)
+        if name in (*list_numeric_outcomes(result), *list_properties(result), *quantities)
     ]
 
 
-def _table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) -> pd.DataFrame:
+def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) -> pd.DataFrame:
+    """Return the table of the first measure that has a cell's column, or else a summary of the runs."""
     for name, table in tables.items():
         if cell.table in (None, name) and cell.column in table.columns:
             return table
     if cell.table not in (None, "summary"):
         raise InputError(f"the table {cell.table} has no column {quote_value(cell.column)}")
     is_end = cell.column.endswith(ENDS) and cell.column not in result.runs.columns
-    return summary_of(result, [cell.column.rpartition("_")[0] if is_end else cell.column])
+    return summarise_result(result, [cell.column.rpartition("_")[0] if is_end else cell.column])
 
 
-def _found(name: str, cell: Cell, table: pd.DataFrame) -> tuple[Any, Any]:
+def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
     """Return the value of a cell, and its upper end. The upper end of a mean of unfinished durations is infinite."""
     for column in (cell.column, *cell.row):
         if column not in table.columns:
             raise InputError(f"the table of its cell {name} has no column {quote_value(column)}")
-    fits = _true_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
+
+    fits = _match_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
     for column, level in cell.row.items():
         has_level = table[column].isna() if level is None else table[column].isin([level, str(level)])
-        if not has_level.any() and not isinstance(
-            level, bool
-        ):  # otherwise, a count would be 0 without any runs
+        if not has_level.any() and not isinstance(level, bool):
+            # otherwise, a count would be 0 without any runs
             raise InputError(f"these runs lack {column}={quote_value(level)} for its cell {name}")
         fits &= has_level.to_numpy()
+
     values = table.loc[fits, cell.column]
     if cell.of_rows == "count":
-        return (int(values.count()),) * 2
+        count = int(values.count())
+        return _Bounds(count, count)
     if values.empty or values.isna().any() or (cell.of_rows == "one" and len(values) > 1):
         raise InputError(
             f"these runs have {len(values)} rows and {values.count()} values for its cell {name}"
         )
+
     pick: Callable[[Any], Any] = max if cell.of_rows == "greatest" else min
     upper = table.get(f"{cell.column}_upper", table[cell.column])
-    upper = upper.mask(gap(table, cell.column, "unfinished") > 0, np.inf)
-    return pick(values.tolist()), pick(upper[fits].tolist())
+    upper = upper.mask(count_gaps(table, cell.column, "unfinished") > 0, np.inf)
+    return _Bounds(pick(values.tolist()), pick(upper[fits].tolist()))
 
 
-def _span(value: Any, upper: Any, form: str) -> str:
+def _format_bounds(value: Any, upper: Any, form: str) -> str:
     low = _format_value(value, form)
-    return f"≥ {low}" if upper == np.inf != value else span(low, _format_value(upper, form))
+    return f"≥ {low}" if upper == np.inf and value != np.inf else span(low, _format_value(upper, form))
 
 
-def _true_rows(condition: str, table: pd.DataFrame) -> Any:
+def _match_rows(condition: str, table: pd.DataFrame) -> Any:
     """Return whether each row meets a condition. A folder of unknown origin can contain it, so no Python code runs."""
     columns = {str(name): table[name].reset_index(drop=True) for name in table.columns}
     try:
@@ -123,7 +139,10 @@ def _format_value(value: Any, form: str) -> str:
         text = format(value, form)
     except ValueError as error:
         raise InputError(f"its format {form} is invalid: {error}") from None
+
     for digits in range(1, 7):
         if form.endswith("%") and 1e-9 < value < 1 - 1e-9 and float(text[:-1]) in (0, 100):
             text = f"{value:.{digits}%}"
-    return (text if text.strip("-0.%") else text.lstrip("-")).replace("%", " %")  # no "-0 %"
+    if not text.strip("-0.%"):  # a value that rounds to zero has no sign
+        text = text.lstrip("-")
+    return text.replace("%", " %")

@@ -13,7 +13,7 @@ import pandas as pd
 from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import headings
 from ..statistics.cells import cells, drop_empty_columns, plain
-from ..statistics.excerpts import left_out
+from ..statistics.excerpts import describe_excerpt
 from .plain_text import csv_text, escaped
 
 __all__ = [
@@ -30,13 +30,13 @@ __all__ = [
 
 _SPECIAL = str.maketrans(
     {
-        **{each: f"\\{each}" for each in "&%$#_{}"},
+        **{character: f"\\{character}" for character in "&%$#_{}"},
         **{"\\": r"\textbackslash{}", "~": r"\textasciitilde{}", "^": r"\textasciicircum{}"},
         **{"<": r"\textless{}", ">": r"\textgreater{}", "|": r"\textbar{}"},
         "[": "{[}",  # a row that begins with a bracket would be read as an option of the line break before it
     }
 )
-_LONG = 60  # longest text, in characters, that gets a column without line breaks
+_MAX_UNWRAPPED_LENGTH = 60  # longest text, in characters, that gets a column without line breaks
 
 
 def without_absolute_paths(*tables: pd.DataFrame) -> list[pd.DataFrame]:
@@ -46,18 +46,22 @@ def without_absolute_paths(*tables: pd.DataFrame) -> list[pd.DataFrame]:
     >>> without_absolute_paths(table)[0]["network"].tolist()
     ['karate', 'mine.csv']
     """
-    texts = [[each for each in table.columns if not _is_numeric(table[each])] for table in tables]
-    levels = {
-        str(level)
-        for table, names in zip(tables, texts, strict=True)
-        for each in names
-        for level in table[each]
-    }
+    levels: set[str] = set()
+    for table in tables:
+        for column in _list_text_columns(table):
+            levels.update(map(str, table[column]))
+
     files = StoredFiles.named_in(sorted(levels))
+    if not files.names:
+        return list(tables)
     return [
-        table.assign(**{each: table[each].map(files.shown) for each in names}) if files.names else table
-        for table, names in zip(tables, texts, strict=True)
+        table.assign(**{column: table[column].map(files.shown) for column in _list_text_columns(table)})
+        for table in tables
     ]
+
+
+def _list_text_columns(table: pd.DataFrame) -> list[str]:
+    return [column for column in table.columns if not _is_numeric(table[column])]
 
 
 def write_csv(table: pd.DataFrame, path: Path) -> None:
@@ -87,7 +91,7 @@ def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
     rows = zip(*columns.values(), strict=True)
     return [
         markdown_row(headings(columns)),
-        f"|{'|'.join('---:' if _is_numeric(table[each]) else ':---' for each in columns)}|",
+        f"|{'|'.join('---:' if _is_numeric(table[column]) else ':---' for column in columns)}|",
         *map(markdown_row, rows),
     ]
 
@@ -126,17 +130,21 @@ def latex(
     """
     table = drop_empty_columns(table)
     columns = cells(table, equal=equal)
-    if any(f"{each}_low" in table.columns for each in columns):
+    if any(f"{column}_low" in table.columns for column in columns):
         caption += " Brackets contain 95 % confidence intervals."
-    caption = f"{caption} {left_out(table)}".rstrip()
+    caption = f"{caption} {describe_excerpt(table)}".rstrip()
     label = label or f"tab:{name}"
-    kinds, body = "", []
-    for each, texts in columns.items():
-        if _is_numeric(table[each]):
-            kinds += "r"
-            body.append([_typeset(text) for text in texts])
+
+    alignments = ""
+    body = []
+    for column, texts in columns.items():
+        if _is_numeric(table[column]):
+            alignments += "r"
+            body.append([_typeset_numbers(text) for text in texts])
         else:
-            kinds += r"p{0.6\linewidth}" if max(map(len, texts), default=0) > _LONG else "l"
+            alignments += (
+                r"p{0.6\linewidth}" if max(map(len, texts), default=0) > _MAX_UNWRAPPED_LENGTH else "l"
+            )
             body.append([tex(text) for text in texts])
     return "\n".join(
         [
@@ -144,7 +152,7 @@ def latex(
             r"\centering",
             rf"\caption{{{tex(caption)}}}",
             rf"\label{{{label}}}",
-            rf"\begin{{tabular}}{{{kinds}}}",
+            rf"\begin{{tabular}}{{{alignments}}}",
             r"\toprule",
             rf"{' & '.join(map(tex, headings(columns)))} \\",
             r"\midrule",
@@ -172,10 +180,10 @@ def _is_numeric(column: "pd.Series[Any]") -> bool:
     return pd.api.types.is_numeric_dtype(column)
 
 
-def _typeset(numbers: str) -> str:
+def _typeset_numbers(numbers: str) -> str:
     r"""Return numbers in LaTeX, with minus signs and powers of ten.
 
-    >>> print(_typeset("-0.5 (-1.5e-07 to 2)"))
+    >>> print(_typeset_numbers("-0.5 (-1.5e-07 to 2)"))
     $-$0.5 ($-$1.5$\cdot 10^{-7}$ to 2)
     """
     signed = re.sub(r"(?<![\w.])-(?=\d)", "$-$", numbers.replace("≥", r"$\geq$")).replace("–", "--")

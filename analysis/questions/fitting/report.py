@@ -2,6 +2,7 @@
 
 import os
 from pathlib import Path
+from typing import NamedTuple
 
 import pandas as pd
 
@@ -27,79 +28,135 @@ _SETTINGS = (
 )
 
 
+class _Exhibit(NamedTuple):
+    """A figure of a setting, with the table that follows it."""
+
+    figure: list[str]
+    table: pd.DataFrame
+    caption: str  # of the table
+    name: str  # of the table's files
+
+
 def write_fit(found: Fit) -> tuple[Report, str]:
     """Write the report of a fit to its folder, with the tables and figures of each setting.
 
     Return the path of the report, and a run at the best point of the most probable setting, as `accord replay` accepts
     it. Raise InputError if the fit has no folder.
     """
-    folder, observed = found.folder, found.observed
+    folder = found.folder
     if folder is None:
         raise InputError("this fit has no folder for a report; repeat it with the argument `out`")
-    fits, winner = (found, *found.rivals), int(found.settings["probability"].argmax())
-    best = fits[winner].best
-    wave = os.path.relpath(best["folder"], folder)
-    run = format_shell_command(folder / wave, best["run"])
-    # readers have the folder of the report, but perhaps in another place
-    inside = Path(folder.absolute().name) / wave
-    panel = observed.panel
-    (data,) = without_absolute_paths(observed.frame.reset_index() if panel is None else panel)
-    counted = plural(len(observed.statistics), "statistic") if panel is None else plural(len(data), "answer")
-    write_csv(data, folder / "tables" / "observed.csv")
+
+    fits = (found, *found.rivals)
+    exhibits = [
+        _draw_exhibits(fit, folder, f"-{place + 1}" if place else "") for place, fit in enumerate(fits)
+    ]
+    winner = int(found.settings["probability"].argmax())
     (settings,) = without_absolute_paths(found.settings)
-    parts = [_parts(fitted, folder, f"-{place + 1}" if place else "") for place, fitted in enumerate(fits)]
-    drawn, main, title, _ = parts[winner][0]
-    main, title = (settings, _SETTINGS) if found.rivals else (main, title)
+
+    # the first screen has the winner's main figure; with rivals, its table compares the settings
+    main = exhibits[winner][0]
+    if found.rivals:
+        main = _Exhibit(main.figure, settings, _SETTINGS, "settings")
+    first = _build_first_screen(found, fits[winner], main)
+
     lines = ["## Test of the fit", ""]
     lines += table_lines(settings, _SETTINGS, folder, "settings", shown=MOST_ROWS if found.rivals else 0)
-    for place, fitted in enumerate(fits):
-        lines += [f"## The setting {code(fitted.setting)}" if found.rivals else "## The fit", ""]
-        if place != winner:  # the first screen has those of the winner
-            lines += [escaped(" ".join([fitted.conclusion, *fitted.notes])), ""]
-            lines += [
-                line for warning in fitted.warnings for line in (f"**Caution:** {escaped(warning)}", "")
-            ]
-        for figure, table, caption, name in parts[place]:
-            lines += [] if figure is drawn else figure
-            lines += table_lines(table, caption, folder, name, shown=MOST_ROWS if table is main else 0)
-    lines += [
+    for place, fit in enumerate(fits):
+        lines += [f"## The setting {code(fit.setting)}" if found.rivals else "## The fit", ""]
+        if place != winner:  # the first screen has the winner's conclusion
+            lines += _format_conclusion(fit)
+        for exhibit in exhibits[place]:
+            lines += _write_exhibit(exhibit, main, folder)
+
+    best = fits[winner].best
+    wave_folder = os.path.relpath(best["folder"], folder)
+    lines += _write_methods(found, folder)
+    lines += _describe_replay(folder, wave_folder, best["run"])
+    lines += reproduction_lines(Result.open(best["folder"]))
+
+    report = write_document(first, lines, folder / "report.md")
+    return report, format_shell_command(folder / wave_folder, best["run"])
+
+
+def _format_conclusion(fit: Fit) -> list[str]:
+    lines = [escaped(" ".join([fit.conclusion, *fit.notes])), ""]
+    for warning in fit.warnings:
+        lines += [f"**Caution:** {escaped(warning)}", ""]
+    return lines
+
+
+def _write_exhibit(exhibit: _Exhibit, main: _Exhibit, folder: Path) -> list[str]:
+    """Save the table of an exhibit. Return its lines, without what the first screen shows as the `main` exhibit."""
+    figure = [] if exhibit.figure is main.figure else exhibit.figure
+    shown = MOST_ROWS if exhibit.table is main.table else 0
+    return [*figure, *table_lines(exhibit.table, exhibit.caption, folder, exhibit.name, shown=shown)]
+
+
+def _write_methods(found: Fit, folder: Path) -> list[str]:
+    """Save the observed data, and return the section about the runs, the data and the ranges."""
+    observed = found.observed
+    panel = observed.panel
+    (data,) = without_absolute_paths(observed.frame.reset_index() if panel is None else panel)
+    write_csv(data, folder / "tables" / "observed.csv")
+
+    counted = plural(len(observed.statistics), "statistic") if panel is None else plural(len(data), "answer")
+    lines = [
         "## What was run",
         "",
         f"{plural(found.runs, 'run')} of the model {code(found.model)} were compared with "
         f"{counted} of {plural(len(observed.frame), 'group')}. "
         "[tables/observed.csv](tables/observed.csv) has these data. Before the data are known, all values of a range "
         "are equally likely. "
-        + "".join(f"{code(each)} is as in the data. " for each in observed.conditions)
+        + "".join(f"{code(condition)} is as in the data. " for condition in observed.conditions)
         + "Other parameters have their defaults.",
         "",
     ]
     if observed.notes:
         lines += [f"Notes on {code(observed.source)}: {escaped('; '.join(observed.notes))}.", ""]
-    for each in fits:
-        ranges = range_lines(each.ranges, Result.open(each.best["folder"]))
-        lines += [f"{code(each.setting)}:", "", *ranges] if found.rivals and ranges else ranges
-    lines += [
+
+    for fit in (found, *found.rivals):
+        ranges = range_lines(fit.ranges, Result.open(fit.best["folder"]))
+        if found.rivals and ranges:
+            lines += [f"{code(fit.setting)}:", ""]
+        lines += ranges
+    return lines
+
+
+def _describe_replay(folder: Path, wave_folder: str, run: int) -> list[str]:
+    # readers have the folder of the report, but perhaps in another place
+    path = Path(folder.absolute().name) / wave_folder
+    command = code_block(format_shell_command("accord", "replay", path, run))
+    return [
         "This command repeats a run at the simulated point with the greatest likelihood:",
         "",
-        code_block(format_shell_command("accord", "replay", inside, best["run"])),
+        command,
         "",
-        *reproduction_lines(Result.open(best["folder"])),
     ]
-    first = _first_screen(found, fits[winner], drawn, main, title)
-    return write_document(first, lines, folder / "report.md"), run
 
 
-def _first_screen(found: Fit, chosen: Fit, figure: list[str], table: pd.DataFrame, title: str) -> FirstScreen:
+def _build_first_screen(found: Fit, chosen: Fit, main: _Exhibit) -> FirstScreen:
     """Return the beginning of the report, about the `chosen` setting."""
     model, data = code(found.model), code(found.observed.source)
     asked = f"Which values of {model}" if len(found.table) else f"Does {model}"
     question = f"Which setting of {model} fits {data} best?" if found.rivals else f"{asked} reproduce {data}?"
     answer = f"{found.comparison} {chosen.conclusion}".lstrip()
-    return FirstScreen(question, [answer], figure, table, title, [*chosen.warnings, *chosen.notes])
+    return FirstScreen(
+        question, [answer], main.figure, main.table, main.caption, [*chosen.warnings, *chosen.notes]
+    )
 
 
-def _parts(found: Fit, folder: Path, suffix: str) -> list[tuple[list[str], pd.DataFrame, str, str]]:
-    """Return the lines of each figure of a setting, with its table, caption and name. The main figure comes first."""
+def _draw_exhibits(found: Fit, folder: Path, suffix: str) -> list[_Exhibit]:
+    """Draw the exhibits of a setting, with the main one first. The names of their files end with `suffix`."""
+    check = _draw_check(found, folder, suffix)
+    if found.table.empty:
+        return [check]
+    posterior = _draw_posterior(found, folder, suffix)
+    return [posterior, check] if found.fits else [check, posterior]
+
+
+def _draw_check(found: Fit, folder: Path, suffix: str) -> _Exhibit:
+    """Compare the observed values with the predicted ones."""
     name = f"check{suffix}"
     if (table := found.persons) is not None:
         drawn = persons_figure(table)
@@ -108,13 +165,16 @@ def _parts(found: Fit, folder: Path, suffix: str) -> list[tuple[list[str], pd.Da
             "Larger dots are equal answers. Exact predictions are on the line. Errors are root mean squares."
         )
     else:
-        (table,), drawn = without_absolute_paths(found.check), check_figure(found.check, found.observed)
+        (table,) = without_absolute_paths(found.check)
+        drawn = check_figure(found.check, found.observed)
         caption = "The observed means, and the predicted means with their 95 % ranges."
         marks = "The fitted model expects each observed mean in its range with a probability of 95 %."
     figure = figure_lines(drawn, "Observed and predicted values", folder, name, marks)
-    check = figure, _with_interval(table, "predicted"), caption, name
-    if found.table.empty:
-        return [check]
+    return _Exhibit(figure, _attach_interval(table, "predicted"), caption, name)
+
+
+def _draw_posterior(found: Fit, folder: Path, suffix: str) -> _Exhibit:
+    """Show the estimates of the parameters, and save their draws."""
     name = f"posterior{suffix}"
     write_csv(found.posterior, folder / "tables" / f"{name}.csv")
     marks = (
@@ -125,10 +185,9 @@ def _parts(found: Fit, folder: Path, suffix: str) -> list[tuple[list[str], pd.Da
     caption = "Medians with 95 % credible intervals. `determined` is the share of the range that the interval excludes."
     if not found.fits:
         caption += " The setting does not fit, so these numbers are not reliable."
-    values = figure, _with_interval(found.table, "median"), caption, f"parameters{suffix}"
-    return [values, check] if found.fits else [check, values]
+    return _Exhibit(figure, _attach_interval(found.table, "median"), caption, f"parameters{suffix}")
 
 
-def _with_interval(table: pd.DataFrame, column: str) -> pd.DataFrame:
+def _attach_interval(table: pd.DataFrame, column: str) -> pd.DataFrame:
     """Return a table whose columns `low` and `high` have the names that reports show in brackets after a column."""
     return table.rename(columns={end: f"{column}_{end}" for end in ("low", "high")})

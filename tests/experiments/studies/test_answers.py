@@ -11,9 +11,9 @@ import pandas as pd
 import pytest
 from accord import sweep
 from accord.analysis.measures import measures
-from accord.analysis.reports.overview import overview
+from accord.analysis.reports.overview import build_overview
 from accord.analysis.reports.study_answer import fill_in_answer
-from accord.analysis.runs.headlines import headlines
+from accord.analysis.runs.headlines import find_headlines
 from accord.experiments.studies import studies
 
 _NUMBER = re.compile(r"(?<![\w.])[-+]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?")
@@ -97,8 +97,8 @@ def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> Non
 def test_the_answer_of_a_sweep_has_only_cells(case: str, tmp_path) -> None:
     model, factors, design, baseline = _SWEEPS[case]
     result = sweep(model, factors, replicates=4, record=(), **design)
-    first, _ = overview(result, tmp_path)
-    names = headlines(result).names
+    first = build_overview(result, tmp_path).first_screen
+    names = find_headlines(result).names
     texts = [*first.answer, first.table.to_string(header=False, index=False)]
     assert len(first.answer) == len(names)
     for name, text in zip([*names, names], texts, strict=True):
