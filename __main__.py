@@ -100,9 +100,9 @@ def accord(
 ) -> None:
     """Agent-based models of negotiation, trade and agreement in which some parties lie."""
     if version:
-        from accord.analysis.reports.citation import citation
+        from accord.analysis.reports.citation import format_citation
 
-        typer.echo(f"accord {__version__}\nTo cite accord: {citation()}")
+        typer.echo(f"accord {__version__}\nTo cite accord: {format_citation()}")
         raise typer.Exit
 
 

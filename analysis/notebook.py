@@ -12,12 +12,12 @@ from ..models.agreement import AgreementModel
 from ..models.verdict import Status, Verdict
 from .browser.address import Address
 from .labels import heading
-from .reports.circumstances import circumstances
+from .reports.circumstances import describe_circumstances
 from .reports.short_summary import short_summary
 from .run_plots.picture import picture
 from .runs.cautions import format_caution
-from .runs.deal_results import in_words, tiles, without_lies
-from .runs.outcomes import equal_replicates
+from .runs.deal_results import build_tiles, describe_tiles, repeat_without_lies
+from .runs.outcomes import describe_equal_replicates
 from .sweep_plots.factor_labels import factor_labels
 
 __all__ = ["html", "of_model", "of_result", "of_verdict"]
@@ -44,7 +44,9 @@ def of_model(model: AgreementModel) -> str:
     ]
     verdict = of_verdict(model.verdict) if model.properties and model.clock else ""
     if verdict and model.count_deals():
-        lines.append(escape(in_words(model, tiles(model, without_lies(model, runs_own_code=False)))))
+        lines.append(
+            escape(describe_tiles(model, build_tiles(model, repeat_without_lies(model, runs_own_code=False))))
+        )
         if not model.verdict.violated:
             verdict = f"<details><summary>Formal properties</summary>{verdict}</details>"
     return f"<div><p>{'<br>'.join(lines)}</p>{verdict}{_image(model)}</div>"
@@ -62,13 +64,13 @@ def of_result(result: Result) -> str:
     body = _write_paragraphs(map(format_caution, result.cautions)) + _write_traceback(result)
     if "ok" in result.counts:
         texts, notes = short_summary(result)
-        setting = _write_paragraphs(line.replace("`", "") for line in circumstances(result))
+        setting = _write_paragraphs(line.replace("`", "") for line in describe_circumstances(result))
         body = texts.to_html(index=False, border=0) + _write_paragraphs([notes]) + body + setting
     elif len(result.failed):
         body = f"<p><b>No run was successful.</b></p>{body}"
 
     size = f"{len(result.design):,} points, {result.replicates:,} replicates ({counts})"
-    if note := equal_replicates(result):
+    if note := describe_equal_replicates(result):
         size += f". {note}"
     return f"<div><p><b>Sweep of {name}</b>: {size}</p><ul>{factors}</ul>{body}</div>"
 

@@ -3,7 +3,7 @@
 from typing import Annotated
 
 import typer
-from accord.analysis.reports.catalogue_entries import KINDS, catalogue
+from accord.analysis.reports.catalogue_entries import KINDS, load_catalogue
 from accord.analysis.reports.explaining import catalogue as catalogue_of
 from accord.analysis.reports.explaining import show as explained
 
@@ -11,7 +11,7 @@ __all__ = ["list_", "show"]
 
 
 def _complete_any(incomplete: str) -> list[str]:
-    return sorted({name for kind in KINDS for name in catalogue(kind) if name.startswith(incomplete)})
+    return sorted({name for kind in KINDS for name in load_catalogue(kind) if name.startswith(incomplete)})
 
 
 def list_(

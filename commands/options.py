@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Annotated, Any
 
 import typer
-from accord.analysis.reports.catalogue_entries import catalogue
+from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.core.errors import InputError, quote_value
 
 __all__ = [
@@ -50,7 +50,7 @@ def completing(kind: str) -> Any:
     """Return the function that completes the names of a kind of entry in the shell."""
 
     def names(incomplete: str) -> list[str]:
-        return [name for name in catalogue(kind) if name.startswith(incomplete)]
+        return [name for name in load_catalogue(kind) if name.startswith(incomplete)]
 
     return names
 

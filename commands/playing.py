@@ -51,7 +51,7 @@ def play(
     """
     from accord.agents.bargaining.turns import played_by
     from accord.agents.language.speaker import find_language_model_parts
-    from accord.analysis.reports.games import conclusion
+    from accord.analysis.reports.games import describe_results
     from accord.analysis.subjects.model_types import has_tables
     from accord.experiments import sweep
     from accord.experiments.frames.unanswered import status_by_ending
@@ -82,22 +82,22 @@ def play(
         raise RunError(f"the game in {folder} failed: {row['error']}{place_in(row['traceback'])}")
     run = result.replay(0)
     assert has_tables(run)
-    typer.echo("\n".join(["", *_last_moves(run), "", *conclusion(run), ""]))
+    typer.echo("\n".join(["", *_last_moves(run), "", *describe_results(run), ""]))
     typer.echo(f"results  {folder}\nreplay   {format_shell_command('accord', 'replay', folder, 0)}")
 
 
 def _last_moves(run: object) -> list[str]:
     """Return the last two moves of each session with a person. They show how it ended."""
-    from accord.analysis.reports.games import lines, names_in, persons
+    from accord.analysis.reports.games import describe_moves, find_persons, name_parties
 
     return [
         f"  {line}"
         for table in getattr(run, "tables", ())
-        if (seats := persons(table))
-        for line in lines(
+        if (seats := find_persons(table))
+        for line in describe_moves(
             list(table.transcript)[-2:],
             table.space,
-            names_in(table.transcript, seats[0] if len(seats) == 1 else None),
+            name_parties(table.transcript, seats[0] if len(seats) == 1 else None),
         )
     ]
 
@@ -122,14 +122,18 @@ class Terminal:
         return ask(turn.request, lambda _: self._asked(turn))
 
     def _asked(self, turn: "Turn") -> str:
-        from accord.analysis.reports.games import decision, printable, worth
+        from accord.analysis.reports.games import describe_decision, describe_worth, make_printable
 
         party = (turn.view.transcript, turn.view.seat)
         if party not in self._told:
             typer.echo(f"\n{_rules(turn)}\n\n{_commands(turn)}")
         moves = _moves(turn)
         who = [turn.question.rules.partition("\n")[0]] if len(self._told.keys() | {party}) > 1 else []
-        typer.echo("\n".join(["", *map(printable, who), *moves[self._told.get(party, 0) :], decision(turn)]))
+        typer.echo(
+            "\n".join(
+                ["", *map(make_printable, who), *moves[self._told.get(party, 0) :], describe_decision(turn)]
+            )
+        )
         self._told[party] = len(moves)
         while True:
             typed = self._line()
@@ -143,11 +147,11 @@ class Terminal:
                     case "s" | "story":
                         typer.echo("\n".join(moves) or "There is no offer yet.")
                     case "w" | "worth":
-                        typer.echo(f"This offer would give you {worth(turn, _outcome(turn, rest))}.")
+                        typer.echo(f"This offer would give you {describe_worth(turn, _outcome(turn, rest))}.")
                     case _:
                         return turn.answer(reply_of(turn, typed))
             except InputError as error:
-                typer.echo(f"Not possible: {printable(str(error))}")
+                typer.echo(f"Not possible: {make_printable(str(error))}")
 
     def _line(self) -> str:
         try:
@@ -213,26 +217,27 @@ def _example(turn: "Turn") -> str:
 
 
 def _rules(turn: "Turn") -> str:
-    from accord.analysis.reports.games import briefing
+    from accord.analysis.reports.games import describe_rules
 
-    return "\n".join(briefing(turn))
+    return "\n".join(describe_rules(turn))
 
 
 def _moves(turn: "Turn") -> list[str]:
-    from accord.analysis.reports.games import lines, names_in
+    from accord.analysis.reports.games import describe_moves, name_parties
 
     view = turn.view
-    names = names_in(view.transcript, view.seat) if view.transcript else []
+    names = name_parties(view.transcript, view.seat) if view.transcript else []
     return [
-        f"  {each}" for each in lines(list(view.transcript or ()), view.space, names, view.profile.utilities)
+        f"  {each}"
+        for each in describe_moves(list(view.transcript or ()), view.space, names, view.profile.utilities)
     ]
 
 
 def _commands(turn: "Turn") -> str:
-    from accord.analysis.reports.games import printable
+    from accord.analysis.reports.games import make_printable
 
     return f"""Commands (the first letter is enough; add a text to a move after #):
-  offer VALUES   make an offer, such as: {printable(_example(turn))} # This is my price.
+  offer VALUES   make an offer, such as: {make_printable(_example(turn))} # This is my price.
   accept         accept the latest offer
   leave          end the talks without a deal
   worth VALUES   see your points for an offer before you make it

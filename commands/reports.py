@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
-from accord.analysis.reports.catalogue_entries import catalogue
+from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.commands.libraries import import_libraries
 from accord.commands.options import (
     Interval,
@@ -89,7 +89,7 @@ def plot(
 
     result = Result.open(folder, model)
     study = shown.study_of(result)
-    measures = catalogue("measure")
+    measures = load_catalogue("measure")
     measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure or ()]
 
     columns, asked = list[str](), list[str]()
@@ -124,36 +124,43 @@ def plot(
 def _is_column(result: "Result", kind: str, name: str) -> bool:
     """Return whether a name is a result of the runs, and not a measure or figure. Raise InputError if it is neither."""
     from accord.analysis.reports.report import fitting
-    from accord.analysis.runs.outcomes import numbers, properties
+    from accord.analysis.runs.outcomes import list_numeric_outcomes, list_properties
     from accord.analysis.runs.quantities import quantities
-    from accord.analysis.runs.reporters import reporters, with_reporter_advice
-    from accord.analysis.statistics.of_result import summary_of
+    from accord.analysis.runs.reporters import add_reporter_advice, find_reporters
+    from accord.analysis.statistics.of_result import summarise_result
     from accord.experiments.frames.outcomes import issues
     from accord.experiments.frames.trade_names import add_trade_names
 
     further = add_trade_names(result.runs).columns.difference(result.runs.columns)
-    own = {*reporters(result), *issues([*result.runs.columns]), *further}
+    own = {*find_reporters(result), *issues([*result.runs.columns]), *further}
     try:
-        entry = catalogue(kind)[name]
-        if (name in catalogue(kind).synonyms and name in result.runs.columns) or name in own:
+        entry = load_catalogue(kind)[name]
+        if (name in load_catalogue(kind).synonyms and name in result.runs.columns) or name in own:
             # the earlier name of an entry that does not fit means the column, such as a market's efficiency
             (entry.cases if kind == "figure" else entry.of)(result)
     except InputError:
         stored = {*result.runs.columns, *own}
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
-            known = {*fitting(result)[kind], *properties(result), *numbers(result), *combined}
+            known = {
+                *fitting(result)[kind],
+                *list_properties(result),
+                *list_numeric_outcomes(result),
+                *combined,
+            }
             known |= own
             meant = (
-                [] if get_close_matches(name, known) else get_close_matches(name, list(catalogue(kind)), n=1)
+                []
+                if get_close_matches(name, known)
+                else get_close_matches(name, list(load_catalogue(kind)), n=1)
             )
             error = UnknownNameError(kind, name, known, meant=meant)
-            raise with_reporter_advice(error, result, name) from None
+            raise add_reporter_advice(error, result, name) from None
     else:
         return False
     if name in result.factors:
         raise InputError(f"{name} is a factor, and no result; to select its levels, use --set {name}=LEVELS")
-    summary_of(result, [name])  # refuses a column with texts
+    summarise_result(result, [name])  # refuses a column with texts
     return True
 
 
@@ -193,12 +200,12 @@ def odd(
     from accord.experiments.user_code.loading import load_model
 
     levels = with_own_parts(levels_of(settings, more))
-    if source not in catalogue("model") and Path(source).is_dir():
+    if source not in load_catalogue("model") and Path(source).is_dir():
         if levels:
             raise InputError(f"the runs in {source} already have their levels; remove {', '.join(levels)}")
         folder = out or Path(source)
         path = write_odd(Result.open(source, model), folder)
-    elif source in catalogue("model") or ":" in source:
+    elif source in load_catalogue("model") or ":" in source:
         if model is not None:
             raise InputError(f"--model needs a folder of results, but {source} is a model; remove --model")
         kind = load_model(source)

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 from accord.agents.language.records import Usage
-from accord.analysis.reports.catalogue_entries import catalogue
+from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.commands.options import Code, Model, check_writable, single_levels_of
 from accord.core.errors import InputError, quote_value
 from accord.core.shell import format_shell_command
@@ -92,7 +92,7 @@ def replay(
     given = [*(settings or []), *(more or [])]
     messages: list[LogMessage] = []
     is_new = any("=" in each for each in given) or (
-        not where.exists() and (str(where) in catalogue("model") or ":" in str(where))
+        not where.exists() and (str(where) in load_catalogue("model") or ":" in str(where))
     )
     if seed is not None and not is_new:
         raise InputError(f"--seed {seed} needs a model, and {where} has recorded runs; remove --seed")
@@ -105,9 +105,9 @@ def replay(
                 found, messages = _run_of(where, _run_number(given), model, code)
         finally:  # the answers also explain a run that fails
             if usage.answers:
-                from accord.analysis.reports.dialogue import dialogue
+                from accord.analysis.reports.dialogue import describe_dialogue
 
-                typer.echo("\n".join([*dialogue(usage, found), ""]))
+                typer.echo("\n".join([*describe_dialogue(usage, found), ""]))
     skipped = getattr(getattr(found, "script", None), "skipped", 0)
     if skipped:
         typer.echo(
@@ -237,7 +237,7 @@ def _new_run(where: Path, settings: list[str], seed: int | None, named: str | No
     from accord.models import MessageModel
     from accord.models.mesa_model import add_open_parameters
 
-    if where.suffix == ".json" or (where.is_dir() and str(where) not in catalogue("model")):
+    if where.suffix == ".json" or (where.is_dir() and str(where) not in load_catalogue("model")):
         raise InputError(f"the settings of the runs in {where} are recorded; remove {' '.join(settings)}")
     if named is not None:
         raise InputError(f"--model needs a folder of results, but {where} is a model; remove --model")

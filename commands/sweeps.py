@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
-from accord.analysis.reports.catalogue_entries import catalogue
+from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.commands.libraries import import_libraries
 from accord.commands.options import (
     Budget,
@@ -105,15 +105,15 @@ def run(
     import_libraries()
     from accord.experiments import read_study
 
-    if study in catalogue("model") and study not in catalogue("study"):
+    if study in load_catalogue("model") and study not in load_catalogue("study"):
         raise InputError(
             f"{study} is a model, and no study; "
             f"use {format_shell_command('accord', 'sweep', study)}, or see accord list studies"
         )
-    chosen: Study = read_study(study) if study.endswith(".toml") else catalogue("study")[study]
+    chosen: Study = read_study(study) if study.endswith(".toml") else load_catalogue("study")[study]
     for kind, names in (("measure", chosen.measures), ("figure", chosen.figures)):
         for name in names:
-            catalogue(kind)[name]  # raises an error for a misspelt name before any run starts
+            load_catalogue(kind)[name]  # raises an error for a misspelt name before any run starts
     if small:
         chosen = chosen.at_small_size()
     factors, nested = nested_levels_of(settings, more, design or chosen.design)
@@ -131,7 +131,9 @@ def run(
     }
     chosen = chosen.but(**{name: value for name, value in changes.items() if value is not None})
     folder = out or Path("results") / chosen.name
-    if study in catalogue("study") and not factors:  # the user need not check how accord reads its own files
+    if (
+        study in load_catalogue("study") and not factors
+    ):  # the user need not check how accord reads its own files
         getLogger("accord").setLevel(WARNING)
     with _dry_if(dry_run):
         result = chosen.run(
@@ -195,7 +197,7 @@ def sweep(
     from accord.experiments.designs.planning import build_plan
     from accord.experiments.executors.running import run_plan
 
-    if model in catalogue("study") and model not in catalogue("model"):
+    if model in load_catalogue("study") and model not in load_catalogue("model"):
         raise InputError(
             f"{model} is a study, and no model; "
             f"use {format_shell_command('accord', 'run', model)}, or see accord list models"

@@ -1,4 +1,9 @@
-"""Cells: the runs of a sweep, grouped by two of its factors, and the heat map that shows them."""
+"""Cells: the runs of a sweep, grouped by two of its factors, and the heat map that shows them.
+
+A cell usually summarises all its runs. If the selection asks for the worst case of other factors, such as the conduct,
+the runs of a cell are grouped by the levels of these factors. These groups are the *harmful settings*, and the cell
+shows only the one with the smallest mean. The chart is a dict of options for ECharts.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,10 +19,10 @@ from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
 from ..labels import heading, level_labels, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
-from ..runs.outcomes import properties
-from ..statistics.endings import Outcome, outcome_of
+from ..runs.outcomes import list_properties
+from ..statistics.endings import Outcome, read_outcome
 from ..statistics.summary import summarise
-from ..statistics.tallies import opposite
+from ..statistics.tallies import negate_share
 from ..styles.style import VALUES, VERMILION, ink
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, describe_tally_of_cells, is_share
 from .selection import Selection, level_texts, outcomes, places, worst
@@ -25,9 +30,16 @@ from .views import Chart
 
 __all__ = ["Cell", "Cells"]
 
-_LEGIBLE = 300  # largest number of cells in a map that shows the values as text
-_LEVEL_NAMES = 12  # if an axis has more levels, its labels are slanted
-_ROW, _MARGINS, _TALLEST, _WIDTH = 34, 145, 900, 480  # pixels
+_MAX_LABELLED_CELLS = 300  # largest number of cells in a map that shows the values as text
+_MAX_UPRIGHT_LABELS = 12  # if an axis has more levels, its labels are slanted
+_CELL = ["row", "column"]
+_SETTING = [*_CELL, "harm"]
+
+# sizes in pixels
+_ROW_HEIGHT = 34
+_MARGINS = 145
+_MAX_HEIGHT = 900
+_WIDTH = 480
 
 
 class Cell(NamedTuple):
@@ -85,36 +97,37 @@ class Cells:
     def __init__(self, result: Result, selection: Selection) -> None:
         self._selection = selection
         self.title = outcomes(result)[selection.shown]
-        self.shares = is_share(result.runs, _result_of(result, selection.shown))
-        self._rows, self._columns = (_names(result, each) for each in (selection.rows, selection.columns))
+        self.shares = is_share(result.runs, _strip_verdict(result, selection.shown))
+        self._rows = _label_levels(result, selection.rows)
+        self._columns = _label_levels(result, selection.columns)
+        # the index of the chosen cell on each axis; empty if no cell is chosen
         self._chosen = tuple(
-            [str(each) for each in result.factors[axis]].index(level)
+            [str(known) for known in result.factors[axis]].index(level)
             for axis, level in zip(selection.axes, selection.cell, strict=False)
         )
-        self.cells = list(_cells(result, selection, self.shares))
+        self.cells = list(_summarise_cells(result, selection, self.shares))
 
     @property
     def height(self) -> int:
         """Height of the map in pixels. It does not depend on filters or on the outcome."""
-        return min(_MARGINS + _ROW * max(4, len(self._rows)), _TALLEST)
+        return min(_MARGINS + _ROW_HEIGHT * max(4, len(self._rows)), _MAX_HEIGHT)
 
     @property
     def note(self) -> str:
         """What the marks ``*`` and ``†`` mean, if a cell has them."""
-        notes = {
-            "* Some commands got no answer. They are not part of the latency.": "unanswered",
-            "† With some other harmful settings, no run has a result.": "open",
-        }
-        return " ".join(
-            text for text, mark in notes.items() if any(getattr(each, mark) for each in self.cells)
-        )
+        notes = []
+        if any(cell.unanswered for cell in self.cells):
+            notes.append("* Some commands got no answer. They are not part of the latency.")
+        if any(cell.open for cell in self.cells):
+            notes.append("† With some other harmful settings, no run has a result.")
+        return " ".join(notes)
 
     @property
     def endings(self) -> str:
         """How many runs of the cells did not end normally; empty if all did."""
         total: Counter[str] = Counter()
-        for each in self.cells:
-            total.update(each.counts)
+        for cell in self.cells:
+            total.update(cell.counts)
         caution = describe_tally_of_cells(total)
         if any(0 < cell.valued < cell.runs for cell in self.cells):
             caution += " In a cell, n is the number of runs that count."
@@ -123,48 +136,55 @@ class Cells:
     @property
     def option(self) -> Chart:
         """The chart. A click on a cell reports its row and column."""
-        values = [each.value for each in self.cells if each.value is not None]
+        values = [cell.value for cell in self.cells if cell.value is not None]
         least, most = (0.0, 1.0) if self.shares else (min(values, default=0.0), max(values, default=0.0))
-        many = len(self._columns) > _LEVEL_NAMES
+
+        x_axis = _draw_axis(self._selection.columns, self._columns, width=_WIDTH // len(self._columns))
+        x_axis["nameGap"] = 70 if len(self._columns) > _MAX_UPRIGHT_LABELS else 46
+        y_axis = _draw_axis(self._selection.rows, self._rows, width=180)
+        y_axis |= {"inverse": True, "nameLocation": "start"}
+
         return {
             "animation": False,
             "tooltip": {},
             "grid": {"left": 16, "right": 100, "top": 28, "bottom": 30, "containLabel": True},
-            "xAxis": _axis(self._selection.columns, self._columns, _WIDTH // len(self._columns))
-            | {"nameGap": 70 if many else 46},
-            "yAxis": _axis(self._selection.rows, self._rows, 180)
-            | {"inverse": True, "nameLocation": "start"},
-            "visualMap": {
-                "min": least,
-                "max": most if most > least else least + 1,
-                "dimension": 2,
-                "calculable": False,
-                "right": 0,
-                "top": "center",
-                "text": [self._written(most), self._written(least)],
-                "inRange": {"color": [to_hex(colormaps[VALUES](each)) for each in np.linspace(0, 1, 9)]},
+            "xAxis": x_axis,
+            "yAxis": y_axis,
+            "visualMap": self._draw_colour_bar(least, most),
+            "series": [self._draw_heat_map(least, most)],
+        }
+
+    def _draw_colour_bar(self, least: float, most: float) -> dict[str, Any]:
+        return {
+            "min": least,
+            "max": most if most > least else least + 1,
+            "dimension": 2,
+            "calculable": False,
+            "right": 0,
+            "top": "center",
+            "text": [self._format_value(most), self._format_value(least)],
+            "inRange": {"color": [to_hex(colormaps[VALUES](shade)) for shade in np.linspace(0, 1, 9)]},
+        }
+
+    def _draw_heat_map(self, least: float, most: float) -> dict[str, Any]:
+        return {
+            "type": "heatmap",
+            "label": {
+                "show": len(self._rows) * len(self._columns) <= _MAX_LABELLED_CELLS,
+                "fontSize": 11,
+                "lineHeight": 13,
             },
-            "series": [
-                {
-                    "type": "heatmap",
-                    "label": {
-                        "show": len(self._rows) * len(self._columns) <= _LEGIBLE,
-                        "fontSize": 11,
-                        "lineHeight": 13,
-                    },
-                    "itemStyle": {"borderWidth": 1, "borderColor": "rgba(128, 128, 128, 0.35)"},
-                    "emphasis": {"itemStyle": {"borderColor": VERMILION, "borderWidth": 2}},
-                    "data": [
-                        self._item(each, least, most)
-                        # the chosen cell is drawn last, so that its border is above the others
-                        for each in sorted(self.cells, key=self._is_chosen)
-                    ],
-                }
+            "itemStyle": {"borderWidth": 1, "borderColor": "rgba(128, 128, 128, 0.35)"},
+            "emphasis": {"itemStyle": {"borderColor": VERMILION, "borderWidth": 2}},
+            "data": [
+                self._draw_cell(cell, least, most)
+                # the chosen cell is drawn last, so that its border is above the others
+                for cell in sorted(self.cells, key=self._is_chosen)
             ],
         }
 
-    def _item(self, cell: Cell, least: float, most: float) -> dict[str, Any]:
-        lines = self._explained(cell)
+    def _draw_cell(self, cell: Cell, least: float, most: float) -> dict[str, Any]:
+        lines = self._explain_cell(cell)
         item: dict[str, Any] = {
             "name": escape("; ".join(lines), quote=False),  # for the table of the map
             "go": [cell.row, cell.column],
@@ -173,14 +193,17 @@ class Cells:
         }
         if self._is_chosen(cell):
             item["itemStyle"] = {"borderColor": VERMILION, "borderWidth": 3}
+
         if cell.value is None:  # the cell has runs, but none of them has a value
-            item["value"], item["visualMap"] = [cell.column, cell.row, least], False
+            item["value"] = [cell.column, cell.row, least]
+            item["visualMap"] = False
             item["itemStyle"] |= {"color": NO_VALUE}
             item["label"] = {"formatter": cell_label("", 0, cell.counts), "color": "#222"}
             return item
+
         colour = colormaps[VALUES]((cell.value - least) / ((most - least) or 1))
         item["value"] = [cell.column, cell.row, cell.value]
-        text = self._span(cell.value, cell.upper)
+        text = self._format_span(cell.value, cell.upper)
         if cell.unanswered:
             text += "*"
         if cell.open:
@@ -195,26 +218,30 @@ class Cells:
         places = {self._selection.rows: cell.row, self._selection.columns: cell.column}
         return bool(self._chosen) and tuple(places[axis] for axis in self._selection.axes) == self._chosen
 
-    def _explained(self, cell: Cell) -> list[str]:
+    def _explain_cell(self, cell: Cell) -> list[str]:
         """Return the lines that explain a cell."""
         axes = (
             (self._selection.rows, self._rows, cell.row),
             (self._selection.columns, self._columns, cell.column),
         )
         lines = [f"{heading(factor)}: {names[place]}" for factor, names, place in axes if factor]
+
         runs = plural(cell.valued, "run")
         if cell.value is None:
             lines.append(f"{self.title}: no run has a value")
         elif self.shares:
             lines.append(
-                f"{self.title} in {cell.successes:,} of {runs}, {self._span(cell.value, cell.upper)}"
+                f"{self.title} in {cell.successes:,} of {runs}, {self._format_span(cell.value, cell.upper)}"
             )
             if not np.isnan(cell.low):
-                lines.append(f"95 % interval {self._written(cell.low)} to {self._written(cell.high)}")
+                lines.append(
+                    f"95 % interval {self._format_value(cell.low)} to {self._format_value(cell.high)}"
+                )
         else:
-            bound = AT_LEAST * bool(cell.counts["unfinished"])
-            lines.append(f"{self.title} of {runs}: {bound}{self._span(cell.value, cell.upper)}")
-            lines.append(f"smallest {self._written(cell.low)}, largest {self._written(cell.high)}")
+            bound = AT_LEAST if cell.counts["unfinished"] else ""
+            lines.append(f"{self.title} of {runs}: {bound}{self._format_span(cell.value, cell.upper)}")
+            lines.append(f"smallest {self._format_value(cell.low)}, largest {self._format_value(cell.high)}")
+
         if cell.unanswered:
             lines.append(f"{share(cell.unanswered)} of the commands got no answer")
         if cell.harm and cell.value != 1:
@@ -227,45 +254,43 @@ class Cells:
             lines.append(f"{plural(cell.unfinished, 'run')} did not finish")
         return lines
 
-    def _span(self, lower: float, upper: float | None) -> str:
-        return span(self._written(lower), self._written(lower if upper is None else upper))
+    def _format_span(self, lower: float, upper: float | None) -> str:
+        return span(self._format_value(lower), self._format_value(lower if upper is None else upper))
 
-    def _written(self, value: float) -> str:
+    def _format_value(self, value: float) -> str:
         return share(value) if self.shares else number(value)
 
 
-def _cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]:
+def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]:
     runs = selection.runs(result)
     # whether a run was cut can depend on the other runs, so the filters apply afterwards
-    outcome = _outcome(result, selection.shown)
+    outcome = _read_outcome(result, selection.shown)
     marks = marks_of(result.runs, outcome).loc[runs.index]
-    latency = selection.shown.startswith("latency") and "unanswered" in runs
-    found, nowhere = places(result, runs), np.zeros(len(runs), dtype=np.intp)
-    lower, upper = outcome.ends()
-    table = marks.assign(
-        row=found.get(selection.rows, nowhere),
-        column=found.get(selection.columns, nowhere),
-        value=lower,
-        upper=upper,
-        harm=_settings(result, found, worst(result, selection)),
-        unanswered=runs["unanswered"].to_numpy(float, na_value=0.0) if latency else 0.0,
-    )
-    has_result = table.groupby(["row", "column", "harm"])["value"].transform("count") > 0
-    without = table[~has_result].groupby(["row", "column"]).size().to_dict()
+    table = marks.assign(**_place_runs(result, selection, runs, outcome))
+
+    # these two need all harmful settings, and the rest needs only the most harmful one
+    has_result = table.groupby(_SETTING)["value"].transform("count") > 0
+    open_runs = table[~has_result].groupby(_CELL).size().to_dict()
     # another setting can be the most harmful one if the inconclusive runs succeed
-    uppers = table.groupby(["row", "column", "harm"])["upper"].mean().groupby(["row", "column"]).min()
-    table = table[_most_harmful(table)]
-    intervals = _intervals(runs.loc[table.index], table) if shares else {}
-    sums = table.groupby(["row", "column"])[list(marks.columns)].sum().to_dict("index")
+    upper_values = table.groupby(_SETTING)["upper"].mean().groupby(_CELL).min()
+
+    table = table[_mark_most_harmful(table)]
+    intervals = _estimate_intervals(runs.loc[table.index], table) if shares else {}
+    ending_counts = table.groupby(_CELL)[list(marks.columns)].sum().to_dict("index")
+
     place: Any
-    for place, part in table.groupby(["row", "column"]):
+    for place, part in table.groupby(_CELL):
+        row, column = place
         known = part["value"].dropna()
         value = float(known.mean()) if len(known) else None
-        low, high = intervals.get(place, (np.nan, np.nan)) if shares else (known.min(), part["upper"].max())
-        counts = {str(name): int(count) for name, count in sums[place].items()}
+        if shares:
+            low, high = intervals.get(place, (np.nan, np.nan))
+        else:
+            low, high = known.min(), part["upper"].max()
+        counts = {str(name): int(count) for name, count in ending_counts[place].items()}
         yield Cell(
-            row=int(place[0]),
-            column=int(place[1]),
+            row=int(row),
+            column=int(column),
             value=value,
             low=float(low),
             high=float(high),
@@ -276,35 +301,54 @@ def _cells(result: Result, selection: Selection, shares: bool) -> Iterator[Cell]
             harm=part["harm"].iloc[0],
             unanswered=float(part["unanswered"].mean()),
             counts=counts,
-            open=without.get(place, 0) if value else 0,  # no other settings can be worse than 0
-            upper=float(uppers[place]) if counts["inconclusive"] and value is not None else None,
+            open=open_runs.get(place, 0) if value else 0,  # no other settings can be worse than 0
+            upper=float(upper_values[place]) if counts["inconclusive"] and value is not None else None,
         )
 
 
-def _settings(result: Result, found: Mapping[str, Any], factors: Sequence[str]) -> Any:
+def _place_runs(result: Result, selection: Selection, runs: pd.DataFrame, outcome: Outcome) -> dict[str, Any]:
+    """Return the columns with the cell, the harmful setting and the value of each run. `Cell` explains their names."""
+    indices = places(result, runs)
+    without_factor = np.zeros(len(runs), dtype=np.intp)
+    is_latency = selection.shown.startswith("latency") and "unanswered" in runs
+    lower, upper = outcome.ends()
+    return {
+        "row": indices.get(selection.rows, without_factor),
+        "column": indices.get(selection.columns, without_factor),
+        "value": lower,
+        "upper": upper,
+        "harm": _name_settings(result, indices, worst(result, selection)),
+        "unanswered": runs["unanswered"].to_numpy(float, na_value=0.0) if is_latency else 0.0,
+    }
+
+
+def _name_settings(result: Result, indices: Mapping[str, Any], factors: Sequence[str]) -> Any:
     """Return the levels of the given factors in each run, as text."""
     columns = []
     for factor in factors:
         texts = level_texts(result, factor)
         names = [f"{factor} {texts[str(level)]}" for level in result.factors[factor]]
-        columns.append([names[place] for place in found[factor]])
+        columns.append([names[place] for place in indices[factor]])
     return [", ".join(row) for row in zip(*columns, strict=True)] if columns else ""
 
 
-def _most_harmful(table: pd.DataFrame) -> Any:
+def _mark_most_harmful(table: pd.DataFrame) -> Any:
     """Return whether each run has the settings with the smallest mean value in its cell."""
-    cases = ["row", "column", "harm"]
-    means = table.groupby(cases, sort=False)["value"].mean().sort_values(kind="stable").reset_index()
-    least = means.drop_duplicates(["row", "column"])
-    return pd.MultiIndex.from_frame(table[cases]).isin(pd.MultiIndex.from_frame(least[cases]))
+    means = table.groupby(_SETTING, sort=False)["value"].mean().sort_values(kind="stable").reset_index()
+    least = means.drop_duplicates(_CELL)
+    return pd.MultiIndex.from_frame(table[_SETTING]).isin(pd.MultiIndex.from_frame(least[_SETTING]))
 
 
-def _intervals(runs: pd.DataFrame, table: pd.DataFrame) -> dict[tuple[int, int], tuple[float, float]]:
+def _estimate_intervals(
+    runs: pd.DataFrame, table: pd.DataFrame
+) -> dict[tuple[int, int], tuple[float, float]]:
     """Return the interval of the share in each cell that has runs with a value."""
     if table["value"].isna().all():
         return {}
-    axes = ["row of the map", "column of the map"]  # no factor has such a name
-    placed = runs.assign(**dict(zip(axes, (table["row"], table["column"]), strict=True)))
+    # no factor has such a name
+    position = {"row of the map": table["row"], "column of the map": table["column"]}
+    axes = list(position)
+    placed = runs.assign(**position)
     outcome = Outcome(table["value"], True, {"inconclusive": table["inconclusive"]}, (0, 1))
     found = summarise(placed, axes, outcomes={"share": outcome})
     return {
@@ -313,30 +357,31 @@ def _intervals(runs: pd.DataFrame, table: pd.DataFrame) -> dict[tuple[int, int],
     }
 
 
-def _result_of(result: Result, shown: str) -> str:
+def _strip_verdict(result: Result, shown: str) -> str:
     """Return the name of the result in an outcome such as "agreement held"."""
     name = shown.rpartition(" ")[0]
-    return name if name in properties(result) else shown
+    return name if name in list_properties(result) else shown
 
 
-def _outcome(result: Result, shown: str) -> Outcome:
+def _read_outcome(result: Result, shown: str) -> Outcome:
     """Return the outcome of all runs."""
-    name = _result_of(result, shown)
+    name = _strip_verdict(result, shown)
     if shown == f"{name} violated":  # a negotiation without a deal violates nothing
-        return opposite(outcome_of(with_failed_negotiations(result.runs, "held"), name))
-    return outcome_of(result.runs, name)
+        return negate_share(read_outcome(with_failed_negotiations(result.runs, "held"), name))
+    return read_outcome(result.runs, name)
 
 
-def _names(result: Result, factor: str) -> list[str]:
+def _label_levels(result: Result, factor: str) -> list[str]:
     """Return the axis label of each level of a factor. Labels are short if they remain distinct."""
     if not factor:
         return [""]
     texts = level_texts(result, factor)
     names = level_labels(texts.values()) | {name: name for name in result._levels.get_names(factor).values()}
-    return [names[texts[str(each)]] for each in result.factors[factor]]
+    return [names[texts[str(level)]] for level in result.factors[factor]]
 
 
-def _axis(factor: str, names: list[str], width: int) -> dict[str, Any]:
+def _draw_axis(factor: str, names: list[str], width: int) -> dict[str, Any]:
+    is_upright = len(names) <= _MAX_UPRIGHT_LABELS
     return {
         "type": "category",
         "data": names,
@@ -346,9 +391,9 @@ def _axis(factor: str, names: list[str], width: int) -> dict[str, Any]:
         "axisTick": {"show": False},
         "axisLabel": {
             "interval": 0 if len(names) <= 40 else "auto",
-            "rotate": 30 if len(names) > _LEVEL_NAMES else 0,
+            "rotate": 0 if is_upright else 30,
             "lineHeight": 14,
-            "width": width if len(names) <= _LEVEL_NAMES else 110,
-            "overflow": "break" if len(names) <= _LEVEL_NAMES else "truncate",
+            "width": width if is_upright else 110,
+            "overflow": "break" if is_upright else "truncate",
         },
     }

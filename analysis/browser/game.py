@@ -13,7 +13,7 @@ from ...agents.language.speaker import find_language_model_parts
 from ...core.errors import InputError
 from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
-from ..reports.games import persons, points, terms
+from ..reports.games import find_persons, format_points, format_terms
 from .address import Address
 
 if TYPE_CHECKING:
@@ -91,10 +91,10 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
     No play is better if the opponent's offers depend only on time. An opponent that reacts may give more.
     """
     table = model.tables[0]
-    is_duel = len(model.tables) == 1 and sorted(table.speaks) == [False, True] and persons(table)
+    is_duel = len(model.tables) == 1 and sorted(table.speaks) == [False, True] and find_persons(table)
     if not is_duel or type(model.scenario.procedure) is not AlternatingOffers:
         return []
-    seat, rounds = persons(table)[0], min(table.deadline or _LONGEST, _LONGEST)
+    seat, rounds = find_persons(table)[0], min(table.deadline or _LONGEST, _LONGEST)
     offers = frontier(table.bargain.profiles[seat], table.profiles[1 - seat]).tolist()
     plays = [table]
 
@@ -118,13 +118,13 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
         return []
     best, rival = max(plays, key=lambda play: play.gains()[seat]), table.tactics[1 - seat]
     is_exact = rival.keeps_to_plan and not getattr(rival, "trade_off", 0) and rounds == table.deadline
-    won = points(max(best.gains()[seat], 0))
+    won = format_points(max(best.gains()[seat], 0))
     if best is table or best.gains()[seat] <= 0:
         found = "No play wins" if is_exact else "accord found no play that wins"
         return [f"{found} more than {won} against this opponent."]
     assert best.deal is not None
     assert best.agreed is not None
-    how = f"hold out until round {best.deal.round + 1}, and close at {terms(table.space, best.agreed)}"
+    how = f"hold out until round {best.deal.round + 1}, and close at {format_terms(table.space, best.agreed)}"
     return [f"Against this opponent, you could have won {'' if is_exact else 'at least '}{won}: {how}."]
 
 

@@ -1,8 +1,9 @@
 """The panel in which a visitor accepts an offer, makes an offer or leaves."""
 
 from collections.abc import Callable
+from functools import partial
 from html import escape
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import solara
 from solara.alias import rv
@@ -11,7 +12,14 @@ from ...agents.bargaining.points import shown, value_points
 from ...agents.bargaining.turns import LONGEST_TEXT, Reply, Turn
 from ...agents.bargaining.view import Answer
 from ...core.errors import InputError
-from ..reports.games import briefing, decision, hindsight, persons, points, worth
+from ..reports.games import (
+    describe_decision,
+    describe_rules,
+    describe_worth,
+    find_persons,
+    format_points,
+    review_session,
+)
 from ..subjects.model_types import has_tables
 from .address import Address
 from .choice import Choice
@@ -24,8 +32,8 @@ if TYPE_CHECKING:
 
 __all__ = ["MovePanel"]
 
-_LISTED = 250  # largest number of values in a menu; an issue with more values has a text field
-_STORY = (
+_MAX_MENU_LENGTH = 250  # largest number of values in a menu; an issue with more values has a text field
+_JOB_STORY = (
     "The interview went well, and the firm wants to hire you. Only your salary and your holidays are still open. "
     "You and the employer take turns to make offers. Its points are secret, and it may give in as time runs out."
 )
@@ -34,36 +42,38 @@ _STORY = (
 @solara.component
 def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None:
     """Show the buttons for the next move, or the result of the game. `go_on` goes to the next turn or to the end."""
-    wrong, set_wrong = solara.use_state("")
+    error_message, set_error_message = solara.use_state("")
     router = solara.use_router()
     with playback.lock:
-        turn, number = playback.turn, len(playback.address.moves)
+        turn = playback.turn
+        move_number = len(playback.address.moves)
         model = playback.model
-        result = solara.use_memo(lambda: "" if model.running else _result(model, playback), [model.running])
+        result = solara.use_memo(
+            lambda: "" if model.running else _format_result(model, playback), [model.running]
+        )
 
-    def play(make: Callable[[], Reply]) -> None:
+    def play(make_reply: Callable[[], Reply]) -> None:
         try:
             with playback.lock:
-                if len(playback.address.moves) != number:  # the second click of a double click
+                if len(playback.address.moves) != move_number:  # the second click of a double click
                     return
-                playback.play(make())
-            set_wrong("")
+                playback.play(make_reply())
+            set_error_message("")
         except Exception as error:  # an invalid move, or a rival that cannot answer
-            set_wrong(message_of(error))
+            set_error_message(message_of(error))
         go_on()
 
     with solara.Div(classes=["accord-view", "accord-move"]):
         solara.HTML(tag="h3", unsafe_innerHTML="Result" if result else "Your move")
         if turn is not None:
-            assert hasattr(playback.scenario, "domain")
-            is_candidate = str(playback.scenario.domain) == "job-points" and turn.view.seat == 0
-            status = _paragraphs([_STORY if is_candidate else briefing(turn)[0], decision(turn)])
+            status = _format_paragraphs([_introduce_game(playback, turn), describe_decision(turn)])
         else:
-            status = result or _paragraphs(["This is an earlier step of the game."])
+            status = result or _format_paragraphs(["This is an earlier step of the game."])
         solara.HTML(tag="div", attributes={"role": "status"}, unsafe_innerHTML=status)
+
         if turn is not None:
-            _Form(turn, number, play).key(f"seat {turn.view.seat}")
-            rules = _paragraphs(briefing(turn)[1:])
+            _Form(turn, move_number, play).key(f"seat {turn.view.seat}")
+            rules = _format_paragraphs(describe_rules(turn)[1:])
             solara.HTML(tag="details", unsafe_innerHTML=f"<summary>Rules and your points</summary>{rules}")
         elif result:
             again = str(next_game(playback.address, playback.scenario))
@@ -71,87 +81,80 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
             solara.Text(" with another opponent" if Address.read(again).seed == playback.address.seed else "")
         else:
             solara.Button("Continue the game", on_click=go_on, color="primary")
-        if wrong:
-            solara.Error(wrong, dense=True)
+        if error_message:
+            solara.Error(error_message, dense=True)
 
 
-def _result(model: "AgreementModel", playback: Playback) -> str:
+def _introduce_game(playback: Playback, turn: Turn) -> str:
+    """Return the story of the job interview for its candidate, and otherwise the first line of the rules."""
+    assert hasattr(playback.scenario, "domain")
+    is_candidate = str(playback.scenario.domain) == "job-points" and turn.view.seat == 0
+    return _JOB_STORY if is_candidate else describe_rules(turn)[0]
+
+
+def _format_result(model: "AgreementModel", playback: Playback) -> str:
     """Return the HTML of a finished game, with a table for each session that a person took part in."""
     assert has_tables(model)
     parts = []
     for number, table in enumerate(model.tables, start=1):
-        if persons(table):
-            ending, deals, comments = hindsight(table)
-            parts += [
-                _paragraphs([f"Session {number}: {ending}" if len(model.tables) > 1 else ending]),
-                deals.to_html(index=False, border=0, classes="accord-table").replace(
-                    "<table", '<table tabindex="0"', 1
-                ),
-                _paragraphs([" ".join(["Gains are in points, compared with no deal.", *comments])]),
-            ]
-    nodes = sorted({table.nodes[seat] for table in model.tables for seat in persons(table)})
+        if find_persons(table):
+            ending, deals, comments = review_session(table)
+            if len(model.tables) > 1:
+                ending = f"Session {number}: {ending}"
+            html = deals.to_html(index=False, border=0, classes="accord-table")
+            html = html.replace("<table", '<table tabindex="0"', 1)  # the keyboard can then scroll it
+            caption = " ".join(["Gains are in points, compared with no deal.", *comments])
+            parts += [_format_paragraphs([ending]), html, _format_paragraphs([caption])]
+
+    nodes = sorted({table.nodes[seat] for table in model.tables for seat in find_persons(table)})
     you = f"In the charts, you are {' and '.join(map(model.label, nodes))}."
-    return "".join(parts) + _paragraphs([" ".join([*best_reply(model, playback.address), you])])
+    closing = " ".join([*best_reply(model, playback.address), you])
+    return "".join(parts) + _format_paragraphs([closing])
 
 
-def _paragraphs(texts: list[str]) -> str:
+def _format_paragraphs(texts: list[str]) -> str:
     return "".join(f"<p>{escape(text)}</p>" for text in texts)
 
 
+class _Draft(NamedTuple):
+    """The words that the person has typed for a move."""
+
+    move_number: int
+    text: str
+
+
 @solara.component
-def _Form(turn: Turn, number: int, play: Callable[[Callable[[], Reply]], None]) -> None:
+def _Form(turn: Turn, move_number: int, play: Callable[[Callable[[], Reply]], None]) -> None:
     """Show a choice for each issue, a text, and the buttons. The choices begin at the person's latest offer."""
     view = turn.view
-    start = view.space.levels(view.mine[-1] if view.mine else int(view.profile.order[0]))
-    typed, set_typed = solara.use_state(
-        [str(shown(*each)) for each in zip(view.space.issues, start, strict=True)]
-    )
-    draft, set_draft = solara.use_state((number, ""))
-    text = draft[1] if draft[0] == number else ""  # each move begins with an empty text
-    parts = solara.use_memo(lambda: value_points(view.space, view.profile), [number])
+    offer, set_offer = solara.use_state(_list_initial_values(turn))
+    draft, set_draft = solara.use_state(_Draft(move_number, ""))
+    text = draft.text if draft.move_number == move_number else ""  # each move begins with an empty text
+    points_by_issue = solara.use_memo(lambda: value_points(view.space, view.profile), [move_number])
 
-    def choose(axis: int, value: str) -> None:
-        set_typed([*typed[:axis], value, *typed[axis + 1 :]])
+    def choose_value(axis: int, value: str) -> None:
+        set_offer([*offer[:axis], value, *offer[axis + 1 :]])
 
     if turn.can_offer:
         with solara.Div(classes=["accord-choices"]):
-            for axis, (issue, size) in enumerate(zip(view.space.issues, view.space.shape, strict=True)):
-                if size > _LISTED:
-                    label = f"{issue.name} ({shown(issue, 0)} to {shown(issue, size - 1)})"
-                    rv.TextField(
-                        label=label,
-                        v_model=typed[axis],
-                        on_v_model=lambda new, axis=axis: choose(axis, new or ""),
-                    )
-                    continue
-                values = [str(shown(issue, level)) for level in range(size)]
-                labels = (
-                    [f"{each} ({points(parts[axis][k])})" for k, each in enumerate(values)]
-                    if parts
-                    else values
-                )
-                by_label = dict(zip(labels, values, strict=True))
-                now = labels[values.index(typed[axis])] if typed[axis] in values else ""
-                Choice(
-                    issue.name, now, labels, lambda new, axis=axis, known=by_label: choose(axis, known[new])
-                )
-        try:
-            own = f"Your offer would give you {worth(turn, turn.outcome(typed))}."
-        except InputError as error:
-            own = str(error)
-        solara.HTML(tag="p", unsafe_innerHTML=escape(own))
+            for axis in range(len(view.space.issues)):
+                scores = points_by_issue[axis] if points_by_issue else None
+                _show_issue(turn, axis, offer[axis], scores, on_value=partial(choose_value, axis))
+        solara.HTML(tag="p", unsafe_innerHTML=escape(_assess_offer(turn, offer)))
+
     rv.TextField(
         label="your words (optional)",
         v_model=text,
-        on_v_model=lambda new: set_draft((number, new or "")),
+        on_v_model=lambda new: set_draft(_Draft(move_number, new or "")),
         dense=True,
         hide_details=True,
         attributes={"maxlength": LONGEST_TEXT},
     )
+
     with solara.Row(gap="8px", style="flex-wrap: wrap; margin: 12px 0"):
         solara.Button(
             "Offer",
-            on_click=lambda: play(lambda: Reply(turn.outcome(typed), text.strip())),
+            on_click=lambda: play(lambda: Reply(turn.outcome(offer), text.strip())),
             color="primary",
             disabled=not turn.can_offer,
         )
@@ -164,3 +167,37 @@ def _Form(turn: Turn, number: int, play: Callable[[Callable[[], Reply]], None]) 
         solara.Button(
             "Leave", on_click=lambda: play(lambda: Reply(Answer.LEAVE, text.strip())), outlined=True
         )
+
+
+def _list_initial_values(turn: Turn) -> list[str]:
+    """Return the value of each issue in the person's latest offer, or else in the person's best outcome."""
+    view = turn.view
+    outcome = view.mine[-1] if view.mine else int(view.profile.order[0])
+    levels = zip(view.space.issues, view.space.levels(outcome), strict=True)
+    return [str(shown(issue, level)) for issue, level in levels]
+
+
+def _show_issue(turn: Turn, axis: int, chosen: str, scores: Any, on_value: Callable[[str], None]) -> None:
+    """Show the menu or the text field of one issue. `scores` has the points of its values, or is None."""
+    issue = turn.view.space.issues[axis]
+    size = turn.view.space.shape[axis]
+    if size > _MAX_MENU_LENGTH:
+        label = f"{issue.name} ({shown(issue, 0)} to {shown(issue, size - 1)})"
+        rv.TextField(label=label, v_model=chosen, on_v_model=lambda typed: on_value(typed or ""))
+        return
+
+    values = [str(shown(issue, level)) for level in range(size)]
+    labels = values
+    if scores is not None:
+        labels = [f"{value} ({format_points(scores[level])})" for level, value in enumerate(values)]
+    value_by_label = dict(zip(labels, values, strict=True))
+    chosen_label = labels[values.index(chosen)] if chosen in values else ""
+    Choice(issue.name, chosen_label, labels, lambda label: on_value(value_by_label[label]))
+
+
+def _assess_offer(turn: Turn, offer: list[str]) -> str:
+    """Return what an offer is worth to the person, or why it is invalid."""
+    try:
+        return f"Your offer would give you {describe_worth(turn, turn.outcome(offer))}."
+    except InputError as error:
+        return str(error)

@@ -8,7 +8,7 @@ import solara
 from ...agents.bargaining.turns import Turn
 from ...models.bargaining.session import Table
 from ..labels import party_name
-from ..reports.games import Line, lines, names_in, persons
+from ..reports.games import Line, describe_moves, find_persons, name_parties
 from ..run_plots.diagrams.plots import Axis, Mark, Plot
 from ..styles.style import BLUE, GREY, VERMILION
 from .drawing import Drawing
@@ -26,7 +26,7 @@ def _session(playback: Playback) -> Table | None:
     if not (isinstance(tables, tuple) and tables and isinstance(tables[0], Table)):
         return None
     waiting = playback.turn and playback.turn.view.transcript
-    found: Table = min(tables, key=lambda table: (table.transcript is not waiting, not persons(table)))
+    found: Table = min(tables, key=lambda table: (table.transcript is not waiting, not find_persons(table)))
     return found
 
 
@@ -36,16 +36,18 @@ def said(playback: Playback, most: int | None = None) -> list[Line]:
         table = _session(playback)
         if table is None:
             return []
-        moves, seats = list(table.transcript)[-(most or 0) :], persons(table)
+        moves, seats = list(table.transcript)[-(most or 0) :], find_persons(table)
         if not seats:
-            return lines(moves, table.space, [party_name(playback.model.label(node)) for node in table.nodes])
+            return describe_moves(
+                moves, table.space, [party_name(playback.model.label(node)) for node in table.nodes]
+            )
         reader = None
         if playback.turn:
             reader = playback.turn.view.seat
         elif len(seats) == 1:
             reader = seats[0]
         utilities = None if reader is None else table.profiles[reader].utilities
-        return lines(moves, table.space, names_in(table.transcript, reader), utilities)
+        return describe_moves(moves, table.space, name_parties(table.transcript, reader), utilities)
 
 
 def as_html(moves: list[Line]) -> str:

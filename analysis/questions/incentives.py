@@ -29,7 +29,7 @@ from ...models.market.scenario import MarketScenario
 from ...models.mesa_model import add_open_parameters
 from ..labels import plural
 from ..measures.incentives import incentives as measure
-from ..reports.catalogue_entries import models_with
+from ..reports.catalogue_entries import list_accepting_models
 from ..runs.verdicts import ATTACK
 from ..subjects.incentives import by_role, estimate, pairs_of, too_few
 from .game.equilibria import gain_text
@@ -229,7 +229,7 @@ def _with_deals(model: type[AgreementModel], factors: Mapping[str, Any]) -> type
             f"factors={quote_value(factors)} must be a dict of settings, such as {{'periods': 5}}"
         )
     if not issubclass(model, DealingModel):
-        known = ", ".join(models_with("conduct", "bluff"))
+        known = ", ".join(list_accepting_models("conduct", "bluff"))
         raise InputError(
             f"{get_name_for_errors(model.Scenario)} has no liars that make deals; use one of {known}"
         )

@@ -16,11 +16,11 @@ from ...core.printing import escape_unprintable_text
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..labels import caption, heading, number, plural, share
-from ..reports.circumstances import circumstances
+from ..reports.circumstances import describe_circumstances
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
-from ..reports.references import cited
+from ..reports.references import list_cited_works
 from ..reports.tables import plain
 from ..runs.cautions import format_caution
 from ..styles.lettering import formulas_in, keep_as_text
@@ -101,7 +101,7 @@ class Sensitivity:
                 *filter(None, [*self.cautions, *self._list_sweep_cautions(), describe_tally(self.tally)])
             ],
             notes=[self.noise_in_words],
-            circumstances=circumstances(self.result.without_absolute_paths()),
+            circumstances=describe_circumstances(self.result.without_absolute_paths()),
         )
         reports, title = self.result.folder.glob("sensitivity-*.md"), f"# {first.question}".encode()
         others = [path.stem for path in reports if not path.read_bytes().startswith(title)]
@@ -211,7 +211,7 @@ class Sensitivity:
             "",
             "## References",
             "",
-            *(f"- {each}" for each in cited(doc)),
+            *(f"- {each}" for each in list_cited_works(doc)),
         ]
         figure = figure_lines(page, "Sensitivity indices", folder, report.stem)
         write_document(replace(report.first_screen, figure=figure), lines, report)

@@ -26,7 +26,7 @@ from ...models.placements import placements
 from ...models.placements.given import Given
 from ...models.scenario import Scenario
 from ...models.shares import SHARE, has_traitor_share
-from ..reports.catalogue_entries import models_with
+from ..reports.catalogue_entries import list_accepting_models
 from .conduct_space import ConductSpace, is_continuous
 from .market_lies import takes_accusations
 
@@ -84,7 +84,7 @@ class Strategies:
         if not {"traitors", "conduct"} <= set(fields):
             raise InputError(
                 f"{get_name_for_errors(model.Scenario)} has no traitors that follow a conduct; use one of "
-                f"{', '.join(models_with('conduct', 'silent'))}"
+                f"{', '.join(list_accepting_models('conduct', 'silent'))}"
             )
         ranges = {
             name: each

@@ -8,12 +8,12 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ..labels import number, plural
-from ..reports.circumstances import describe_choices, network_lines
+from ..reports.circumstances import describe_choices, describe_networks
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
 from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
-from ..statistics.summary import row_name
+from ..statistics.summary_tables import name_row
 from .report_parts import figure_lines, reproduction_lines, table_lines
 from .threshold_answer import Threshold
 from .threshold_figure import draw
@@ -32,7 +32,7 @@ _NONE = {
 def answer(found: Threshold) -> list[str]:
     """Return one line for each threshold, such as "Karate: traitors = 1 (95 % interval: 1 to 2)"."""
     rows = found.table.to_dict("records")
-    return [": ".join(filter(None, (row_name(found.table, row), _value(found, row)))) for row in rows]
+    return [": ".join(filter(None, (name_row(found.table, row), _value(found, row)))) for row in rows]
 
 
 def _value(found: Threshold, row: dict[Any, Any]) -> str:
@@ -77,7 +77,7 @@ def _circumstances(found: Threshold) -> list[str]:
         Result.open(path).without_absolute_paths() for path in sorted(found.folder.glob("rounds/[0-9]*"))
     ]
     # only the first round has all settings, but it has only some levels of the searched factor
-    networks = [] if found.factor.startswith("network") else network_lines(rounds[0])
+    networks = [] if found.factor.startswith("network") else describe_networks(rounds[0])
     return [*networks, *describe_choices(pd.concat([result.runs for result in rounds], ignore_index=True))]
 
 

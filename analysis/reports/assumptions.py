@@ -1,17 +1,16 @@
-"""Assumptions: the choices that a sweep did not vary, although they can decide its results."""
+"""Assumptions: the choices that a sweep did not vary, although they can decide its results.
+
+Each model declares these choices in `reported_assumptions`.
+"""
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
 
-from ...agents.mechanisms.quorum import Quorum
-from ...agents.mechanisms.signed_median import SignedMedian
-from ...core.parameters import get_public_name
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
-from ...models.messages.guarantees import may_lie
-from ...models.messages.scenario import MessageScenario
+from ...models.assumptions import Assumptions
 from ...models.networks.topologies.given import Given
 from ...models.placements.highest_degree import HighestDegree
 from ...models.placements.random import Random
@@ -19,25 +18,13 @@ from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.frames import group_numbers
-from ..runs.setting_columns import recorded_model, settings
+from ..runs.setting_columns import list_settings, recorded_model
 from ..runs.stored_scenarios import UNKNOWN, read_field, read_valid_scenario
 from .dependent_defaults import describe_dependent_defaults
 from .plain_text import code
-from .relevant_choices import can_affect_runs
 
 __all__ = ["describe_assumptions"]
 
-_CHOICES = {
-    "price-ledger": ("mechanism", "network", "witnesses", "placement", "head_start", "lies_use_channel"),
-    "negotiation": ("procedure", "tactic", "rivals", "domain", "deadline", "break_off"),
-    "market": ("institution", "trader", "periods", "shouts", "escrow"),
-    "averaging": ("rule", "network"),
-    "generals": ("protocol", "network", "initial", "f", "channel"),
-    "servers": ("protocol", "network", "channel", "warmup", "service"),
-}
-"""For each core model, the parameters that move its headline results most if they are switched one at a time."""
-
-_CHOICES_OF_ALL_MODELS = ("placement", "server_placement", "relay")
 _BEHAVIOURS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
 _MAX_POINTS = 1_000
 _MAX_VALUE_LENGTH = 50
@@ -48,7 +35,8 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
     model = recorded_model(runs)
     if model is None or runs.empty:
         return []
-    factors = settings(model, runs.columns)
+
+    factors = list_settings(model, runs.columns)
     points = runs[~group_numbers(runs, factors).duplicated().to_numpy()].reset_index(drop=True)
     levels = pd.DataFrame({factor: group_numbers(points, [factor]) for factor in factors}, index=points.index)
     levels = levels.loc[:, levels.nunique() > 1]
@@ -64,18 +52,20 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
 
     left_out = {factor.partition(".")[0] for factor in levels.columns}
     left_out.update(*unknown.values())
-    names = dict.fromkeys([*_CHOICES.get(get_public_name(model), ()), *_CHOICES_OF_ALL_MODELS])
+    declared = model.reported_assumptions
+    names = [name for name in declared.list_choices() if name in model.Scenario.model_fields]
     unvaried = [name for name in names if name not in left_out]
-    choices = [*_describe_choices(unvaried, scenarios, unknown)]
-    if "placement" in left_out:  # the name of this level promises more than it does
+    choices = [*_describe_choices(declared, unvaried, scenarios, unknown)]
+    if "placement" in left_out:  # the name of the level `worst` promises more than it does
         searching = {
             point: scenario
             for point, scenario in scenarios.items()
             if isinstance(vars(scenario).get("placement"), Worst)
         }
-        choices += _describe_choices(["placement"], searching, unknown)
+        choices += _describe_choices(declared, ["placement"], searching, unknown)
+
     sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
-    return [*sentences, *describe_dependent_defaults(scenarios, levels, unknown)]
+    return [*sentences, *describe_dependent_defaults(scenarios, levels, unknown, declared)]
 
 
 def _read_known_settings(
@@ -94,43 +84,28 @@ def _read_known_settings(
 
 
 def _describe_choices(
-    names: Sequence[str], scenarios: Mapping[Hashable, Scenario], unknown: Mapping[Hashable, list[str]]
+    declared: Assumptions[Any],
+    names: Sequence[str],
+    scenarios: Mapping[Hashable, Scenario],
+    unknown: Mapping[Hashable, list[str]],
 ) -> Iterator[str]:
     """Yield each parameter that matters in some scenarios, and has the same value in all of these."""
     for name in names:
         affected = [
             scenario
             for point, scenario in scenarios.items()
-            if can_affect_runs(name, scenario, unknown[point])
+            if declared.can_affect_runs(name, scenario, unknown[point])
         ]
-        texts = {_describe_choice(name, scenario) for scenario in affected}
+        texts = {_format_setting(name, declared.read_value(name, scenario)) for scenario in affected}
         if len(texts) == 1:
-            yield _describe_relay(affected) if name == "relay" else texts.pop()
+            yield declared.explain_choice(name, texts.pop(), affected)
 
 
-def _describe_relay(scenarios: Sequence[Scenario]) -> str:
-    """Return the words on a relay, with the routes that it needs if traitors could change messages unnoticed."""
-    relay = "a `relay` where links are missing"
-    if any(isinstance(scenario, MessageScenario) and may_lie(scenario) for scenario in scenarios):
-        return f"{relay} (Byzantine protocols without signatures need 2f + 1 disjoint routes, even against crashes)"
-    return relay
-
-
-def _describe_choice(name: str, scenario: Scenario) -> str:
-    """Return a parameter with its value, and with its meaning where the name does not show it."""
-    value = getattr(scenario, name)
-    if name == "witnesses" and value is None:
-        return "just over a third of the servers are `witnesses`"
+def _format_setting(name: str, value: object) -> str:
+    """Return a parameter with its value. Some networks and placements get details that their names do not show."""
     if isinstance(value, Given):
         nodes, links = plural(value.linked.n, "node"), plural(value.linked.m, "link")
         return f"a given `{name}` with {nodes} and {links}"
-    if name == "f" and value is None and isinstance(scenario, MessageScenario):
-        value = scenario.tolerated(scenario.count_parties())
-    if type(value) is Quorum:
-        value = f"quorum(size={value.size})"
-    if type(value) is SignedMedian and value.size is None:
-        setting = code(f"{name}=signed-median(trim={value.trim})")
-        return f"{setting} with the votes of more than two thirds of the witnesses"
     if isinstance(value, HighestDegree):
         value = f"highest-degree(ties={value.ties})"
 
@@ -141,4 +116,4 @@ def _describe_choice(name: str, scenario: Scenario) -> str:
     if isinstance(value, Worst) and type(value.of) is Random:
         draws = plural(value.draws, "random draw")
         return f"{setting} (the worst of {draws}, which can miss the hubs; also try `highest-degree`)"
-    return f"liars speak first ({setting})" if name == "head_start" and value else setting
+    return setting

@@ -9,7 +9,7 @@ from difflib import get_close_matches
 from importlib import import_module
 from inspect import cleandoc
 from textwrap import wrap
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...core.errors import UnknownNameError
 from ...core.name_search import also_known_as, listed_words, named_like
@@ -23,15 +23,16 @@ __all__ = [
     "CORE_MODELS",
     "KINDS",
     "PARTIAL",
-    "catalogue",
-    "closest",
-    "explain",
-    "explain_own",
-    "find",
+    "Matches",
+    "explain_entry",
+    "explain_own_class",
+    "find_entries",
     "is_kind",
-    "kind_of",
+    "list_accepting_models",
     "list_names",
-    "models_with",
+    "load_catalogue",
+    "parse_kind",
+    "suggest_names",
 ]
 
 KINDS = {
@@ -87,7 +88,16 @@ PARTIAL = "conduct", "protocol"
 """The kinds whose entries fit only some models."""
 
 
-def catalogue(kind: str) -> "Catalogue[Any]":
+class Matches(NamedTuple):
+    """The entries that a search has found."""
+
+    entries: list[tuple[str, str]]
+    """The kind and the name of each entry."""
+    is_from_literature: bool
+    """Whether no entry has such a name itself, so that the search used the names from the literature."""
+
+
+def load_catalogue(kind: str) -> "Catalogue[Any]":
     """Return the catalogue of the given kind, which is one of `KINDS`."""
     if kind not in KINDS:
         raise UnknownNameError("kind", kind, KINDS)
@@ -99,7 +109,7 @@ def catalogue(kind: str) -> "Catalogue[Any]":
 def list_names(kind: str) -> list[str]:
     """Return the names of the entries of a kind. The core models come before the others."""
     first = CORE_MODELS if kind == "model" else ()
-    return [*dict.fromkeys([*first, *catalogue(kind)])]
+    return [*dict.fromkeys([*first, *load_catalogue(kind)])]
 
 
 def is_kind(text: str) -> bool:
@@ -108,119 +118,96 @@ def is_kind(text: str) -> bool:
     >>> is_kind("Conducts"), is_kind("topology"), is_kind("median")
     (True, False, False)
     """
-    return _singular(text) in _KIND_NAMES
+    return _normalise_kind(text) in _KIND_NAMES
 
 
-def kind_of(text: str) -> str:
+def parse_kind(text: str) -> str:
     """Return the kind that a text names. Plurals and capital letters are accepted.
 
-    >>> kind_of("Conducts"), kind_of("topologies")
+    >>> parse_kind("Conducts"), parse_kind("topologies")
     ('conduct', 'network')
     """
     if not is_kind(text):
         raise UnknownNameError("kind", text, KINDS)
-    return _KIND_NAMES[_singular(text)]
+    return _KIND_NAMES[_normalise_kind(text)]
 
 
-def _singular(text: str) -> str:
+def _normalise_kind(text: str) -> str:
     return text.strip().lower().removesuffix("s")
 
 
-def models_with(kind: str, name: str) -> Iterator[str]:
+def list_accepting_models(kind: str, name: str) -> Iterator[str]:
     """Yield the models whose parameter `kind` accepts the entry `name`."""
-    for model, each in catalogue("model").items():
-        if kind in each.Scenario.model_fields and name in each.Scenario.choices(kind):
-            yield model
+    for model_name, model in load_catalogue("model").items():
+        if kind in model.Scenario.model_fields and name in model.Scenario.choices(kind):
+            yield model_name
 
 
-def find(kinds: Iterable[str], text: str) -> tuple[list[tuple[str, str]], bool]:
-    """Return kind and name of each matching entry, and whether they match only by a name from the literature.
+def find_entries(kinds: Iterable[str], text: str) -> Matches:
+    """Return the entries with exactly this name, or else with a similar one, or else with this name in the literature.
 
-    >>> find(["rule", "network"], "Median"), find(["rule", "network"], "degroot")
-    (([('rule', 'median')], False), ([('rule', 'linear')], True))
+    >>> find_entries(["rule", "network"], "Median")
+    Matches(entries=[('rule', 'median')], is_from_literature=False)
+    >>> find_entries(["rule", "network"], "degroot")
+    Matches(entries=[('rule', 'linear')], is_from_literature=True)
     """
-    kinds = list(kinds)
-    exact = [(kind, catalogue(kind).listed_name(text)) for kind in kinds if text in catalogue(kind)]
-    own = exact or [(kind, name) for kind in kinds for name in named_like(catalogue(kind).modules, text)]
-    if own:
-        return own, False
-    return [(kind, name) for kind in kinds for name in also_known_as(catalogue(kind).modules, text)], True
+    catalogues = {kind: load_catalogue(kind) for kind in kinds}
+    exact = [(kind, entries.listed_name(text)) for kind, entries in catalogues.items() if text in entries]
+    if exact:
+        return Matches(exact, is_from_literature=False)
+
+    similar = [(kind, name) for kind in catalogues for name in named_like(catalogues[kind].modules, text)]
+    if similar:
+        return Matches(similar, is_from_literature=False)
+
+    synonyms = [(kind, name) for kind in catalogues for name in also_known_as(catalogues[kind].modules, text)]
+    return Matches(synonyms, is_from_literature=True)
 
 
-def closest(kinds: Iterable[str], text: str) -> list[str]:
+def suggest_names(kinds: Iterable[str], text: str) -> list[str]:
     """Return the three names that are most similar to a text. At most one comes from the literature.
 
-    >>> closest(["rule"], "medain")[0]
+    >>> suggest_names(["rule"], "medain")[0]
     'median'
     """
-    kinds = list(kinds)
-    catalogues = [catalogue(kind) for kind in kinds]
-    names = sorted(set().union(*catalogues, catalogue("network").synonyms if "network" in kinds else ()))
-    words = sorted(set().union(*(listed_words(each.modules) for each in catalogues)))
-    near = get_close_matches(text.lower(), words, n=1, cutoff=0.75)
-    return list(dict.fromkeys([*near, *get_close_matches(text.lower(), names, n=3, cutoff=0)]))[:3]
+    names: set[str] = set()
+    literature_names: set[str] = set()
+    for kind in kinds:
+        entries = load_catalogue(kind)
+        names.update(entries)
+        if kind == "network":
+            names.update(entries.synonyms)
+        literature_names.update(listed_words(entries.modules))
+
+    suggestions = get_close_matches(text.lower(), sorted(literature_names), n=1, cutoff=0.75)
+    suggestions += get_close_matches(text.lower(), sorted(names), n=3, cutoff=0)
+    return list(dict.fromkeys(suggestions))[:3]
 
 
-def explain(kind: str, name: str) -> Iterator[str]:
+def explain_entry(kind: str, name: str) -> Iterator[str]:
     """Yield the lines that explain an entry: its docstring, its parameters and its properties."""
-    entries = catalogue(kind)
-    entry = entries[name]
+    entry = load_catalogue(kind)[name]
     yield f"{name} ({kind})"
     yield ""
-    text = (entries.file(name).__doc__ or "").strip()
-    if kind == "measure":  # the file has only a summary, and the function describes the table
-        text += f"\n\n{cleandoc(entry.__doc__ or '')}"
-        # a measure that counts differently explains both columns
-        if entry.__module__.startswith("accord.") and "`failed`" not in text:
-            text += (
-                "\n\nThe column `runs` is the number of finished runs, and `failed` the number of all others."
-            )
-    text = re.sub(r"\*\*([^*\n]+\.)\*\*", r"\1", text)  # remove the markup of bold text and of code
-    yield re.sub(r"``([^`]+)``", r"\1", text)
+    yield _read_description(kind, name)
+
     if kind == "study":
-        yield ""
-        small = {**entry.small.factors, "replicates": entry.small.replicates or entry.replicates}
-        fields = {**dict(entry), "small": small if entry.small.factors or entry.small.replicates else None}
-        del fields["answer"], fields["preview"]  # only the runs can fill in the answer
-        if entry.design == "paired":  # a factor has a level for each point, and most of them repeat
-            lists = {name: each for name, each in entry.factors.items() if isinstance(each, list)}
-            fields["factors"] = entry.factors | {
-                name: [*dict.fromkeys(map(str, lists[name]))] for name in lists
-            }
-            count = max(map(len, lists.values()), default=1)
-            fields["design"] = f"{count} chosen combinations of these levels"
-            if lists and lists.keys() <= small.keys():
-                fields["small"] = {"replicates": small["replicates"], "points": len(small[min(lists)])}
-        for field, value in fields.items():
-            first, *others = _format_study_field(value)
-            yield f"{field:<11} {first}"
-            yield from (f"{'':<11} {line}" for line in others)
+        yield from _list_study_fields(entry)
         return
     if kind == "measure":
-        needs = {"runs": entry.needs, "steps": entry.needs_steps, "parties": entry.needs_parties}
-        inputs = [
-            f"{', '.join(needs[frame])} of the frame {frame}" if needs.get(frame) else f"the frame {frame}"
-            for frame in ("runs", entry.beside)
-            if frame
-        ]
-        yield ""
-        yield f"Input columns: {'; '.join(inputs)}"
+        yield from _list_measure_inputs(entry)
         return
+
     if kind in PARTIAL:
         yield ""
-        yield f"Models: {', '.join(models_with(kind, name))}"
-    yield from _parameters(entry)
-    properties = getattr(entry, "properties", ())
-    if properties:
-        yield ""
-        yield "Properties that the verdict judges"
-    for each in properties:
-        yield f"  {each.name} ({each.kind.value}): {each.meaning}"
+        yield f"Models: {', '.join(list_accepting_models(kind, name))}"
+    yield from _list_parameters(entry)
+    yield from _list_properties(entry)
     if kind == "model":
-        yield from _columns(entry)
+        yield from _list_columns(entry)
 
 
-def explain_own(name: str | type) -> Iterator[str]:
+def explain_own_class(name: str | type) -> Iterator[str]:
     """Yield the lines that explain a class of the user, such as "mine.py:MyRule" or "mine.py:MyModel"."""
     from ...experiments.user_code.loading import imported, load_model
     from ...experiments.user_code.own_parts import (
@@ -231,45 +218,117 @@ def explain_own(name: str | type) -> Iterator[str]:
     from ...models.mesa_model import MesaModel, adapted
 
     given = imported(name) if isinstance(name, str) else name
-    model = adapted(given)
-    kind: Any = given if model is None else load_model(given)
-    if model is None and isinstance(name, str):
+    is_model = adapted(given) is not None
+    entry: Any = load_model(given) if is_model else given
+    if not is_model and isinstance(name, str):
         named = import_classes_and_rename_levels(name)  # accord remembers that the user trusts this code
-        if is_guest(given):
+        if is_guest(given):  # a negotiator of NegMAS
             import_named_negmas_negotiators("tactic.agent", [named])
+
     yield name if isinstance(name, str) else name.__name__
     yield ""
     yield cleandoc(given.__doc__ or "").partition("\n\nParameters\n")[0]
-    yield from _parameters(kind)
-    if isinstance(kind, type) and issubclass(kind, MesaModel):
-        yield from _reporters(kind)
-    elif model is not None:
-        yield from _columns(kind)
+    yield from _list_parameters(entry)
+    if isinstance(entry, type) and issubclass(entry, MesaModel):
+        yield from _list_reporters(entry)
+    elif is_model:
+        yield from _list_columns(entry)
 
 
-def _reporters(kind: "type[MesaModel]") -> Iterator[str]:
+def _read_description(kind: str, name: str) -> str:
+    """Return the docstring of an entry's file, without the markup of bold text and of code."""
+    entries = load_catalogue(kind)
+    text = (entries.file(name).__doc__ or "").strip()
+    if kind == "measure":  # the file has only a summary, and the function describes the table
+        measure = entries[name]
+        text += f"\n\n{cleandoc(measure.__doc__ or '')}"
+        # a measure that counts differently explains both columns
+        if measure.__module__.startswith("accord.") and "`failed`" not in text:
+            text += (
+                "\n\nThe column `runs` is the number of finished runs, and `failed` the number of all others."
+            )
+
+    text = re.sub(r"\*\*([^*\n]+\.)\*\*", r"\1", text)
+    return re.sub(r"``([^`]+)``", r"\1", text)
+
+
+def _list_study_fields(study: Any) -> Iterator[str]:
+    """Yield the fields of a study as a table with two columns."""
+    yield ""
+    for field, value in _collect_study_fields(study).items():
+        first, *others = _format_study_field(value)
+        yield f"{field:<11} {first}"
+        yield from (f"{'':<11} {line}" for line in others)
+
+
+def _collect_study_fields(study: Any) -> dict[str, Any]:
+    """Return the fields of a study that are known before it runs. `small` describes its quick version."""
+    fields = dict(study)
+    del fields["answer"], fields["preview"]
+    small = {**study.small.factors, "replicates": study.small.replicates or study.replicates}
+    fields["small"] = small if study.small.factors or study.small.replicates else None
+    if study.design != "paired":
+        return fields
+
+    # in a paired design, a factor has a level for each point, and most of them repeat
+    varied = {factor: levels for factor, levels in study.factors.items() if isinstance(levels, list)}
+    distinct = {factor: list(dict.fromkeys(map(str, levels))) for factor, levels in varied.items()}
+    fields["factors"] = study.factors | distinct
+    points = max(map(len, varied.values()), default=1)
+    fields["design"] = f"{points} chosen combinations of these levels"
+    if varied and varied.keys() <= small.keys():
+        any_factor = min(varied)
+        fields["small"] = {"replicates": small["replicates"], "points": len(small[any_factor])}
+    return fields
+
+
+def _list_measure_inputs(measure: Any) -> Iterator[str]:
+    """Yield the lines that name the frames and columns that a measure reads."""
+    columns = {"runs": measure.needs, "steps": measure.needs_steps, "parties": measure.needs_parties}
+    frames = ["runs", measure.beside] if measure.beside else ["runs"]
+    inputs = []
+    for frame in frames:
+        if columns.get(frame):
+            inputs.append(f"{', '.join(columns[frame])} of the frame {frame}")
+        else:
+            inputs.append(f"the frame {frame}")
+    yield ""
+    yield f"Input columns: {'; '.join(inputs)}"
+
+
+def _list_properties(entry: Any) -> Iterator[str]:
+    properties = getattr(entry, "properties", ())
+    if properties:
+        yield ""
+        yield "Properties that the verdict judges"
+    for judged in properties:
+        yield f"  {judged.name} ({judged.kind.value}): {judged.meaning}"
+
+
+def _list_reporters(model: "type[MesaModel]") -> Iterator[str]:
     """Yield the lines that list the reporters of a Mesa model. They are known only after a model was created."""
     try:
-        collector = getattr(kind(rng=0).mesa_model, "datacollector", None)
+        collector = getattr(model(rng=0).mesa_model, "datacollector", None)
     except Exception as error:  # the constructor is code of the user
         yield ""
         yield f"The reporters are not known, because the model has no default settings: {error}"
         return
-    for title, names in (
+
+    sections = [
         ("Model reporters (columns of the frames runs and steps)", getattr(collector, "model_reporters", ())),
         ("Agent reporters (columns of the frame parties)", getattr(collector, "agent_reporters", ())),
-        *(
-            (f"Reporters of {agents.__name__} (columns of the frame parties)", reporters)
-            for agents, reporters in getattr(collector, "agenttype_reporters", {}).items()
-        ),
-    ):
+    ]
+    for agent_class, reporters in getattr(collector, "agenttype_reporters", {}).items():
+        sections.append((f"Reporters of {agent_class.__name__} (columns of the frame parties)", reporters))
+
+    for title, names in sections:
         if names:
             yield ""
             yield title
-            yield from (f"  {each}" for each in names)
+            yield from (f"  {name}" for name in names)
 
 
-def _parameters(entry: Any) -> Iterator[str]:
+def _list_parameters(entry: Any) -> Iterator[str]:
     """Yield the lines that list the parameters of an entry."""
     from ...core.fields import explained  # imports pydantic, which tab completion does not need
 
@@ -286,17 +345,17 @@ def _parameters(entry: Any) -> Iterator[str]:
             yield from (f"      {line}" for line in wrap(listed, 100, break_on_hyphens=False))
 
 
-def _columns(model: type["AgreementModel"]) -> Iterator[str]:
+def _list_columns(model: type["AgreementModel"]) -> Iterator[str]:
     """Yield the lines that list a model's columns with their units. Verdicts are listed as properties."""
     # this module imports pandas and pyarrow, which other entries do not need
     from ...experiments.frames.columns import listed
 
-    judged = {each.name for each in model.properties}
+    verdicts = {judged.name for judged in model.properties}
     for frame, columns in listed(model).items():
         yield ""
         yield f"Columns of the frame {frame} (texts and plain numbers have no unit)"
         for name, column in columns.items():
-            if name not in judged:
+            if name not in verdicts:
                 unit = "" if column.unit == "1" else f" ({column.unit})"
                 yield f"  {name}{unit}: {column.meaning}"
 

@@ -7,6 +7,7 @@ in some models and silence in others. Summaries and reports therefore state both
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice
+from typing import NamedTuple
 
 import pandas as pd
 
@@ -20,31 +21,38 @@ from ...models.scenario import Traitors
 from ...models.seeds import Purpose, read_seed_of_row
 from ...models.shares import SHARE
 from ..labels import plural
-from ..runs.frames import finished, group_numbers
-from ..runs.setting_columns import recorded_model, settings
-from ..runs.stored_scenarios import UNKNOWN, scenario_of, some_scenarios, values
-from ..statistics.by_factor import MOST, drawn_factors
+from ..runs.frames import group_numbers, select_finished_runs
+from ..runs.setting_columns import list_settings, recorded_model
+from ..runs.stored_scenarios import UNKNOWN, read_field_values, read_scenario, sample_scenarios
+from ..statistics.by_factor import MOST, list_drawn_factors
 from ..statistics.of_result import list_varied_factors
 from ..sweep_plots.factor_labels import run_labels, setting_name
 from .assumptions import describe_assumptions
 from .plain_text import code
 
-__all__ = ["circumstances", "conduct_lines", "describe_choices", "network_lines"]
+__all__ = ["describe_choices", "describe_circumstances", "describe_conducts", "describe_networks"]
 
-_CONDUCTS = 4  # more conducts than these are named without their parameters
-_DRAWS = 20  # largest number of networks that are built again for one entry of the line
+_MAX_DETAILED_CONDUCTS = 4  # more conducts than these are named without their parameters
+_MAX_REBUILT_NETWORKS = 20  # largest number of networks that are built again for one entry of the line
 
 
-def circumstances(result: Result) -> list[str]:
+class _Kind(NamedTuple):
+    """A kind of traitors. It is implied if its number follows from the number of other traitors."""
+
+    noun: str
+    is_implied: bool
+
+
+def describe_circumstances(result: Result) -> list[str]:
     """Return lines on the sizes of compared networks, on runs outside proven bounds, and on the modelling choices.
 
     >>> from accord import sweep
-    >>> for line in circumstances(sweep("averaging", {"network": ["ring(n=6)", "petersen"], "traitors": 1})):
+    >>> for line in describe_circumstances(sweep("averaging", {"network": ["ring(n=6)", "petersen"], "traitors": 1})):
     ...     print(line)
     Networks: `ring(n=6)` has 6 nodes and 6 links; `petersen` has 10 nodes and 15 links.
     Conduct of the traitors: `stubborn` (the default). Assumptions: `rule=linear`, `placement=random`.
     """
-    return [*network_lines(result), *_describe_coverage(result.runs), *describe_choices(result.runs)]
+    return [*describe_networks(result), *_describe_coverage(result.runs), *describe_choices(result.runs)]
 
 
 def _describe_coverage(runs: pd.DataFrame) -> list[str]:
@@ -66,115 +74,147 @@ def _describe_coverage(runs: pd.DataFrame) -> list[str]:
 
 def describe_choices(runs: pd.DataFrame) -> list[str]:
     """Return the line with the conduct of any traitors and the assumptions; empty if there is nothing to state."""
-    sentences = [*conduct_lines(runs), *describe_assumptions(runs)]
+    sentences = [*describe_conducts(runs), *describe_assumptions(runs)]
     return [" ".join(sentences)] if sentences else []
 
 
-def conduct_lines(runs: pd.DataFrame) -> list[str]:
+def describe_conducts(runs: pd.DataFrame) -> list[str]:
     """Return the line that names the conduct of each kind of traitors; empty if no run has any."""
-    kind = recorded_model(runs)
-    if kind is None:
+    model = recorded_model(runs)
+    if model is None:
         return []
-    factors = {factor: str(factor).partition(".")[0] for factor in settings(kind, runs.columns)}
-    deciding = [factor for factor, field in factors.items() if field in (*kind.Scenario.of_traitors, SHARE)]
+
+    factors = {factor: str(factor).partition(".")[0] for factor in list_settings(model, runs.columns)}
+    deciding = [factor for factor, field in factors.items() if field in (*model.Scenario.of_traitors, SHARE)]
     if SHARE in deciding:  # any factor can change the size, and thus the number of traitors
         deciding = [*factors]
-    some = runs[~group_numbers(runs, deciding).duplicated().to_numpy()]
-    points = [found for scenario in some_scenarios(kind, some) if (found := scenario.traitors_by_kind())]
+    distinct_runs = runs[~group_numbers(runs, deciding).duplicated().to_numpy()]
+    points = [
+        found for scenario in sample_scenarios(model, distinct_runs) if (found := scenario.traitors_by_kind())
+    ]
     if not points:
         return []
-    points += [[Traitors("traitor", conduct, "conduct")] for conduct in _list_conducts_with_own_code(some)]
+    points += [
+        [Traitors("traitor", conduct, "conduct")] for conduct in _list_conducts_with_own_code(distinct_runs)
+    ]
 
-    kinds: dict[tuple[str, bool], list[Traitors]] = {}
-    for traitors in (traitors for point in points for traitors in point):
-        kinds.setdefault((traitors.noun, traitors.implied > 0), []).append(traitors)
-    clauses = []
-    for (noun, is_implied), found in sorted(kinds.items(), key=lambda item: item[0][0] != "traitor"):
-        who = f"the {noun}s"
-        if is_implied:
-            counts = [traitors.implied for traitors in found]
-            limit = "" if counts == [max(counts)] * len(points) else "up to "
-            who = f"{limit}{plural(max(counts), noun)} that became faulty with them"
-        is_default = found[0].parameter and found[0].parameter not in factors.values()
-        clauses.append(f"of {who}: {_conducts(found)}{' (the default)' if is_default else ''}")
-    return [f"Conduct {'; '.join(clauses)}."]
+    return [f"Conduct {'; '.join(_describe_kinds_of_traitors(points, set(factors.values())))}."]
+
+
+def _describe_kinds_of_traitors(points: list[list[Traitors]], given_fields: set[str]) -> Iterator[str]:
+    """Yield a clause such as "of the traitors: `silent`" for each kind. `points` has the traitors of each setting."""
+    kinds: dict[_Kind, list[Traitors]] = {}
+    for point in points:
+        for traitors in point:
+            kinds.setdefault(_Kind(traitors.noun, is_implied=traitors.implied > 0), []).append(traitors)
+
+    for kind in sorted(kinds, key=lambda kind: kind.noun != "traitor"):  # plain traitors come first
+        who = f"the {kind.noun}s"
+        if kind.is_implied:
+            counts = [traitors.implied for traitors in kinds[kind]]
+            is_constant = len(counts) == len(points) and len(set(counts)) == 1
+            limit = "" if is_constant else "up to "
+            who = f"{limit}{plural(max(counts), kind.noun)} that became faulty with them"
+
+        clause = f"of {who}: {_name_conducts(kinds[kind])}"
+        parameter = kinds[kind][0].parameter
+        if parameter and parameter not in given_fields:
+            clause += " (the default)"
+        yield clause
 
 
 def _list_conducts_with_own_code(runs: pd.DataFrame) -> list[str]:
     """Return the conducts of the runs whose scenarios cannot be built again, because they need a user's class."""
     if not {"conduct", "traitors"} <= set(runs.columns):
         return []
-    runs = finished(runs[runs["traitors"] > 0])
-    fields = [factor for factor in settings(recorded_model(runs), runs.columns) if "." not in factor]
-    rows = zip(runs["conduct"], *(values(runs, field) for field in fields), strict=True)
+    runs = select_finished_runs(runs[runs["traitors"] > 0])
+    fields = [factor for factor in list_settings(recorded_model(runs), runs.columns) if "." not in factor]
+    rows = zip(runs["conduct"], *(read_field_values(runs, field) for field in fields), strict=True)
     return [str(conduct) for conduct, *parts in rows if any(part is UNKNOWN for part in parts)]
 
 
-def _conducts(found: Sequence[Traitors]) -> str:
+def _name_conducts(found: Sequence[Traitors]) -> str:
     texts = dict.fromkeys(without_folders(traitors.conduct) for traitors in found)
-    if len(texts) > _CONDUCTS and any(text.startswith("{") for text in texts):
+    if len(texts) > _MAX_DETAILED_CONDUCTS and any(text.startswith("{") for text in texts):
         return f"{len(texts)} assignments to single parties"
     if not found[0].parameter:
         return ", ".join(texts)
     names = dict.fromkeys(text.partition("(")[0] if " + " not in text else text for text in texts)
-    if len(texts) <= _CONDUCTS or len(names) == len(texts):
+    if len(texts) <= _MAX_DETAILED_CONDUCTS or len(names) == len(texts):
         return ", ".join(map(code, texts))
     return f"{', '.join(map(code, names))}, with various parameters"
 
 
-def network_lines(result: Result) -> list[str]:
+def describe_networks(result: Result) -> list[str]:
     """Return the line with the numbers of nodes and links. Very many networks are combined, with ranges of sizes."""
-    runs = finished(result.runs.reset_index(drop=True))
+    runs = select_finished_runs(result.runs.reset_index(drop=True))
     factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
     if not factors or runs.empty:
         return []
     if group_numbers(runs, factors).nunique() > MOST:
         factors = [
-            factor for factor in factors if factor == "network" and factor not in drawn_factors(result)
+            factor for factor in factors if factor == "network" and factor not in list_drawn_factors(result)
         ]
+
+    when = " at the end" if _counts_final_links(result) else ""
     sizes = {}
     for _, part in runs.groupby(group_numbers(runs, factors)):
         levels = run_labels(result, factors, part.index[:1].tolist()).iloc[0].to_dict()
         names = [levels.pop("network", ""), setting_name(levels)]
-        sizes[" with ".join(code(name) for name in names if name)] = _size(part)
+        label = " with ".join(code(name) for name in names if name)
+        sizes[label] = _describe_size(part) + when
+
     if not any(sizes.values()):
         return []
     if not factors or (len(sizes) > 1 and len({*sizes.values()}) == 1):
         return [f"Networks: each has {next(iter(sizes.values()))}."]
-    return [f"Networks: {'; '.join(f'{name} has {size}' for name, size in sizes.items() if size)}."]
+    clauses = [f"{label} has {size}" for label, size in sizes.items() if size]
+    return [f"Networks: {'; '.join(clauses)}."]
 
 
-def _size(runs: pd.DataFrame) -> str:
+def _counts_final_links(result: Result) -> bool:
+    """Return whether the model declares that the column `edges` counts the links at the end of a run."""
+    plan = result.manifest["plan"]
+    if "counts_final_links" in plan:
+        return bool(plan["counts_final_links"])
+    # older manifests lack the declaration, and only their societies have all three columns
+    return {"model_seed", "traitor_nodes", "edges"} <= set(result.runs.columns)
+
+
+def _describe_size(runs: pd.DataFrame) -> str:
     """Return the numbers of nodes and links of some runs in words; empty if they are unknown."""
     recorded = runs.reindex(columns=["nodes", "edges"]).apply(pd.to_numeric, errors="coerce")
-    built = [*islice(_sizes_again(runs[recorded.isna().any(axis=1)]), _DRAWS + 1)]
+    unrecorded = runs[recorded.isna().any(axis=1)]
+    built = [*islice(_rebuild_sizes(unrecorded), _MAX_REBUILT_NETWORKS + 1)]
+
     parts = []
-    for place, (column, noun) in enumerate((("nodes", "node"), ("edges", "link"))):
-        counts = [*recorded[column].dropna().unique(), *(size[place] for size in built)]
+    for column, noun in (("nodes", "node"), ("edges", "link")):
+        counts = [*recorded[column].dropna().unique(), *(size[column] for size in built)]
         if counts:
             least, most = int(min(counts)), int(max(counts))
-            about = "about " if len(built) > _DRAWS and recorded[column].hasnans else ""
+            about = "about " if len(built) > _MAX_REBUILT_NETWORKS and recorded[column].hasnans else ""
             parts.append(plural(most, noun) if least == most else f"{about}{least:,} to {most:,} {noun}s")
-    can_rewire = {"model_seed", "traitor_nodes", "edges"} <= {*runs.columns}  # only a `Society` has all three
-    return " and ".join(parts) + (" at the end" if can_rewire else "")
+    return " and ".join(parts)
 
 
-def _sizes_again(runs: pd.DataFrame) -> Iterator[tuple[int, int]]:
+def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
     """Yield the nodes and links of the networks of runs that have not recorded them. Their models ignore directions."""
-    kind = recorded_model(runs)
-    if kind is None:
+    model = recorded_model(runs)
+    if model is None:
         return
-    factors = [factor for factor in settings(kind, runs.columns) if factor.startswith(("network", "parties"))]
+    factors = [
+        factor for factor in list_settings(model, runs.columns) if factor.startswith(("network", "parties"))
+    ]
     groups = group_numbers(runs, factors)
     # the networks with the fewest and the most links are often at the ends, and a caller may stop early
     for group in dict.fromkeys([*groups[:1], *groups[-1:], *groups.unique()]):
         part = runs[groups == group]
         with suppress(InputError):  # such as a file that no longer exists
-            scenario = scenario_of(kind, part.iloc[0].to_dict())
+            scenario = read_scenario(model, part.iloc[0].to_dict())
             topology = getattr(scenario, "topology", None) or getattr(scenario, "network", None)
             if not isinstance(topology, Topology):
                 return
             seeds = part.filter(["seed", "replicate", "origin_of_seed"]).drop_duplicates().to_dict("records")
             for row in seeds if topology.is_random else seeds[:1]:
                 network = build_undirected_network(topology, read_seed_of_row(row).stream(Purpose.NETWORK))
-                yield network.n, network.m
+                yield {"nodes": network.n, "edges": network.m}

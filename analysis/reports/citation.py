@@ -3,36 +3,38 @@
 import re
 from pathlib import Path
 
-__all__ = ["bibtex", "citation"]
+__all__ = ["format_bibtex", "format_citation"]
 
 _FILE = Path(__file__).resolve().parents[2] / "CITATION.cff"
 
 
-def citation() -> str:
+def format_citation() -> str:
     """Return the reference for accord, in the form in which docstrings cite other works.
 
-    >>> citation()
+    >>> format_citation()
     'accord maintainers, "accord: agent-based models of agreement", version 0.6.0 (...).'
     """
-    field = _fields()
-    address = f", {field['url']}" if "url" in field else ""
-    return f'{field["name"]}, "{field["title"]}", version {field["version"]} ({field["year"]}){address}.'
+    fields = _read_fields()
+    address = f", {fields['url']}" if "url" in fields else ""
+    return f'{fields["name"]}, "{fields["title"]}", version {fields["version"]} ({fields["year"]}){address}.'
 
 
-def bibtex() -> str:
+def format_bibtex() -> str:
     """Return the reference for accord in BibTeX."""
-    field = _fields()
-    lines = {
-        "author": f"{{{field['name']}}}",  # a group, which has no first name
-        "title": f"{{{field['title']}}}",
-        "howpublished": f"version {field['version']}",
-        "year": field["year"],
-        **({"url": field["url"]} if "url" in field else {}),
+    fields = _read_fields()
+    entry = {
+        "author": f"{{{fields['name']}}}",  # a group, which has no first name
+        "title": f"{{{fields['title']}}}",
+        "howpublished": f"version {fields['version']}",
+        "year": fields["year"],
     }
-    return "@misc{accord,\n" + ",\n".join(f"  {name} = {{{each}}}" for name, each in lines.items()) + "\n}"
+    if "url" in fields:
+        entry["url"] = fields["url"]
+    lines = [f"  {name} = {{{text}}}" for name, text in entry.items()]
+    return "@misc{accord,\n" + ",\n".join(lines) + "\n}"
 
 
-def _fields() -> dict[str, str]:
+def _read_fields() -> dict[str, str]:
     """Return the values in the file by their keys. `name` is that of the authors."""
     text = _FILE.read_text(encoding="utf-8")
     found = dict(re.findall(r'^(?:  - )?([\w-]+): "?(.+?)"?$', text, re.MULTILINE))

@@ -2,18 +2,19 @@
 
 By default, `trimmed-mean` drops as many opinions as there are traitors. A sweep over `traitors` therefore also changes
 the defence. Most such parameters stay None until the run begins, so a table lists the quantities that determine them.
+The table covers rules, protocols and other parts. A model declares its own parameters in `reported_assumptions`.
 Defaults that a scenario fills in itself need no entry, because their values can be compared.
 """
 
 from collections.abc import Hashable, Iterator, Mapping
+from typing import Any, NamedTuple
 
 import pandas as pd
 
 from ...core.by_party import walk_named_parts
 from ...core.parameters import Parameters, get_public_name, is_of_accord
-from ...models.messages.scenario import MessageScenario
+from ...models.assumptions import Assumptions
 from ...models.scenario import Scenario
-from ...models.settlement.scenario import SettlementScenario
 from ...models.shares import SHARE
 from .plain_text import code
 
@@ -22,12 +23,6 @@ __all__ = ["describe_dependent_defaults"]
 _SPECTRUM = ("network", "weights")
 _SEPARATE_QUORUMS = ("read_quorum", "write_quorum")
 _SOURCES: dict[str, tuple[str, ...]] = {
-    "witnesses": ("n",),
-    "countries": ("size",),
-    "sellers": ("trader",),
-    "faulty_servers": ("traitors", "servers", "n"),
-    "feedback": (*_SPECTRUM, "case"),
-    "share": ("n",),
     "rule.f": ("traitors",),
     "rule.meetings": ("n",),
     "rule.susceptibility": _SPECTRUM,
@@ -69,37 +64,59 @@ _ALTERNATIVES = {"susceptibility": ("stubbornness",), "quorum": ("quorums", *_SE
 """Parameters of the same part that replace a default if they are given."""
 
 
+_NO_DECLARATION: Assumptions[Any] = Assumptions()
+
+
+class _Parameter(NamedTuple):
+    """A parameter, such as "rule.f", and the class of the scenario or part that has it."""
+
+    name: str
+    owner: type
+
+
+class _Default(NamedTuple):
+    """A parameter that the user left open in one scenario."""
+
+    parameter: _Parameter
+    sources: tuple[str, ...]  # the quantities from which the run computes it
+    state: str  # a text that changes when its value does
+
+
 def describe_dependent_defaults(
-    scenarios: Mapping[Hashable, Scenario], levels: pd.DataFrame, unknown: Mapping[Hashable, list[str]]
+    scenarios: Mapping[Hashable, Scenario],
+    levels: pd.DataFrame,
+    unknown: Mapping[Hashable, list[str]],
+    declared: Assumptions[Any] = _NO_DECLARATION,
 ) -> list[str]:
     """Return the sentence that names the parameters that follow factors; empty if there are none.
 
     `levels` has a column for each varied factor, with the numbers of its levels. Its index has the keys of `scenarios`.
     `unknown` has the fields of each scenario in which a default stands for a user's class.
     """
-    states: dict[tuple[str, type], dict[Hashable, str]] = {}
+    states: dict[_Parameter, dict[Hashable, str]] = {}
     derived_from_f = set()
     for point, scenario in scenarios.items():
-        for name, owner, state in _list_defaults(scenario):
-            if name.partition(".")[0] not in unknown[point]:
-                states.setdefault((name, type(owner)), {})[point] = state
-            if name != "f" and "f" in _find_sources(scenario, owner, name):
-                derived_from_f.add((name, type(owner)))
+        for parameter, sources, state in _list_defaults(declared, scenario):
+            if parameter.name.partition(".")[0] not in unknown[point]:
+                states.setdefault(parameter, {})[point] = state
+            if parameter.name != "f" and "f" in sources:
+                derived_from_f.add(parameter)
 
     deciding = {
         parameter: _find_deciding_factors(pd.Series(by_point), levels)
         for parameter, by_point in states.items()
         if len(set(by_point.values())) > 1
     }
-    factors_of_f = next((factors for (name, _), factors in deciding.items() if name == "f"), ["f"])
+    factors_of_f = next((factors for parameter, factors in deciding.items() if parameter.name == "f"), ["f"])
 
     followers: dict[str, dict[str, None]] = {}
-    for (name, owner_class), factors in deciding.items():
-        if (name, owner_class) in derived_from_f and factors == factors_of_f:
+    for parameter, factors in deciding.items():
+        if parameter in derived_from_f and factors == factors_of_f:
             continue  # `f` stands for the thresholds that a protocol computes from it
-        if name not in factors and (name, factors) != ("traitors", [SHARE]):
+        is_obvious = parameter.name == "traitors" and factors == [SHARE]
+        if parameter.name not in factors and not is_obvious:
             leaders = _join_names(factors) if factors else "the factors"
-            followers.setdefault(leaders, {})[name] = None
+            followers.setdefault(leaders, {})[parameter.name] = None
 
     clauses = []
     for leaders, names in followers.items():
@@ -108,44 +125,50 @@ def describe_dependent_defaults(
     return [f"In these runs, {'; '.join(clauses)}."] if clauses else []
 
 
-def _list_defaults(scenario: Scenario) -> Iterator[tuple[str, Parameters, str]]:
-    """Yield each parameter that the user left open, its owner, and a text that changes when its value does."""
+def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_Default]:
+    """Yield each parameter that the user left open, in the scenario and in its parts."""
     for path, part in [("", scenario), *walk_named_parts(scenario)]:
         for field in type(part).model_fields:
             name = f"{path}.{field}" if path else field
             if name in ("max_steps", "max_events"):  # runs that reach a limit are reported as cut
                 continue
-            sources = _find_sources(scenario, part, name)
+
+            parameter = _Parameter(name, type(part))
+            sources = _find_sources(declared, scenario, part, name)
             if sources:
-                yield name, part, str([_read_source(scenario, source) for source in sources])
+                values = [_read_source(declared, scenario, source) for source in sources]
+                yield _Default(parameter, sources, state=str(values))
             elif vars(part).get(field) is None or field not in part.model_fields_set:
-                yield name, part, str(getattr(part, field))
+                yield _Default(parameter, sources, state=str(getattr(part, field)))
 
 
-def _find_sources(scenario: Scenario, part: Parameters, name: str) -> tuple[str, ...]:
+def _find_sources(
+    declared: Assumptions[Any], scenario: Scenario, part: Parameters, name: str
+) -> tuple[str, ...]:
     """Return the quantities from which a run will compute a parameter; empty if it already has a value."""
     field = name.rpartition(".")[2]
     given = vars(part)
-    if name == "f" and isinstance(scenario, MessageScenario):
-        return () if isinstance(scenario.f, int) else ("f",)
+    if name == "f" and declared.count_tolerated_faults(scenario) is not None:
+        return () if isinstance(given["f"], int) else ("f",)
     if any(given.get(other) is not None for other in (field, *_ALTERNATIVES.get(field, ()))):
         return ()
-    if not any(
-        is_of_accord(base) and field in getattr(base, "model_fields", ()) for base in type(part).__mro__
-    ):
-        return ()
+
+    built_in_classes = [base for base in type(part).__mro__ if is_of_accord(base)]
+    is_built_in = any(field in getattr(base, "model_fields", ()) for base in built_in_classes)
+    if name in declared.default_sources and (is_built_in or part is scenario):
+        return declared.default_sources[name]
+    if not is_built_in:
+        return ()  # a parameter of the user's own part can have the same name and another meaning
     if field in _SEPARATE_QUORUMS and all(given.get(size) is None for size in _SEPARATE_QUORUMS):
         return ()  # `quorum` serves both reads and writes
-    if name == "rule.f" and isinstance(scenario, SettlementScenario):
-        return ("n",)
     return _SOURCES.get(f"{get_public_name(type(part))}.{field}", _SOURCES.get(name, ()))
 
 
-def _read_source(scenario: Scenario, source: str) -> object:
+def _read_source(declared: Assumptions[Any], scenario: Scenario, source: str) -> object:
     if source == "n":
         return scenario.count_parties() or str(getattr(scenario, "valuation", None))
-    if source == "f" and isinstance(scenario, MessageScenario):
-        return scenario.tolerated(scenario.count_parties())
+    if source == "f" and (faults := declared.count_tolerated_faults(scenario)) is not None:
+        return faults
     if source == "has_network":
         return getattr(scenario, "network", None) is not None
 

@@ -2,30 +2,45 @@
 
 from ...agents.language.records import Usage
 from ...models.catalogue.negotiation import Negotiation
-from .games import lines, names_in, printable
+from .games import describe_moves, make_printable, name_parties
 
-__all__ = ["dialogue"]
+__all__ = ["describe_dialogue"]
 
-_MOST = 200
+_MAX_LINES = 200
 
 
-def dialogue(usage: Usage, model: object) -> list[str]:
+def describe_dialogue(usage: Usage, model: object) -> list[str]:
     """Return the answers of a run. A negotiation has its moves instead of the valid answers.
 
     `model` is None if the run has failed. Each entry is one line without control characters.
     """
-    said, answers = [], usage.dialogue
     if isinstance(model, Negotiation):
-        answers = [each for each in answers if each["outcome"] != "valid"]
-        for number, table in enumerate(model.tables):
-            session = f"Session {number + 1}. " if len(model.tables) > 1 else ""
-            moves = lines([*table.transcript], table.space, names_in(table.transcript))
-            said += [f"{session}{each}" for each in moves if any(table.speaks)]
-    for each in answers:
-        who = each["model"] + ("" if each["party"] is None else f" for node {each['party']}")
-        said.append(f"Answer of {who} ({each['outcome']}): {each['answer']}")
+        said = _list_spoken_moves(model)
+        answers = [answer for answer in usage.dialogue if answer["outcome"] != "valid"]
+    else:
+        said = []
+        answers = list(usage.dialogue)
 
-    if len(said) > _MOST:
-        more = f"and {len(said) - _MOST:,} more lines; in Python, the frame result.answers has all answers"
-        said = [*said[:_MOST], more]
-    return [printable(line) for line in said]
+    for answer in answers:
+        speaker = answer["model"]
+        if answer["party"] is not None:
+            speaker += f" for node {answer['party']}"
+        said.append(f"Answer of {speaker} ({answer['outcome']}): {answer['answer']}")
+
+    if len(said) > _MAX_LINES:
+        more = (
+            f"and {len(said) - _MAX_LINES:,} more lines; in Python, the frame result.answers has all answers"
+        )
+        said = [*said[:_MAX_LINES], more]
+    return [make_printable(line) for line in said]
+
+
+def _list_spoken_moves(model: Negotiation) -> list[str]:
+    """Return the moves of the sessions in which a language model or a person takes part."""
+    said = []
+    for number, table in enumerate(model.tables, start=1):
+        if any(table.speaks):
+            session = f"Session {number}. " if len(model.tables) > 1 else ""
+            moves = describe_moves([*table.transcript], table.space, name_parties(table.transcript))
+            said += [f"{session}{move}" for move in moves]
+    return said

@@ -17,24 +17,28 @@ from textwrap import wrap
 from typing import Any
 
 from ...core.errors import InputError, quote_value
+from ...core.name_search import summary
 from ...core.printing import escape_unprintable_text
 from ...core.shell import format_shell_command
 from .catalogue_entries import (
     CORE_MODELS,
     KINDS,
     PARTIAL,
-    closest,
-    explain,
-    explain_own,
-    find,
+    Matches,
+    explain_entry,
+    explain_own_class,
+    find_entries,
     is_kind,
-    kind_of,
+    list_accepting_models,
     list_names,
-    models_with,
+    load_catalogue,
+    parse_kind,
+    suggest_names,
 )
-from .catalogue_entries import catalogue as entries_of
 
 __all__ = ["Text", "catalogue", "show"]
+
+_AGENT_CLASSES = ("Negotiator", "Server", "Client", "General", "Traitor")
 
 
 @escape_unprintable_text
@@ -86,14 +90,16 @@ def show(name: str | type) -> Text:
         raise InputError(
             f'{quote_value(name)} is not a name or a class; call accord.show("w-msr"), for example'
         )
-    return Text("\n".join(_explain_name(name) if isinstance(name, str) else explain_own(name)))
+    if isinstance(name, type) or _is_class_address(name):
+        return Text("\n".join(explain_own_class(name)))
+    return Text(_explain_name(name))
 
 
-def _overview() -> Iterator[str]:
+def _list_models_and_kinds() -> Iterator[str]:
     """Yield the models, the kinds and the way to see more. The lines fit on a screen of 80 columns."""
     # an underscore keeps a kind and its number in one line
-    kinds = [f"{kind}_({len(entries_of(kind))})" for kind in KINDS]
-    others = [name for name in entries_of("model") if name not in CORE_MODELS]
+    kinds = [f"{kind}_({len(load_catalogue(kind))})" for kind in KINDS]
+    others = [name for name in load_catalogue("model") if name not in CORE_MODELS]
     sections = {
         "Core models": [*CORE_MODELS],
         "Other models": others,
@@ -111,95 +117,135 @@ def _overview() -> Iterator[str]:
 
 
 def _list_entries(kind: str | None) -> Iterator[str]:
-    from ...core.name_search import summary
 
     if kind is None:
-        yield from _overview()
+        yield from _list_models_and_kinds()
         return
     if kind == "all":
-        for each in KINDS:
-            yield f"{each:<{max(map(len, KINDS))}}  {', '.join(list_names(each))}"
+        width = max(map(len, KINDS))
+        for known_kind in KINDS:
+            yield f"{known_kind:<{width}}  {', '.join(list_names(known_kind))}"
         return
-    if not is_kind(kind) and any(kind in entries_of(each) for each in KINDS):
+    if not is_kind(kind) and any(kind in load_catalogue(known_kind) for known_kind in KINDS):
         raise InputError(
             f"{kind} is an entry, and no kind; use {format_shell_command('accord', 'show', kind)}"
         )
-    kind = kind_of(kind)
-    entries = entries_of(kind)
+
+    kind = parse_kind(kind)
+    entries = load_catalogue(kind)
     width = max(map(len, entries), default=0)
     for name in list_names(kind):
         yield f"{name:<{width}}  {summary(entries.modules, name)}"
         if kind in PARTIAL:
-            yield f"{'':<{width}}  models: {', '.join(models_with(kind, name))}"
+            yield f"{'':<{width}}  models: {', '.join(list_accepting_models(kind, name))}"
 
 
-def _explain_name(name: str) -> Iterator[str]:
-    from ...core.name_search import summary
-    from ...core.permissions import is_existing_permitted_file
+def _is_class_address(name: str) -> bool:
+    """Return whether a name has the form "file.py:Class" or "module:Class", and not "kind:entry"."""
+    place, _, class_name = name.rpartition(":")
+    if "." in place:
+        return True
+    if is_kind(place) or place in ("parties", "__main__"):
+        return False
+    return place.isidentifier() and class_name[:1].isupper() and find_spec(place) is not None
 
-    kind, colon, entry = name.rpartition(":")
-    is_module = kind.isidentifier() and kind != "parties" and entry[:1].isupper() and not is_kind(kind)
-    if colon and (
-        "." in kind or (is_module and kind != "__main__" and find_spec(kind))
-    ):  # a file or a module
-        yield from explain_own(name)
-        return
-    if name in ("Negotiator", "Server", "Client", "General", "Traitor"):  # and not the model `negotiation`
+
+def _explain_name(name: str) -> str:
+    """Explain a base class of agents, a file, a kind or an entry. Each case imports only what it needs."""
+    prefix, colon, entry = name.rpartition(":")
+    if name in _AGENT_CLASSES:  # a search for "Negotiator" would find the model `negotiation`
         from ... import agents
 
-        yield f"accord.{name} (base class of your own agents)\n\n{getdoc(getattr(agents, name))}"
-        return
-    if kind == "parties":
+        return f"accord.{name} (base class of your own agents)\n\n{getdoc(getattr(agents, name))}"
+    if prefix == "parties":
         from ...models.parties.tables import tables
 
-        yield tables.choose(entry).summary
-        return
-    if name.startswith("file(") or (Path(name).suffix and not is_kind(kind)):
-        from ...models.networks import network
-        from ...models.networks.files import SUFFIXES
-
-        if name.startswith("file(") or Path(name).suffix.lower() in SUFFIXES:
-            yield network(name, connected="any").summary
-            return
-    kinds = [kind_of(kind)] if colon else list(KINDS)
-    if colon and (
-        Path(entry).suffix or (entry not in entries_of(kinds[0]) and is_existing_permitted_file(entry))
-    ):
-        chosen: Any = entries_of(kinds[0]).choose(entry)
-        yield chosen.summary if hasattr(chosen, "summary") else chosen.build().summary
-        return
-    found, listed = find(kinds, entry)
-    if not colon and is_kind(entry):
-        yield from _kind_and_namesakes(entry)
-    elif not found and not colon and is_existing_permitted_file(name):
-        yield _read(name)
-    elif not found:
-        raise InputError(
-            f"unknown {kinds[0] if colon else 'name'} {quote_value(entry)}; the closest names are "
-            f"{', '.join(closest(kinds, entry))}; accord list {kinds[0] if colon else 'all'} shows all names"
-        )
-    elif listed and len(found) > 1:
-        width = max(len(f"{each}:{entry}") for each, entry in found)
-        for each, entry in found:
-            yield f"{f'{each}:{entry}':<{width}}  {summary(entries_of(each).modules, entry)}"
-    else:
-        yield "\n\n".join("\n".join(explain(each, entry)) for each, entry in found)
+        return tables.choose(entry).summary
+    if name.startswith("file(") or (not is_kind(prefix) and _has_network_suffix(name)):
+        return _summarise_network(name)
+    if colon:
+        return _explain_name_of_kind(parse_kind(prefix), entry)
+    return _explain_name_of_any_kind(name)
 
 
-def _kind_and_namesakes(word: str) -> Iterator[str]:
-    """Yield the entries of a kind, and explain the entries with exactly this name. A model comes first."""
-    namesakes = ["\n".join(explain(kind, word)) for kind in KINDS if word in entries_of(kind)]
-    heading = [f"{kind_of(word)} (kind of entries)", ""] if namesakes else []
-    entries = "\n".join([*heading, *_list_entries(word)])
-    yield "\n\n".join([*namesakes, entries] if word in entries_of("model") else [entries, *namesakes])
+def _explain_name_of_kind(kind: str, name: str) -> str:
+    """Explain an entry of one catalogue, or a file that this catalogue reads."""
+    from ...core.permissions import is_existing_permitted_file
+
+    entries = load_catalogue(kind)
+    if Path(name).suffix or (name not in entries and is_existing_permitted_file(name)):
+        chosen: Any = entries.choose(name)
+        return str(chosen.summary if hasattr(chosen, "summary") else chosen.build().summary)
+
+    matches = find_entries([kind], name)
+    if matches.entries:
+        return _explain_matches(matches)
+    raise InputError(
+        f"unknown {kind} {quote_value(name)}; the closest names are "
+        f"{', '.join(suggest_names([kind], name))}; accord list {kind} shows all names"
+    )
 
 
-def _read(name: str) -> str:
-    """Return what a file with an unusual name contains. It can be a network in any format that accord recognises."""
+def _explain_name_of_any_kind(name: str) -> str:
+    """Explain a kind, or else the matching entries of all catalogues, or else a file."""
+    from ...core.permissions import is_existing_permitted_file
+
+    if is_kind(name):
+        return _explain_kind_and_namesakes(name)
+
+    matches = find_entries(KINDS, name)
+    if matches.entries:
+        return _explain_matches(matches)
+    if is_existing_permitted_file(name):
+        return _summarise_unknown_file(name)
+    raise InputError(
+        f"unknown name {quote_value(name)}; the closest names are "
+        f"{', '.join(suggest_names(KINDS, name))}; accord list all shows all names"
+    )
+
+
+def _explain_matches(matches: Matches) -> str:
+    """Explain the entries in full. If a name from the literature fits several entries, give each only one line."""
+    if matches.is_from_literature and len(matches.entries) > 1:
+        summaries = {
+            f"{kind}:{name}": summary(load_catalogue(kind).modules, name) for kind, name in matches.entries
+        }
+        width = max(map(len, summaries))
+        return "\n".join(f"{address:<{width}}  {sentence}" for address, sentence in summaries.items())
+    return "\n\n".join("\n".join(explain_entry(kind, name)) for kind, name in matches.entries)
+
+
+def _explain_kind_and_namesakes(word: str) -> str:
+    """List the entries of a kind, and explain the entries with exactly this name. A model comes first."""
+    namesakes = ["\n".join(explain_entry(kind, word)) for kind in KINDS if word in load_catalogue(kind)]
+    listing = "\n".join(_list_entries(word))
+    if namesakes:
+        listing = f"{parse_kind(word)} (kind of entries)\n\n{listing}"
+
+    if word in load_catalogue("model"):
+        return "\n\n".join([*namesakes, listing])
+    return "\n\n".join([listing, *namesakes])
+
+
+def _has_network_suffix(name: str) -> bool:
+    suffix = Path(name).suffix.lower()
+    if not suffix:
+        return False
+    from ...models.networks.files import SUFFIXES
+
+    return suffix in SUFFIXES
+
+
+def _summarise_network(name: str) -> str:
     from ...models.networks import network
 
+    return network(name, connected="any").summary
+
+
+def _summarise_unknown_file(name: str) -> str:
+    """Return what a file with an unusual name contains. It can be a network in any format that accord recognises."""
     try:
-        return network(name, connected="any").summary
+        return _summarise_network(name)
     except InputError as error:
         raise InputError(
             f"{error}; if the file has another content than a network, name its kind, as in domain:{name}"

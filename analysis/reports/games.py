@@ -25,22 +25,22 @@ if TYPE_CHECKING:
 __all__ = [
     "Hindsight",
     "Line",
-    "briefing",
-    "conclusion",
-    "decision",
-    "hindsight",
-    "lines",
-    "names_in",
-    "persons",
-    "points",
-    "printable",
-    "terms",
-    "worth",
+    "describe_decision",
+    "describe_moves",
+    "describe_results",
+    "describe_rules",
+    "describe_worth",
+    "find_persons",
+    "format_points",
+    "format_terms",
+    "make_printable",
+    "name_parties",
+    "review_session",
 ]
 
-_MOST_LISTED = 12
-_BETTER = 3  # largest number of better deals that are named
-_DID = {
+_MAX_LISTED_VALUES = 12
+_MAX_IMPROVEMENTS = 3  # largest number of better deals that are named
+_MOVE_VERBS = {
     "offer": "offered",
     "accept": "accepted",
     "reject": "rejected",
@@ -49,7 +49,7 @@ _DID = {
     "refused": "refused to answer",
     "filtered": "gave an answer that a filter stopped",
 }
-_WHY = {
+_ENDING_REASONS = {
     Ending.BREACHED: "a party broke the deal that it had signed",
     Ending.DEADLINE: "the last round is over",
     Ending.LEFT: "a party left",
@@ -89,42 +89,58 @@ class Hindsight(NamedTuple):
     comments: list[str]
 
 
-def names_in(transcript: Transcript, reader: int | None = None) -> list[str]:
+def name_parties(transcript: Transcript, reader: int | None = None) -> list[str]:
     """Return the names of the parties in a session. The party with the index `reader` is called "you"."""
     return [
         "you" if seat == reader else name or f"party {seat + 1}" for seat, name in enumerate(transcript.names)
     ]
 
 
-def lines(moves: Sequence[Move], space: Space, names: Sequence[str], utilities: Any = None) -> list[Line]:
+def describe_moves(
+    moves: Sequence[Move], space: Space, names: Sequence[str], utilities: Any = None
+) -> list[Line]:
     """Return moves in words. `utilities` are those of the reader for all outcomes, if the reader is a party."""
     found = []
     for number, seat, kind, outcome, text in moves:
-        what = "" if outcome is None else f" {terms(space, outcome)}"
-        move = f"Round {number + 1}: {'the mediator' if seat < 0 else names[seat]} {_DID[kind]}{what}"
-        own = "" if utilities is None or outcome is None else f"{points(utilities[outcome])} for you"
-        found.append(Line(printable(move), own, printable(text)))
+        what = "" if outcome is None else f" {format_terms(space, outcome)}"
+        who = "the mediator" if seat < 0 else names[seat]
+        move = f"Round {number + 1}: {who} {_MOVE_VERBS[kind]}{what}"
+        own = "" if utilities is None or outcome is None else f"{format_points(utilities[outcome])} for you"
+        found.append(Line(make_printable(move), own, make_printable(text)))
     return found
 
 
-def briefing(turn: Turn) -> list[str]:
+def describe_rules(turn: Turn) -> list[str]:
     """Return the lines with the rules and the person's points. A language model gets the same information."""
+    rules = _round_listed_points(_shorten_linear_issues(turn))
+    return [make_printable(line) for line in rules.split("\n")]
+
+
+def _shorten_linear_issues(turn: Turn) -> str:
+    """Return the rules, with only the two ends of each long list of evenly spaced points."""
     view, rules = turn.view, turn.question.rules
-    if parts := value_points(view.space, view.profile):  # a list of 101 values is hard to read
-        for issue, each in zip(view.space.issues, parts, strict=True):
-            is_line = len(each) > _MOST_LISTED and np.allclose(np.diff(each, 2), 0) and hasattr(issue, "low")
-            first, last = (f"{shown(issue, level)} -> {each[level]:g}" for level in (0, len(each) - 1))
-            if is_line:
-                listed = rf"^- {re.escape(f'{issue.name}: {first}')}, .*(\n  These values.*)?"
-                short = f"- {issue.name}: {first}, {last}, and linear between them"
-                rules = re.sub(listed, short.replace("\\", r"\\"), rules, count=1, flags=re.MULTILINE)
-    rules = re.sub(
-        r"(?<= -> )-?\d+\.\d+(?=,|$)", lambda found: f"{float(found[0]):.4g}", rules, flags=re.MULTILINE
-    )
-    return [printable(line) for line in rules.split("\n")]
+    points_by_issue = value_points(view.space, view.profile)
+    if not points_by_issue:
+        return rules
+
+    for issue, scores in zip(view.space.issues, points_by_issue, strict=True):
+        is_long_range = hasattr(issue, "low") and len(scores) > _MAX_LISTED_VALUES
+        if is_long_range and np.allclose(np.diff(scores, 2), 0):
+            start = f"- {issue.name}: {shown(issue, 0)} -> {scores[0]:g}"
+            end = f"{shown(issue, len(scores) - 1)} -> {scores[-1]:g}"
+            long_list = rf"^{re.escape(start)}, .*(\n  These values.*)?"
+            short_list = f"{start}, {end}, and linear between them"
+            rules = re.sub(long_list, short_list.replace("\\", r"\\"), rules, count=1, flags=re.MULTILINE)
+    return rules
 
 
-def decision(turn: Turn) -> str:
+def _round_listed_points(rules: str) -> str:
+    """Round the points in each "value -> points" to four digits."""
+    decimal = r"(?<= -> )-?\d+\.\d+(?=,|$)"
+    return re.sub(decimal, lambda match: f"{float(match[0]):.4g}", rules, flags=re.MULTILINE)
+
+
+def describe_decision(turn: Turn) -> str:
     """Return the round, and what the person gets by accepting and by leaving."""
     view, offer = turn.view, turn.question.offer
     present = view.round
@@ -134,136 +150,159 @@ def decision(turn: Turn) -> str:
 
     sentences = [f"{when}."]
     if offer is not None:
-        sentences.append(f"Accepting gives you {worth(turn, offer, is_heard=True)}.")
+        sentences.append(f"Accepting gives you {describe_worth(turn, offer, is_heard=True)}.")
     if not turn.can_offer:
         sentences.append("No further offer is possible.")
     elif present < view.round:
         sentences.append(f"A counter-offer would open round {view.round + 1}.")
     now = view.answering or view.profile
-    sentences.append(f"Leaving is worth {points(now.reservation)} to you.")
+    sentences.append(f"Leaving is worth {format_points(now.reservation)} to you.")
     return " ".join(sentences)
 
 
-def worth(turn: Turn, outcome: int, *, is_heard: bool = False) -> str:
+def describe_worth(turn: Turn, outcome: int, *, is_heard: bool = False) -> str:
     """Return the points of the person's own offer, or of a heard offer, with a warning if no deal is better."""
     view = turn.view
     profile = view.answering if is_heard and view.answering else view.profile
     utility = profile.utilities[outcome]
-    return points(utility) + (", which is less than no deal" if utility < profile.reservation else "")
+    return format_points(utility) + (", which is less than no deal" if utility < profile.reservation else "")
 
 
-def conclusion(model: "Negotiation") -> list[str]:
+def describe_results(model: "Negotiation") -> list[str]:
     """Return the deal, the gains and the comparison with theory, for each session in which a person is a party."""
     sentences = []
     for number, table in enumerate(model.tables):
-        if persons(table):
+        if find_persons(table):
             session = f"Session {number + 1}: " if len(model.tables) > 1 else ""
-            sentences += [printable(session + sentence) for sentence in _describe_result(table)]
+            sentences += [make_printable(session + sentence) for sentence in _describe_result(table)]
     return sentences
 
 
-def hindsight(table: Table) -> Hindsight:
+def review_session(table: Table) -> Hindsight:
     """Return the result of a session with a person, next to the Nash bargaining solution and to better deals."""
-    seats, space, bargain = persons(table), table.space, table.bargain
-    names = _names(table)
-    others = [seat for seat in table.seats if seat not in seats]
-    fair = _nash_outcome(table)
-    alternatives = [
-        *([] if fair is None else [("Nash bargaining solution", fair)]),
-        *(("Pareto improvement", outcome) for outcome in _improvements(table) if outcome != fair),
-        *((f"Best deal for {names[seat]}", int(bargain.profiles[seat].order[0])) for seat in others),
-    ]
+    comments = []
+    if table.agreed is not None and not np.allclose(_compute_gains(table, table.agreed), table.gains()):
+        real_gains = _describe_gains(table, table.gains())
+        comments.append(f"The table ignores delay and default. In the end, the gains were {real_gains}.")
+    comments.extend(_assess_deal(table))
+    comments.extend(_describe_stakes(table))
+    return Hindsight(f"{_describe_ending(table)}.", _compare_deals(table), comments)
 
-    def row(title: str, outcome: int | None, gains: Any) -> list[str]:
-        values = ["–"] * len(space.issues)
-        if outcome is not None:
-            values = [str(shown(*pair)) for pair in zip(space.issues, space.levels(outcome), strict=True)]
-        return [title, *values, *map(_format_utility, gains)]
 
-    if table.agreed is None:
-        rows, listed = [row("No deal", None, np.zeros(len(names)))], table.gains()
+def _compare_deals(table: Table) -> pd.DataFrame:
+    """Return the rows of the result, of Nash's solution, of better deals, and of each opponent's best deal."""
+    names = _name_seats(table)
+    rows = [_build_row(table, "No deal" if table.agreed is None else "Your deal", table.agreed)]
+
+    nash = _find_nash_outcome(table)
+    if nash is not None:
+        rows.append(_build_row(table, "Nash bargaining solution", nash))
+    improvements = [outcome for outcome in _find_improvements(table) if outcome != nash]
+    rows += [_build_row(table, "Pareto improvement", outcome) for outcome in improvements]
+    for seat in _find_opponents(table):
+        best = int(table.bargain.profiles[seat].order[0])
+        rows.append(_build_row(table, f"Best deal for {names[seat]}", best))
+
+    issues = [issue.name for issue in table.space.issues]
+    gains = [f"Gain for {name}" for name in names]
+    return pd.DataFrame(rows, columns=["Outcome", *issues, *gains])
+
+
+def _build_row(table: Table, title: str, outcome: int | None) -> list[str]:
+    """Return the title, the value of each issue and the gain of each party. The outcome None means no deal."""
+    space = table.space
+    if outcome is None:
+        values = ["–" for _ in space.issues]
+        gains = ["0" for _ in table.seats]
     else:
-        listed = bargain.utilities[table.agreed] - bargain.disagreement
-        rows = [row("Your deal", table.agreed, listed)]
-    rows += [row(title, deal, bargain.utilities[deal] - bargain.disagreement) for title, deal in alternatives]
-    columns = ["Outcome", *(issue.name for issue in space.issues), *(f"Gain for {name}" for name in names)]
-    comments = [*_assess_deal(table)]
-    if not np.allclose(listed, table.gains()):
-        real = ", ".join(
-            f"{points(gain)} for {name}" for name, gain in zip(names, table.gains(), strict=True)
-        )
-        comments.insert(0, f"The table ignores delay and default. In the end, the gains were {real}.")
-    for seat in others:
-        if (parts := value_points(space, bargain.profiles[seat])) and len(parts) > 1:
-            stakes = (
-                f"{points(np.ptp(part))} for {issue.name}"
-                for issue, part in zip(space.issues, parts, strict=True)
-            )
-            comments.append(f"At stake for {names[seat]}: {', '.join(stakes)}.")
-    return Hindsight(f"{_ending(table)}.", pd.DataFrame(rows, columns=columns), comments)
+        levels = zip(space.issues, space.levels(outcome), strict=True)
+        values = [str(shown(issue, level)) for issue, level in levels]
+        gains = [_format_utility(gain) for gain in _compute_gains(table, outcome)]
+    return [title, *values, *gains]
 
 
-def _improvements(table: Table) -> list[int]:
+def _describe_stakes(table: Table) -> Iterator[str]:
+    """Yield how many points each issue can give each opponent, if there are several issues."""
+    names = _name_seats(table)
+    for seat in _find_opponents(table):
+        points_by_issue = value_points(table.space, table.bargain.profiles[seat])
+        if points_by_issue and len(points_by_issue) > 1:
+            pairs = zip(table.space.issues, points_by_issue, strict=True)
+            stakes = [f"{format_points(np.ptp(scores))} for {issue.name}" for issue, scores in pairs]
+            yield f"At stake for {names[seat]}: {', '.join(stakes)}."
+
+
+def _compute_gains(table: Table, outcome: int) -> Any:
+    """Return each party's gain over no deal, without delay and default."""
+    return table.bargain.utilities[outcome] - table.bargain.disagreement
+
+
+def _describe_gains(table: Table, gains: Any) -> str:
+    pairs = zip(_name_seats(table), gains, strict=True)
+    return ", ".join(f"{format_points(gain)} for {name}" for name, gain in pairs)
+
+
+def _find_opponents(table: Table) -> list[int]:
+    return [seat for seat in table.seats if seat not in find_persons(table)]
+
+
+def _find_improvements(table: Table) -> list[int]:
     """Return some outcomes that are better than the result for one party, and worse for none."""
     utilities = table.bargain.utilities
     gains = utilities - (table.bargain.disagreement if table.agreed is None else utilities[table.agreed])
-    gains[np.abs(gains) <= [each.rounding for each in table.bargain.profiles]] = 0
+    gains[np.abs(gains) <= [profile.rounding for profile in table.bargain.profiles]] = 0
     better = np.flatnonzero((gains >= 0).all(axis=1) & (gains > 0).any(axis=1))
     # the deals with the greatest product of gains come first, as in Nash's solution
     order = np.lexsort((-gains[better].sum(axis=1), -gains[better].prod(axis=1)))
-    return [int(outcome) for outcome in better[order[:_BETTER]]]
+    return [int(outcome) for outcome in better[order[:_MAX_IMPROVEMENTS]]]
 
 
-def persons(table: Table) -> list[int]:
+def find_persons(table: Table) -> list[int]:
     """Return the indices of the parties of a session that are persons."""
-    tactics = (getattr(each, "honest", each) for each in table.tactics)  # a person can be a traitor
-    return [seat for seat, each in enumerate(tactics) if not getattr(each, "needs_server", True)]
+    tactics = (getattr(tactic, "honest", tactic) for tactic in table.tactics)  # a person can be a traitor
+    # only speakers have `needs_server`, and it is true for language models
+    return [seat for seat, tactic in enumerate(tactics) if not getattr(tactic, "needs_server", True)]
 
 
-def _names(table: Table) -> list[str]:
+def _name_seats(table: Table) -> list[str]:
     """Return the names of the parties. A person is called "you", unless there are several."""
-    seats = persons(table)
-    return names_in(table.transcript, seats[0] if len(seats) == 1 else None)
+    seats = find_persons(table)
+    return name_parties(table.transcript, seats[0] if len(seats) == 1 else None)
 
 
-def _ending(table: Table) -> str:
+def _describe_ending(table: Table) -> str:
     if table.deal is None:
         return "No deal: the run reached max_steps"
     if table.agreed is None:
-        return f"No deal: {_WHY[table.deal.ending]}"
+        return f"No deal: {_ENDING_REASONS[table.deal.ending]}"
     return f"Deal in round {table.deal.round + 1}"
 
 
-def _nash_outcome(table: Table) -> int | None:
+def _find_nash_outcome(table: Table) -> int | None:
     nash = solve_bargain(table.bargain).points[0]
     return None if nash is None else int((table.bargain.utilities == nash).all(axis=1).argmax())
 
 
 def _describe_result(table: Table) -> Iterator[str]:
-    def each_of(gains: Any) -> str:
-        return ", ".join(
-            f"{points(gain)} for {name}" for name, gain in zip(_names(table), gains, strict=True)
-        )
-
     if table.agreed is None:
-        yield f"{_ending(table)}. Nobody gains anything."
+        yield f"{_describe_ending(table)}. Nobody gains anything."
     else:
-        yield f"{_ending(table)}: {terms(table.space, table.agreed)}."
-        yield f"Gains over no deal: {each_of(table.gains())}."
-    if (fair := _nash_outcome(table)) is not None:
+        yield f"{_describe_ending(table)}: {format_terms(table.space, table.agreed)}."
+        yield f"Gains over no deal: {_describe_gains(table, table.gains())}."
+    if (nash := _find_nash_outcome(table)) is not None:
         yield (
-            f"Theory: the Nash bargaining solution is {terms(table.space, fair)}, with these gains: "
-            f"{each_of(table.bargain.utilities[fair] - table.bargain.disagreement)}."
+            f"Theory: the Nash bargaining solution is {format_terms(table.space, nash)}, with these gains: "
+            f"{_describe_gains(table, _compute_gains(table, nash))}."
         )
     yield from _assess_deal(table)
 
 
 def _assess_deal(table: Table) -> Iterator[str]:
     """Yield whether a deal was possible, and whether the signed one is individually rational and Pareto optimal."""
-    if _nash_outcome(table) is None:
+    if _find_nash_outcome(table) is None:
         yield "Theory: no deal was possible that gives every party as much as no deal."
     elif table.agreed is not None:
-        names = _names(table)
+        names = _name_seats(table)
         distance = measure_session(table)["frontier_distance"]
         losers = [names[seat] for seat in table.seats if table.gains()[seat] <= table.profiles[seat].rounding]
         if losers:
@@ -271,22 +310,22 @@ def _assess_deal(table: Table) -> Iterator[str]:
         if distance > 0:
             yield (
                 "Another deal was better for one party and worse for none. "
-                f"The distance to the Pareto frontier is {points(distance)}."
+                f"The distance to the Pareto frontier is {format_points(distance)}."
             )
         elif not losers:
             yield "The deal is Pareto optimal: no other deal is better for one party and worse for none."
 
 
-def terms(space: Space, outcome: int) -> str:
+def format_terms(space: Space, outcome: int) -> str:
     """Return the value of each issue in an outcome."""
     levels = zip(space.issues, space.levels(outcome), strict=True)
     return ", ".join(f"{issue.name}={shown(issue, level)}" for issue, level in levels)
 
 
-def points(utility: float) -> str:
+def format_points(utility: float) -> str:
     """Return a utility as people read it.
 
-    >>> points(0.123456), points(1.0)
+    >>> format_points(0.123456), format_points(1.0)
     ('0.1235 points', '1 point')
     """
     number = _format_utility(utility)
@@ -294,13 +333,14 @@ def points(utility: float) -> str:
 
 
 def _format_utility(utility: float) -> str:
-    return f"{float(f'{utility:.4g}') + 0.0:g}"
+    rounded = float(f"{utility:.4g}")
+    return f"{rounded + 0.0:g}"  # the addition turns -0 into 0
 
 
-def printable(text: str) -> str:
+def make_printable(text: str) -> str:
     r"""Return a text in one line, without characters that control a terminal or the direction of writing.
 
-    >>> printable("a\x1b[2J\nb")
+    >>> make_printable("a\x1b[2J\nb")
     'a [2J b'
     """
-    return "".join(each if each.isprintable() else " " for each in text)
+    return "".join(character if character.isprintable() else " " for character in text)

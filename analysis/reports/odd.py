@@ -18,7 +18,7 @@ References
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pandas as pd
 
@@ -43,8 +43,15 @@ from ..runs.stored_scenarios import UNKNOWN
 from ..statistics.excerpts import ROWS
 from .methods import design, provenance
 from .plain_text import code, escaped
-from .references import References, cited
-from .sources import Settings, description, has_effect, parameters_of, parts_of, used_entries
+from .references import References, list_cited_works
+from .sources import (
+    Settings,
+    collect_settings,
+    describe_class,
+    find_used_entries,
+    has_effect,
+    walk_used_parts,
+)
 from .tables import markdown_row
 
 __all__ = ["write_odd"]
@@ -124,6 +131,16 @@ _ENTITIES = {
 }
 
 
+class _Subject(NamedTuple):
+    """What a description is about: a model with its finished or planned runs."""
+
+    model: type[AgreementModel]
+    runs: pd.DataFrame
+    files: StoredFiles
+    experiments: list[str]  # the lines of the section "Simulation experiments"
+    question: str | None = None
+
+
 def write_odd(
     source: type[AgreementModel] | Result, folder: Path | str, factors: Mapping[str, Any] | None = None
 ) -> Path:
@@ -150,39 +167,18 @@ def write_odd(
         Also if the folder is in a results folder with links, or is such a folder itself.
     """
     check_destination(Path(folder))
+    subject = _read_sweep(source) if isinstance(source, Result) else _plan_sweep(source, factors or {})
+
     references = References()
-    if isinstance(source, Result):
-        source = source.without_absolute_paths()
-        kind = find_known_model(source.model)
-        if kind is None:
-            raise InputError(
-                f"{source.folder} has runs of your own model, which is not loaded; import it first, or use "
-                f"{format_shell_command('--model', source.model)} on the command line"
-            )
-        if source.runs.empty:
-            resume = format_shell_command("accord", "resume", source.folder)
-            raise InputError(f"{source.folder} has no finished runs; compute them with {resume}")
-        runs, question = source.runs, (source.manifest.get("study") or {}).get("question")
-        experiments = [*design(source), "", *provenance(source)]
-        files = get_stored_files(source.folder, source.manifest)
-    else:
-        kind, question = source, None
-        plan = Plan.of(kind, factors or {}, replicates=1, seed=0, record=())
-        runs, files = _points(plan), StoredFiles(Path(), plan.inputs.hash_files())
-        experiments = [
-            "This is a description of the model without runs. `accord odd FOLDER` describes the runs in a folder of "
-            "results, with their parameters and seeds.",
-            "",
-            f"Versions: {', '.join(f'{name} {each}' for name, each in read_package_versions().items())}.",
-        ]
     parts = {
-        "protocol": references.number(*cited(__doc__)),
-        "question": f"The runs answer this question: {escaped(question)}" if question else "",
-        "experiments": "\n".join(experiments),
-        **_overview(kind, references),
-        **_details(kind, parameters_of(kind, runs), references),
+        "protocol": references.number(*list_cited_works(__doc__)),
+        "question": f"The runs answer this question: {escaped(subject.question)}" if subject.question else "",
+        "experiments": "\n".join(subject.experiments),
+        **_describe_model(subject.model, references),
+        **_describe_settings(subject.model, collect_settings(subject.model, subject.runs), references),
     }
-    text = files.shown(_TEMPLATE.format(**parts, references="\n".join(references.listed())))
+    text = subject.files.shown(_TEMPLATE.format(**parts, references="\n".join(references.listed())))
+
     folder = Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "references.bib").write_text(references.bibtex() + "\n", encoding="utf-8", newline="\n")
@@ -191,76 +187,110 @@ def write_odd(
     return path
 
 
-def _points(plan: Plan) -> pd.DataFrame:
+def _read_sweep(result: Result) -> _Subject:
+    result = result.without_absolute_paths()
+    model = find_known_model(result.model)
+    if model is None:
+        raise InputError(
+            f"{result.folder} has runs of your own model, which is not loaded; import it first, or use "
+            f"{format_shell_command('--model', result.model)} on the command line"
+        )
+    if result.runs.empty:
+        resume = format_shell_command("accord", "resume", result.folder)
+        raise InputError(f"{result.folder} has no finished runs; compute them with {resume}")
+
+    question = (result.manifest.get("study") or {}).get("question")
+    experiments = [*design(result), "", *provenance(result)]
+    files = get_stored_files(result.folder, result.manifest)
+    return _Subject(model, result.runs, files, experiments, question)
+
+
+def _plan_sweep(model: type[AgreementModel], factors: Mapping[str, Any]) -> _Subject:
+    plan = Plan.of(model, factors, replicates=1, seed=0, record=())
+    files = StoredFiles(Path(), plan.inputs.hash_files())
+    versions = ", ".join(f"{name} {version}" for name, version in read_package_versions().items())
+    experiments = [
+        "This is a description of the model without runs. `accord odd FOLDER` describes the runs in a folder of "
+        "results, with their parameters and seeds.",
+        "",
+        f"Versions: {versions}.",
+    ]
+    return _Subject(model, _tabulate_points(plan), files, experiments)
+
+
+def _tabulate_points(plan: Plan) -> pd.DataFrame:
     """Return a frame like that of a sweep's runs, with one row for each combination of levels."""
-    levels = plan.layout.design
-    points = (
-        {factor: level_to_label(each) for factor, each in levels.point(n).items()} for n in range(len(levels))
-    )
-    return pd.DataFrame([{"model": get_model_address(plan.model), **point} for point in points])
+    rows = []
+    for number in range(len(plan.layout.design)):
+        point = plan.layout.design.point(number)
+        labels = {factor: level_to_label(level) for factor, level in point.items()}
+        rows.append({"model": get_model_address(plan.model), **labels})
+    return pd.DataFrame(rows)
 
 
-def _overview(kind: type[AgreementModel], references: References) -> dict[str, str]:
+def _describe_model(model: type[AgreementModel], references: References) -> dict[str, str]:
     """Return the texts of the sections 1 to 4, which describe the model with any parameters."""
-    text, sources = description(kind, references)
+    text, sources = describe_class(model, references)
     about, *concepts = re.split(r"\n\n(?=\*\*[A-Z])", text)
     purpose, _, process = about.partition("\n\n")
     if sources:
         concepts = [f"**Basic principles.** The model builds on {sources}.", *concepts]
     missing = (
-        f"*Not described. Add a paragraph about it to the docstring of the model `{get_public_name(kind)}`.*"
+        f"*Not described. Add a paragraph about it to the docstring of the model `{get_public_name(model)}`.*"
     )
-    features = parse_enum_members(Feature, kind.has or ())
+
+    features = parse_enum_members(Feature, model.has or ())
+    entities = [sentence for feature, sentence in _ENTITIES.items() if feature in features]
+    variables = {
+        "State variable of a party": model.party_outcomes,
+        "State variable of the model": model.step_outcomes,
+    }
+    variable_tables = [_format_columns(title, columns) for title, columns in variables.items() if columns]
+
     return {
-        "title": heading(get_public_name(kind)),
+        "title": heading(get_public_name(model)),
         "purpose": purpose or missing,
-        "patterns": "\n".join(f"- {heading(each.name)}: {each.meaning}." for each in kind.properties),
-        "entities": " ".join(
-            [
-                "The agents are called parties.",
-                *(text for each, text in _ENTITIES.items() if each in features),
-            ]
-        ),
-        "variables": "\n\n".join(
-            _columns(title, columns)
-            for title, columns in (
-                ("State variable of a party", kind.party_outcomes),
-                ("State variable of the model", kind.step_outcomes),
-            )
-            if columns
-        ),
+        "patterns": "\n".join(f"- {heading(judged.name)}: {judged.meaning}." for judged in model.properties),
+        "entities": " ".join(["The agents are called parties.", *entities]),
+        "variables": "\n\n".join(variable_tables),
         "process": process or missing,
         "concepts": "\n\n".join(concepts),
-        "outcomes": _columns("Result of a run", kind.outcomes),
+        "outcomes": _format_columns("Result of a run", model.outcomes),
     }
 
 
-def _details(kind: type[AgreementModel], parameters: Settings, references: References) -> dict[str, str]:
+def _describe_settings(
+    model: type[AgreementModel], parameters: Settings, references: References
+) -> dict[str, str]:
     """Return the texts of the sections 5 to 7, which depend on the parameters."""
-    fields = kind.Scenario.model_fields
+    fields = model.Scenario.model_fields
     rows = (
-        (f"`{name}`", _describe_levels(each), fields[name].description or "")
-        for name, each in parameters.items()
+        (f"`{name}`", _describe_levels(levels), fields[name].description or "")
+        for name, levels in parameters.items()
     )
-    files = [
-        code(part.path)  # type: ignore[attr-defined]
-        for each in parameters.values()
-        for value in each.values()
-        for part in parts_of(value)
-        if "path" in type(part).model_fields
-    ]
-    table = _table(("Parameter", "Value", "Meaning"), rows)
+    table = _format_table(("Parameter", "Value", "Meaning"), rows)
     if any(value is UNKNOWN for levels in parameters.values() for value in levels.values()):
         table += f"\n\n{_UNSURE_DEFAULTS}"
 
+    submodels = "\n\n".join(_describe_submodels(parameters, references))
     return {
         "parameters": table,
-        "files": f"The runs read these files before the first step: {', '.join(dict.fromkeys(files))}."
-        if files
-        else "No parameter names a file with input data.",
-        "submodels": "\n\n".join(_submodels(parameters, references))
-        or "The parameters name no rules, networks or other objects.",
+        "files": _describe_input_files(parameters),
+        "submodels": submodels or "The parameters name no rules, networks or other objects.",
     }
+
+
+def _describe_input_files(parameters: Settings) -> str:
+    files = [
+        code(part.path)  # type: ignore[attr-defined]
+        for levels in parameters.values()
+        for value in levels.values()
+        for part in walk_used_parts(value)
+        if "path" in type(part).model_fields
+    ]
+    if not files:
+        return "No parameter names a file with input data."
+    return f"The runs read these files before the first step: {', '.join(dict.fromkeys(files))}."
 
 
 def _describe_levels(levels: Mapping[str, Any]) -> str:
@@ -270,14 +300,15 @@ def _describe_levels(levels: Mapping[str, Any]) -> str:
     return ", ".join(map(code, levels))
 
 
-def _submodels(parameters: Settings, references: References) -> Iterator[str]:
+def _describe_submodels(parameters: Settings, references: References) -> Iterator[str]:
     """Yield a description of each rule, network or other object that a parameter names."""
-    for name, each in parameters.items():
-        for text, value in each.items():
+    for name, levels in parameters.items():
+        for text, value in levels.items():
             if value is UNKNOWN and has_effect(name, parameters):
                 yield f"*Not described: accord does not know {code(text)}, a value of `{name}`.*"
-    for entry, names in used_entries(parameters).items():
-        text, sources = description(entry, references)
+
+    for entry, names in find_used_entries(parameters).items():
+        text, sources = describe_class(entry, references)
         yield f"### {get_public_name(entry)}"
         yield f"*Value of {' and '.join(f'`{name}`' for name in names)}.* {text}"
         yield "\n".join(
@@ -286,13 +317,14 @@ def _submodels(parameters: Settings, references: References) -> Iterator[str]:
         yield f"Sources: {sources}." if sources else ""
 
 
-def _columns(title: str, columns: Mapping[str, Column]) -> str:
+def _format_columns(title: str, columns: Mapping[str, Column]) -> str:
     rows = (
-        (f"`{name}`", "" if each.unit == "1" else each.unit, each.meaning) for name, each in columns.items()
+        (f"`{name}`", "" if column.unit == "1" else column.unit, column.meaning)
+        for name, column in columns.items()
     )
-    return _table((title, "Unit", "Meaning"), rows)
+    return _format_table((title, "Unit", "Meaning"), rows)
 
 
-def _table(headings: Sequence[str], rows: Iterable[Iterable[str]]) -> str:
+def _format_table(headings: Sequence[str], rows: Iterable[Iterable[str]]) -> str:
     lines = [headings, [":---" for _ in headings], *rows]
     return "\n".join(map(markdown_row, lines))

@@ -12,7 +12,7 @@ from unicodedata import normalize
 
 from .tables import tex
 
-__all__ = ["References", "cited", "entries", "key"]
+__all__ = ["References", "list_cited_works", "make_bibtex_key", "read_bibtex_entries"]
 
 _DOI = re.compile(r"doi:(10\.\d{4,9}/[^\s,;]*[^\s,;.:])", re.IGNORECASE)
 _YEAR = re.compile(r" \(?((?:1[89]|20)\d\d)\b\)?")
@@ -42,9 +42,9 @@ class References:
 
         `entry` is its BibTeX entry. By default, this entry is in references.bib, or is made from the reference.
         """
-        self._texts.setdefault(key(reference), reference)
-        self._entries[key(reference)] = entry
-        return list(self._texts).index(key(reference)) + 1
+        self._texts.setdefault(make_bibtex_key(reference), reference)
+        self._entries[make_bibtex_key(reference)] = entry
+        return list(self._texts).index(make_bibtex_key(reference)) + 1
 
     def listed(self) -> list[str]:
         """Return the references as lines of a numbered list in Markdown."""
@@ -53,59 +53,68 @@ class References:
     def bibtex(self) -> str:
         """Return the references in BibTeX."""
         return "\n\n".join(
-            self._entries[each] or entries().get(each) or _entry(each, text)
-            for each, text in self._texts.items()
+            self._entries[name] or read_bibtex_entries().get(name) or _build_entry(name, text)
+            for name, text in self._texts.items()
         )
 
 
-def cited(doc: str | None) -> list[str]:
+def list_cited_works(doc: str | None) -> list[str]:
     r"""Return the references of a docstring, in order, each in one line.
 
-    >>> cited("Add.\n\nReferences\n----------\n.. [1] A. Turing, \"Computing machinery\n       and intelligence\".\n")
+    >>> doc = "Add.\n\nReferences\n----------\n.. [1] A. Turing, \"Computing machinery\n       and intelligence\".\n"
+    >>> list_cited_works(doc)
     ['A. Turing, "Computing machinery and intelligence".']
     """
     _, *section = re.split(r"^References\n-+\n", cleandoc(doc or ""), maxsplit=1, flags=re.MULTILINE)
     text = re.split(r"\n\n[A-Z][\w ]*\n---", "".join(section))[0]
-    return [" ".join(each.split()) for each in re.split(r"^\.\. \[\d+\] ", text, flags=re.MULTILINE)[1:]]
+    _, *references = re.split(r"^\.\. \[\d+\] ", text, flags=re.MULTILINE)
+    return [" ".join(reference.split()) for reference in references]
 
 
-def key(reference: str) -> str:
+def make_bibtex_key(reference: str) -> str:
     """Return the BibTeX key of a reference.
 
     The key is the DOI, with hyphens in place of parentheses, which biber does not accept in keys. Without a DOI, the
     key consists of the first author, the year and the first word of the title.
 
-    >>> key('D. Dolev, "The Byzantine generals strike again", doi:10.1016/0196-6774(82)90004-9.')
+    >>> make_bibtex_key('D. Dolev, "The Byzantine generals strike again", doi:10.1016/0196-6774(82)90004-9.')
     '10.1016/0196-6774-82-90004-9'
     """
     if doi := _DOI.search(reference):
         return re.sub(r"[()]", "-", doi[1])
+
     author, _, rest = reference.partition(",")
-    title = re.search(r"\w+", rest.partition('"')[2] or rest)
-    parts = [
-        author.split()[-1] if author.split() else "",
-        *_YEAR.findall(rest)[:1],
-        title[0] if title else "",
-    ]
-    plain = normalize("NFKD", "".join(parts)).encode("ascii", "ignore").decode()
+    surname = author.split()[-1] if author.strip() else ""
+    title = rest.partition('"')[2] or rest
+    word = re.search(r"\w+", title)
+    first_word = word[0] if word else ""
+    plain = normalize("NFKD", surname + _find_year(rest) + first_word).encode("ascii", "ignore").decode()
     return re.sub(r"\W", "", plain).lower()
 
 
 @cache
-def entries() -> dict[str, str]:
+def read_bibtex_entries() -> dict[str, str]:
     """Return the entries of references.bib by their keys."""
     text = Path(__file__).with_name("references.bib").read_text(encoding="utf-8")
-    return {each[1]: each[0] for each in re.finditer(r"^@\w+\{(.+),\n(?:  .*\n)+\}", text, re.MULTILINE)}
+    matches = re.finditer(r"^@\w+\{(?P<key>.+),\n(?:  .*\n)+\}", text, re.MULTILINE)
+    return {match["key"]: match.group() for match in matches}
 
 
-def _entry(name: str, reference: str) -> str:
+def _find_year(text: str) -> str:
+    year = _YEAR.search(text)
+    return year[1] if year else ""
+
+
+def _build_entry(name: str, reference: str) -> str:
     """Return an entry that is made from the text of a reference: "authors, "title", the rest"."""
     parts = re.fullmatch(r'([^"]+), "([^"]+)",? ?(.*)', reference)
     fields = {"note": tex(reference)}
     if parts:
-        authors = parts[1].replace(" et al.", ", others").replace(", ", " and ")
-        place = _YEAR.sub("", parts[3], count=1).rstrip(" .,")
-        fields = {"author": tex(authors), "title": f"{{{tex(parts[2])}}}", "howpublished": tex(place)}
-        fields["year"] = "".join(_YEAR.findall(parts[3])[:1])
+        authors, title, rest = parts.groups()
+        authors = authors.replace(" et al.", ", others").replace(", ", " and ")
+        place = _YEAR.sub("", rest, count=1).rstrip(" .,")
+        fields = {"author": tex(authors), "title": f"{{{tex(title)}}}", "howpublished": tex(place)}
+        fields["year"] = _find_year(rest)
+
     lines = [f"  {field} = {{{text}}}" for field, text in fields.items() if text]
     return f"@misc{{{name},\n" + ",\n".join(lines) + "\n}"

@@ -3,7 +3,13 @@
 from collections.abc import Iterator
 from typing import Any
 
-from accord.analysis.reports.catalogue_entries import KINDS, PARTIAL, catalogue, explain, models_with
+from accord.analysis.reports.catalogue_entries import (
+    KINDS,
+    PARTIAL,
+    explain_entry,
+    list_accepting_models,
+    load_catalogue,
+)
 from accord.analysis.runs.quantities import quantities
 from accord.core.fields import explained
 from accord.core.name_search import summary
@@ -30,7 +36,7 @@ def catalogue_pages() -> dict[str, str]:
     """Return the index, the comparison of the models and the page of each kind as Markdown, by file name."""
     index, pages = [_INTRODUCTION], {}
     for kind, plural in _PLURALS.items():
-        entries, file = catalogue(kind), f"catalogue/{plural}.md"
+        entries, file = load_catalogue(kind), f"catalogue/{plural}.md"
         index.append(f"- [{plural.capitalize()}]({file}): {', '.join(f'`{name}`' for name in entries)}")
         links = [f"- [{name}](#{name}): {inline(summary(entries.modules, name))}" for name in entries]
         blocks = [block for name in entries for block in _entry(kind, name) if block]
@@ -42,12 +48,16 @@ def catalogue_pages() -> dict[str, str]:
 
 def _entry(kind: str, name: str) -> Iterator[str]:
     """Yield the blocks of the section on an entry."""
-    entry = catalogue(kind)[name]
+    entry = load_catalogue(kind)[name]
     yield f"## {name}"
-    docstring = catalogue(kind).file(name).__doc__ or ""  # a measure has a second one, which `explain` adds
-    yield markdown("\n".join([*explain(kind, name)][2:]) if kind == "measure" else docstring)
+    docstring = (
+        load_catalogue(kind).file(name).__doc__ or ""
+    )  # a measure has a second one, which `explain` adds
+    yield markdown("\n".join([*explain_entry(kind, name)][2:]) if kind == "measure" else docstring)
     if kind in PARTIAL:
-        yield "**Models.** " + ", ".join(f"[{model}](models.md#{model})" for model in models_with(kind, name))
+        yield "**Models.** " + ", ".join(
+            f"[{model}](models.md#{model})" for model in list_accepting_models(kind, name)
+        )
     yield parameter_table(getattr(entry, "Scenario", entry))
     if properties := getattr(entry, "properties", ()):
         rows = [(f"`{judged.name}`", judged.kind.value, inline(judged.meaning)) for judged in properties]
@@ -64,7 +74,7 @@ def parameter_table(owner: Any) -> str:
     for name, form, meaning in explained(getattr(owner, "model_fields", {})):
         allowed, _, default = form.removesuffix(", required").partition(", default ")
         if choices := getattr(owner, "choices", lambda _: ())(name):
-            kinds = [kind for kind in _PLURALS if {*choices} - {"none"} <= {*catalogue(kind)}]
+            kinds = [kind for kind in _PLURALS if {*choices} - {"none"} <= {*load_catalogue(kind)}]
             kind = name if name in kinds else next(iter(kinds), "")
             allowed = ", ".join(f"`{choice}`" for choice in choices)
             allowed = f"one of these [{_PLURALS[kind]}]({_PLURALS[kind]}.md): {allowed}" if kind else allowed

@@ -285,6 +285,7 @@ class Plan:
             "has": None if self.model.has is None else sorted(self.model.has),
             "theory": sorted(self.model.theory),
             "headlines": list(self.model.headlines),
+            "counts_final_links": self.model.reported_assumptions.counts_final_links,
             "factors": {factor: list(levels) for factor, levels in layout.design.levels.items()},
             "side_by_side": self.design.side_by_side,
             "where": self.design.where,

@@ -30,6 +30,7 @@ from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
+from ..assumptions import Assumptions
 from ..deals.quotes import average_quotes
 from ..declarations import Feature, Theory
 from ..limits import Sizes
@@ -309,6 +310,7 @@ class Averaging(AgreementModel[AveragingScenario]):
 
     Scenario = AveragingScenario
     headlines = HEADLINES
+    reported_assumptions = Assumptions(choices=("rule", "network"))
     has = (Feature.NETWORK, Feature.OPINIONS)
     theory = (Theory.SPECTRUM, Theory.ROBUSTNESS)
     properties = PROPERTIES

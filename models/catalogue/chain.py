@@ -29,6 +29,7 @@ from ...core.compiled import is_worthwhile
 from ...core.errors import InputError
 from ...core.loop_cache import Loops
 from ..agreement import AgreementModel
+from ..assumptions import Assumptions
 from ..chains import mining
 from ..chains.cuts import groups_without
 from ..chains.lags import distances
@@ -178,6 +179,7 @@ class Chain(AgreementModel[ChainScenario]):
     Scenario = ChainScenario
     party_nouns = ("miner", "miners")
     headlines = ("stale", "revenue", "double_spent")
+    reported_assumptions = Assumptions(default_sources={"share": ("n",)})
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.MINING,)
     quantity = ("blocks in the longest chain", "blocks")

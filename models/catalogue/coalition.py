@@ -26,6 +26,7 @@ from ...core.by_party import PerParty, numbers_in, serialised
 from ...core.errors import InputError
 from ...core.text_form import text_to_value
 from ..agreement import AgreementModel
+from ..assumptions import Assumptions
 from ..declarations import Feature
 from ..networks.built import build
 from ..networks.everybody import Everybody
@@ -188,6 +189,7 @@ class Coalition(AgreementModel[CoalitionScenario]):
     Scenario = CoalitionScenario
     party_nouns = ("country", "countries")
     headlines = ("members", "gap_closed")
+    reported_assumptions = Assumptions(default_sources={"countries": ("size",)})
     has: ClassVar[Collection[str]] = (Feature.OPINIONS,)
     quantity = ("members of the treaty", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -28,6 +28,7 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Claims
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
+from ..assumptions import Assumptions
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
@@ -95,6 +96,7 @@ class Dispatch(DealingModel[DispatchScenario]):
     Scenario = DispatchScenario
     party_nouns = ("unit", "units")
     headlines = ("excess_cost", "mismatch", "price")
+    reported_assumptions = Assumptions(default_sources={"feedback": ("network", "weights", "case")})
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.ROBUSTNESS,)
     quantity = ("prices", "money/MWh")

@@ -32,6 +32,7 @@ from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
 from ..mesa_bridge.batches import guard_batch_simulation
+from ..messages.assumptions import MessageAssumptions
 from ..messages.base import CONNECTIVITY, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.guarantees import is_safety_required_of_traitors
@@ -141,6 +142,7 @@ class Generals(MessageModel[GeneralsScenario]):
 
     Scenario = GeneralsScenario
     headlines = ("succeeded", "solved", "last_decision", "messages")
+    reported_assumptions = MessageAssumptions(choices=("protocol", "network", "initial", "f", "channel"))
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

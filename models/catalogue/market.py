@@ -32,6 +32,7 @@ from ..deals.frame import build_deal_columns
 from ..declarations import Theory
 from ..market import batch
 from ..market.acting import ActingSession
+from ..market.assumptions import MarketAssumptions
 from ..market.community import Community
 from ..market.frame import DEAL_OUTCOMES, OFFER_OUTCOMES, build_offer_columns, build_transaction_columns
 from ..market.headlines import choose_headlines
@@ -98,6 +99,10 @@ class Market(DealingModel[MarketScenario]):
     Scenario = MarketScenario  # the parameters
     party_nouns = ("trader", "traders")
     headlines = ("efficiency", "honest_gain", "price")
+    reported_assumptions = MarketAssumptions(
+        choices=("institution", "trader", "periods", "shouts", "escrow"),
+        default_sources={"sellers": ("trader",)},
+    )
     theory = (Theory.MARKET,)
     quantity = ("prices", "money")
     properties = PROPERTIES

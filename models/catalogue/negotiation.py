@@ -38,6 +38,7 @@ from ...core.errors import InputError, quote_value
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, has_binding_capacity
 from ..bargaining.asking import let_agent_play_seat
+from ..bargaining.assumptions import NegotiationAssumptions
 from ..bargaining.deadlock_cautions import list_deadlock_cautions
 from ..bargaining.deal_quality import solve_bargain
 from ..bargaining.judge import PROPERTIES, Account, judge
@@ -86,6 +87,9 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     Scenario = NegotiationScenario  # the parameters
     headlines = ("realised_efficiency", "deal_share", "honest_gain", "traitor_gain")
+    reported_assumptions = NegotiationAssumptions(
+        choices=("procedure", "tactic", "rivals", "domain", "deadline", "break_off")
+    )
     theory = (Theory.BARGAINING,)
     quantity = ("utilities that the parties ask for", "utility")
     properties = PROPERTIES

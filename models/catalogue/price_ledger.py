@@ -48,6 +48,7 @@ from ..mesa_model.calls import Sale
 from ..mesa_model.values import add_reporter_columns
 from ..networks.built import build_or_reuse_network
 from ..price_ledger.agents import LedgerServer, LyingServer
+from ..price_ledger.assumptions import PriceLedgerAssumptions
 from ..price_ledger.base import LedgerModel
 from ..price_ledger.columns import MEASURES, PARTY_COLUMNS, RUN_COLUMNS, STEP_COLUMNS, build_agent_columns
 from ..price_ledger.judge import PROPERTIES, Account, judge
@@ -100,6 +101,10 @@ class PriceLedger(LedgerModel):
     Scenario = PriceLedgerScenario
     party_nouns = ("server", "servers")
     headlines = ("true_share", "false_share", "missing_share")
+    reported_assumptions = PriceLedgerAssumptions(
+        choices=("mechanism", "network", "witnesses", "placement", "head_start", "lies_use_channel"),
+        default_sources={"witnesses": ("n",)},
+    )
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     quantity = ("prices", "value")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -17,6 +17,7 @@ from numpy.typing import NDArray
 
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.stores.command import Command
+from ..messages.assumptions import MessageAssumptions
 from ..records import Column
 from ..stores.base import StoreModel
 from ..stores.ledgers.judge import PROPERTIES, Account, judge
@@ -55,6 +56,7 @@ class Servers(StoreModel[ServersScenario]):
     Scenario = ServersScenario
     party_nouns = ("server", "servers")
     headlines = ("served_share", "consistent", "all_answered", "latency_median")
+    reported_assumptions = MessageAssumptions(choices=("protocol", "network", "channel", "warmup", "service"))
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,

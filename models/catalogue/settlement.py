@@ -29,6 +29,7 @@ from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
 from ...agents.settlement.evidence import Evidence
 from ...agents.trader import Buyer, Seller
+from ..assumptions import Assumptions
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
@@ -85,6 +86,10 @@ class Settlement(DealingModel[SettlementScenario]):
 
     Scenario = SettlementScenario
     headlines = ("efficiency", "honest_gain", "price", "stolen")
+    reported_assumptions = Assumptions(
+        choices=("placement", "server_placement"),
+        default_sources={"faulty_servers": ("traitors", "servers", "n"), "rule.f": ("n",)},
+    )
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.FALSE_BIDS,)
     quantity = ("prices", "money")

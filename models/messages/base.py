@@ -39,6 +39,7 @@ from ..placements._search import find_worst_placement
 from ..records import Column
 from ..seeds import UNUSED, Purpose
 from ..verdict import Kind
+from .assumptions import MessageAssumptions
 from .channels.constant import Constant
 from .guarantees import (
     is_safety_required_of_traitors,
@@ -98,6 +99,7 @@ class MessageModel(AgreementModel[_Scenario_co]):
         Whether the run ended because no pending event matters to an honest party.
     """
 
+    reported_assumptions = MessageAssumptions()
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.MESSAGES)
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS,)
     network: Network

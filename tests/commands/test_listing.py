@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from accord.analysis.reports.catalogue_entries import KINDS, catalogue
+from accord.analysis.reports.catalogue_entries import KINDS, load_catalogue
 
 Called = Callable[..., int]
 
@@ -18,7 +18,7 @@ def test_list_shows_every_entry_of_every_catalogue(
     assert called("list", "all") == 0
     shown = capsys.readouterr().out
     for kind in KINDS:
-        assert all(name in shown for name in catalogue(kind))
+        assert all(name in shown for name in load_catalogue(kind))
     assert called("list", "conduct") == 0
     assert (
         "equivocating    Tell each neighbour something different.\n                models: averaging,"
@@ -33,14 +33,14 @@ def test_list_without_a_kind_fits_on_one_screen_and_its_examples_work(
     shown = capsys.readouterr().out
     assert len(shown.splitlines()) < 24
     assert max(map(len, shown.splitlines())) < 80
-    assert all(f"{kind} ({len(catalogue(kind))})" in shown for kind in KINDS)
-    assert all(name in shown for name in catalogue("model"))
+    assert all(f"{kind} ({len(load_catalogue(kind))})" in shown for kind in KINDS)
+    assert all(name in shown for name in load_catalogue("model"))
     assert [called(*each.split()) for each in re.findall("as in: accord (.*)", shown)] == [0, 0]
 
 
 @pytest.mark.parametrize("kind", list(KINDS))
 def test_show_explains_every_entry(called: Called, kind: str, capsys: pytest.CaptureFixture[str]) -> None:
-    for name in catalogue(kind):
+    for name in load_catalogue(kind):
         assert called("show", f"{kind}:{name}") == 0
         assert f"{name} ({kind})" in capsys.readouterr().out
 

@@ -8,7 +8,7 @@ from subprocess import run
 import accord
 import pytest
 from accord.agents.opinions.rules.w_msr import WMSR
-from accord.analysis.reports.catalogue_entries import KINDS, catalogue
+from accord.analysis.reports.catalogue_entries import KINDS, load_catalogue
 from accord.compat.moved import MOVED, current_name
 
 
@@ -49,10 +49,10 @@ def test_a_merged_package_has_its_old_modules_and_names(forgotten: object) -> No
 
 
 def test_renamed_entries_keep_their_old_names() -> None:
-    renamed = [(kind, *names) for kind in KINDS for names in catalogue(kind).synonyms.items()]
+    renamed = [(kind, *names) for kind in KINDS for names in load_catalogue(kind).synonyms.items()]
     assert ("figure", "efficiency", "negotiation-welfare") in renamed
     for kind, old, new in renamed:
-        entries = catalogue(kind)
+        entries = load_catalogue(kind)
         assert old in entries
         assert old not in list(entries)
         assert entries[old] is entries.get(old) is entries[new]

@@ -8,7 +8,7 @@ from pathlib import Path
 import accord
 import pytest
 from accord.__main__ import app
-from accord.analysis.reports.catalogue_entries import catalogue
+from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.experiments.designs.sampling import METHODS
 from accord.experiments.maintenance.corrections import CORRECTIONS
 from accord.models.declarations import Feature
@@ -18,7 +18,7 @@ ROOT = Path(accord.__file__).resolve().parent
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", ROOT / "CHANGELOG.md", *ROOT.glob("docs/*.md")]
 PAGES += ROOT.glob("docs/studies/*.md")
 PAGES += [ROOT / layer / "README.md" for layer in ("agents", "models", "experiments", "analysis")]
-MODELS = catalogue("model")
+MODELS = load_catalogue("model")
 EXTRAS = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
 COMMANDS = get_command(app).commands
 NAME = r"`([\w-]+)"
@@ -36,11 +36,11 @@ def rows(page: str, header: str) -> list[list[str]]:
 
 
 def kind(name: str) -> Callable[[], set[str]]:
-    return lambda: {*catalogue(name)}
+    return lambda: {*load_catalogue(name)}
 
 
 def having(name: str, parameter: str) -> set[str]:
-    entries = catalogue(name).items()
+    entries = load_catalogue(name).items()
     return {key for key, each in entries if parameter in getattr(each, "Scenario", each).model_fields}
 
 
@@ -86,7 +86,7 @@ PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
         "reputation.md",
         r"(?s)one of the institutions.*?\.",
         NAME,
-        lambda: [name for name, each in catalogue("institution").items() if each.respects_refusals],
+        lambda: [name for name, each in load_catalogue("institution").items() if each.respects_refusals],
     ),
     ("../models/README.md", r"(?s)All subjects may use.*?\.", NAME, lambda: SHARED),
     ("own-model.md", r"(?s)`has` lists(.*?)\.", NAME, lambda: map(str, Feature)),
@@ -145,7 +145,7 @@ def test_each_command_is_explained() -> None:
 
 def test_counts_of_whole_catalogues_are_current() -> None:
     """A page counts a whole catalogue with digits, as in "25 models", and a part of one with a word."""
-    wholes = {"models": MODELS, "studies": catalogue("study"), "tactics": catalogue("tactic")}
+    wholes = {"models": MODELS, "studies": load_catalogue("study"), "tactics": load_catalogue("tactic")}
     for page in PAGES:
         for count, plural in re.findall(rf"\b(\d+)\s+({'|'.join(wholes)})\b", page.read_text()):
             assert int(count) == len(wholes[plural]), f"{page.name}: {count} {plural}"

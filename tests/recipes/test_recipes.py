@@ -17,7 +17,7 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.__main__ import main
-from accord.analysis.reports.catalogue_entries import KINDS, catalogue
+from accord.analysis.reports.catalogue_entries import KINDS, load_catalogue
 from accord.analysis.run_plots.diagrams import diagrams
 from accord.models import Generals, Market, Negotiation, Servers
 from accord.models.networks import network
@@ -35,8 +35,8 @@ def forget_names() -> None:
     """Make each catalogue read its folders again, and forget the entries that were chosen by their text."""
     vars(diagrams).pop("modules", None)
     for kind in KINDS:
-        vars(catalogue(kind)).pop("modules", None)
-        catalogue(kind)._chosen.clear()
+        vars(load_catalogue(kind)).pop("modules", None)
+        load_catalogue(kind)._chosen.clear()
 
 
 @pytest.fixture(autouse=True)
@@ -53,7 +53,7 @@ def _added(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 def entry(file: Path) -> tuple[str, str]:
     """Return the kind and the name of the catalogue entry in a file."""
     package = package_of(file.relative_to(HERE).parent).replace("run_plots.diagrams", "browser.views")
-    kind = next(kind for kind in KINDS if package in catalogue(kind)._packages)
+    kind = next(kind for kind in KINDS if package in load_catalogue(kind)._packages)
     return kind, file.stem.replace("_", "-")
 
 
@@ -120,7 +120,7 @@ def test_contract_tests_cover_it(tmp_path: Path, pytestconfig: pytest.Config) ->
     longer = {
         each
         for kind in KINDS
-        for each in catalogue(kind)
+        for each in load_catalogue(kind)
         if any(name in each for name in new) and each not in new
     }
     chosen = " and not ".join([f"({' or '.join(sorted(new))})", *sorted(longer)])
@@ -161,7 +161,7 @@ def test_caveman_is_the_graph_of_networkx() -> None:
     [([0.1, 0.9], [0.4, 0.2], 0.1), ([0.1, 0.9], [0.3, 0.3], 0.9), ([np.nan, 0.9], [0.4, 0.2], 0.9)],
 )
 def test_imitation(heard: list[float], weights: list[float], after: float) -> None:
-    rule = catalogue("rule")["imitation"]()
+    rule = load_catalogue("rule")["imitation"]()
     assert rule(0.5, heard, weights) == after
     assert rule(0.5, [np.nan, np.nan], weights) == 0.5
 

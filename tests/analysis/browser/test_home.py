@@ -7,7 +7,7 @@ from accord.analysis.browser.home import GAME, TOPICS, Home, picture_of
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import FIRST, named
 from accord.analysis.browser.site import SITE
-from accord.analysis.reports.games import hindsight
+from accord.analysis.reports.games import review_session
 from accord.models.catalogue import models
 
 
@@ -42,7 +42,7 @@ def test_the_game_ends_with_the_wishes_of_the_employer_and_better_deals() -> Non
     assert game.turn.view.deadline == 10
     while game.turn:  # the employer accepts in the end: 25 points for the candidate, and 65 for the employer
         game.play(Reply(game.turn.outcome(["50000", "20"])))
-    ending, deals, remarks = hindsight(game.model.tables[0])
+    ending, deals, remarks = review_session(game.model.tables[0])
     assert ending.startswith("Deal in round")
     assert [*deals] == ["Outcome", "salary in euros", "days of holiday", "Gain for you", "Gain for employer"]
     rows = deals.to_numpy().tolist()
@@ -68,6 +68,6 @@ def test_a_picture_has_marks_but_no_texts(name: str) -> None:
 
 def test_the_table_of_a_game_compares_deals_without_discounting() -> None:
     model = models["negotiation"](domain="pie(discount=0.5)", tactic="time-dependent(beta=1)", rng=1).run()
-    _, deals, remarks = hindsight(model.tables[0])
+    _, deals, remarks = review_session(model.tables[0])
     assert sum(map(float, deals.iloc[0, -2:])) == sum(map(float, deals.iloc[1, -2:]))
     assert remarks[0].startswith("The table ignores delay")

@@ -6,15 +6,17 @@ import accord
 import networkx as nx
 import pytest
 from accord.agents.conducts.stubborn import Stubborn
-from accord.analysis.reports.circumstances import circumstances
+from accord.analysis.reports.circumstances import describe_circumstances
 from accord.analysis.reports.explaining import CORE_MODELS
+from accord.models import Averaging
+from accord.models.assumptions import Assumptions
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 
 
 def describe_sweep(model, factors):
     result = accord.sweep(model, {"max_steps": 1, **factors}, record=(), workers=1)
-    return " ".join(circumstances(result)).replace("`", "")
+    return " ".join(describe_circumstances(result)).replace("`", "")
 
 
 @pytest.mark.parametrize("model", CORE_MODELS)
@@ -122,3 +124,12 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
 )
 def test_parameters_that_follow_a_factor_are_named(model, factors, clause):
     assert describe_sweep(model, factors).partition("In these runs, ")[2] == clause
+
+
+def test_a_model_declares_its_assumptions():
+    class Brief(Averaging):
+        assumptions = "an attribute of the user"
+        reported_assumptions = Assumptions(choices=("max_steps", "rule"))
+
+    result = accord.sweep(Brief, {"max_steps": 3})
+    assert describe_circumstances(result) == ["Assumptions: `max_steps=3`, `rule=linear`."]

@@ -4,13 +4,13 @@ import pytest
 from accord.analysis.reports.catalogue_entries import (
     KINDS,
     PARTIAL,
-    catalogue,
-    closest,
-    explain,
-    find,
+    explain_entry,
+    find_entries,
     is_kind,
-    kind_of,
-    models_with,
+    list_accepting_models,
+    load_catalogue,
+    parse_kind,
+    suggest_names,
 )
 from accord.core.errors import UnknownNameError
 from accord.experiments.frames.columns import listed
@@ -18,7 +18,7 @@ from accord.models.catalogue import models
 
 
 def test_kinds_are_found_in_plural_with_capitals_and_by_the_name_of_their_catalogue() -> None:
-    assert [kind_of(text) for text in ("conduct", "Tactics", " weights ", "topologies", "schemes")] == [
+    assert [parse_kind(text) for text in ("conduct", "Tactics", " weights ", "topologies", "schemes")] == [
         "conduct",
         "tactic",
         "weights",
@@ -27,37 +27,37 @@ def test_kinds_are_found_in_plural_with_capitals_and_by_the_name_of_their_catalo
     ]
     assert not is_kind("w-msr")
     with pytest.raises(UnknownNameError, match="unknown kind 'conducting'"):
-        kind_of("conducting")
+        parse_kind("conducting")
 
 
 def test_a_name_in_a_catalogue_comes_before_names_from_the_literature() -> None:
-    assert find(KINDS, "silent") == ([("conduct", "silent")], False)
-    assert find(KINDS, "Time_Dependent")[0] == [("tactic", "time-dependent")]
-    assert find(KINDS, "boulware") == ([("tactic", "time-dependent")], True)
-    assert find(KINDS, "nosuch") == ([], True)
+    assert find_entries(KINDS, "silent") == ([("conduct", "silent")], False)
+    assert find_entries(KINDS, "Time_Dependent")[0] == [("tactic", "time-dependent")]
+    assert find_entries(KINDS, "boulware") == ([("tactic", "time-dependent")], True)
+    assert find_entries(KINDS, "nosuch") == ([], True)
 
 
 def test_three_names_are_suggested() -> None:
-    assert closest(["conduct"], "silnt")[0] == "silent"
-    assert len(closest(KINDS, "silnt")) == 3
+    assert suggest_names(["conduct"], "silnt")[0] == "silent"
+    assert len(suggest_names(KINDS, "silnt")) == 3
 
 
 def test_some_entries_fit_only_some_models() -> None:
     assert PARTIAL == ("conduct", "protocol")
-    assert list(models_with("protocol", "raft")) == ["servers", "settlement"]
-    assert "Models: servers, settlement" in explain("protocol", "raft")
+    assert list(list_accepting_models("protocol", "raft")) == ["servers", "settlement"]
+    assert "Models: servers, settlement" in explain_entry("protocol", "raft")
 
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_entry_is_explained(kind: str) -> None:
-    name = next(iter(catalogue(kind)))
-    heading, _, text, *_ = explain(kind, name)
+    name = next(iter(load_catalogue(kind)))
+    heading, _, text, *_ = explain_entry(kind, name)
     assert heading == f"{name} ({kind})"
     assert text
 
 
 def test_a_model_is_explained_with_its_columns_and_their_units() -> None:
-    lines = list(explain("model", "servers"))
+    lines = list(explain_entry("model", "servers"))
     assert any(
         line.startswith("  latency (rounds): mean time from a command to its answer; ") for line in lines
     )

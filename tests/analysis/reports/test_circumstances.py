@@ -5,8 +5,8 @@ from pathlib import Path
 import accord
 import mesa
 import pytest
-from accord.analysis.reports.circumstances import circumstances, conduct_lines, network_lines
-from accord.analysis.runs.rebuilding import rebuilt
+from accord.analysis.reports.circumstances import describe_circumstances, describe_conducts, describe_networks
+from accord.analysis.runs.rebuilding import rebuild_models
 from accord.commands.outcome_lines import show_report, show_summary
 from accord.models.catalogue import models
 
@@ -36,7 +36,7 @@ def swept(model: str, factors: dict, **options) -> accord.Result:
     ],
 )
 def test_the_conduct_is_named(model: str, factors: dict, words: str) -> None:
-    assert conduct_lines(swept(model, factors).runs) == [f"Conduct of {words}."]
+    assert describe_conducts(swept(model, factors).runs) == [f"Conduct of {words}."]
 
 
 @pytest.mark.parametrize(
@@ -49,10 +49,10 @@ def test_every_model_names_its_traitors(model: str) -> None:
 
 
 def test_a_sweep_without_traitors_and_with_one_network_has_only_assumptions() -> None:
-    assert circumstances(swept("averaging", {"network": "ring", "traitors": 0})) == [
+    assert describe_circumstances(swept("averaging", {"network": "ring", "traitors": 0})) == [
         "Assumptions: `rule=linear`, `network=ring`."
     ]
-    assert conduct_lines(swept("ledgers", {"liars": 0.05}).runs) == []  # less than one of 16 nodes
+    assert describe_conducts(swept("ledgers", {"liars": 0.05}).runs) == []  # less than one of 16 nodes
 
 
 @pytest.mark.parametrize("model", ["averaging", "biased-averaging", "chain", "ledgers", "optimisation"])
@@ -60,8 +60,8 @@ def test_sizes_are_those_of_the_runs(model: str, tmp_path: Path) -> None:
     (tmp_path / "mine.csv").write_text("source,target\na,b\nb,c\nc,d\nd,e\ne,a\na,c\n")
     networks = ["star(n=7)", str(tmp_path / "mine.csv"), "erdos-renyi(n=9, p=0.5)"]
     result = swept(model, {"network": networks}, replicates=3).without_absolute_paths()
-    links = [run.network.m for run in rebuilt(result.runs.tail(3))]
-    (line,) = network_lines(result)
+    links = [run.network.m for run in rebuild_models(result.runs.tail(3))]
+    (line,) = describe_networks(result)
     assert [part.partition("` has ")[2] for part in line.split("; ")] == [
         "7 nodes and 6 links",
         "5 nodes and 6 links",
@@ -79,18 +79,21 @@ def test_the_links_of_a_society_are_those_at_the_end() -> None:
             self.rewire(self.at[0], self.at[1], None)
 
     result = accord.sweep(Parting, {"network": ["path(n=5)", "star(n=5)"], "max_steps": 1})
-    assert network_lines(result) == ["Networks: each has 5 nodes and 3 links at the end."]
+    assert describe_networks(result) == ["Networks: each has 5 nodes and 3 links at the end."]
+
+    assert result.manifest["plan"].pop("counts_final_links")  # older manifests lack the declaration
+    assert describe_networks(result) == ["Networks: each has 5 nodes and 3 links at the end."]
 
 
 def test_many_networks_are_combined() -> None:
     few, many = (
         swept("averaging", {"network": ["ring", "star"], "network.n": n}) for n in ([4, 6], range(4, 11))
     )
-    assert "; `star` with `network.n = 6` has 6 nodes and 5 links." in network_lines(few)[0]
-    assert network_lines(many) == [
+    assert "; `star` with `network.n = 6` has 6 nodes and 5 links." in describe_networks(few)[0]
+    assert describe_networks(many) == [
         "Networks: `ring` has 4 to 10 nodes and 4 to 10 links; `star` has 4 to 10 nodes and 3 to 9 links."
     ]
-    assert network_lines(swept("averaging", {"network": ["path(n=5)", "star(n=5)"]})) == [
+    assert describe_networks(swept("averaging", {"network": ["path(n=5)", "star(n=5)"]})) == [
         "Networks: each has 5 nodes and 4 links."
     ]
 
@@ -115,5 +118,5 @@ def test_a_users_traitor_is_named_beside_the_other_conducts() -> None:
             return 2 * self.opinion
 
     result = swept("averaging", {"traitors": 1, "conduct": ["silent", Doubler]})
-    assert conduct_lines(result.runs) == ["Conduct of the traitors: `silent`, `doubler`."]
-    assert conduct_lines(result.runs.assign(traitors=0)) == []
+    assert describe_conducts(result.runs) == ["Conduct of the traitors: `silent`, `doubler`."]
+    assert describe_conducts(result.runs.assign(traitors=0)) == []

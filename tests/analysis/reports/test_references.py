@@ -9,7 +9,12 @@ from pathlib import Path
 from unicodedata import normalize
 
 import accord
-from accord.analysis.reports.references import References, cited, entries, key
+from accord.analysis.reports.references import (
+    References,
+    list_cited_works,
+    make_bibtex_key,
+    read_bibtex_entries,
+)
 
 ROOT = Path(accord.__file__).resolve().parent
 DOCUMENTED = ast.Module | ast.ClassDef | ast.FunctionDef
@@ -47,15 +52,15 @@ def letters(text: str) -> str:
 
 def test_every_doi_in_a_docstring_has_an_entry() -> None:
     dois = {doi for doc in docstrings() for doi in re.findall(r"doi:\s*([^\s'\"]+)", doc)}
-    assert {key(f"doi:{doi}") for doi in dois} == set(entries())
+    assert {make_bibtex_key(f"doi:{doi}") for doi in dois} == set(read_bibtex_entries())
 
 
 def test_entries_agree_with_the_docstrings() -> None:
-    references = [each for doc in docstrings() for each in cited(doc) if "doi:" in each]
-    assert len(references) > len(entries())
+    references = [each for doc in docstrings() for each in list_cited_works(doc) if "doi:" in each]
+    assert len(references) > len(read_bibtex_entries())
     wrong = []
     for reference in references:
-        entry = entries()[key(reference)]
+        entry = read_bibtex_entries()[make_bibtex_key(reference)]
         authors, title, _ = reference.split('"', maxsplit=2)
         same = (
             letters(field(entry, "author").split(",")[0]) in letters(authors)
@@ -70,12 +75,12 @@ def test_entries_agree_with_the_docstrings() -> None:
 
 
 def test_entries_are_complete() -> None:
-    for name, entry in entries().items():
+    for name, entry in read_bibtex_entries().items():
         assert entry.count("{") == entry.count("}"), name
-        assert name == key(f"doi:{field(entry, 'doi')}")
+        assert name == make_bibtex_key(f"doi:{field(entry, 'doi')}")
         assert all(field(entry, each) for each in ("author", "title", "year")), name
     text = (ROOT / "analysis" / "reports" / "references.bib").read_text(encoding="utf-8")
-    assert len(entries()) == len(re.findall("^@", text, re.MULTILINE))
+    assert len(read_bibtex_entries()) == len(re.findall("^@", text, re.MULTILINE))
 
 
 def test_the_entries_are_part_of_the_package() -> None:
@@ -92,7 +97,7 @@ def test_a_work_has_one_number_and_one_entry() -> None:
     assert [references.number(each) for each in (byzantine, castro, f"{byzantine}, section 3.")] == [1, 2, 1]
     assert references.listed() == [f"1. {byzantine}", f"2. {castro}"]
     first, second = references.bibtex().split("\n\n")
-    assert first == entries()["10.1145/357172.357176"]
+    assert first == read_bibtex_entries()["10.1145/357172.357176"]
     assert second == (
         "@misc{castro1999practical,\n"
         "  author = {M. Castro and B. Liskov},\n"

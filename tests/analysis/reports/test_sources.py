@@ -2,13 +2,13 @@
 
 import pandas as pd
 from accord import sweep
-from accord.analysis.reports.citation import citation
-from accord.analysis.reports.sources import sources
+from accord.analysis.reports.citation import format_citation
+from accord.analysis.reports.sources import collect_references
 
 
 def cited(runs: pd.DataFrame) -> str:
-    first, *others = sources(runs).listed()
-    assert first == f"1. {citation()}"
+    first, *others = collect_references(runs).listed()
+    assert first == f"1. {format_citation()}"
     return "\n".join(others)
 
 

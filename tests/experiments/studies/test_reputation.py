@@ -2,7 +2,7 @@
 
 from accord.analysis.measures.reputation import reputation
 from accord.analysis.measures.reputation_limits import reputation_limits
-from accord.analysis.reports.catalogue_entries import explain
+from accord.analysis.reports.catalogue_entries import explain_entry
 from accord.analysis.reports.methods import design
 from accord.experiments.studies import studies
 
@@ -27,7 +27,7 @@ def test_the_quota_beats_own_experience_and_quorums_collapse_at_their_size() -> 
 
 
 def test_its_explanation_names_each_level_once() -> None:
-    lines = [" ".join(each.split()) for each in explain("study", "reputation")]
+    lines = [" ".join(each.split()) for each in explain_entry("study", "reputation")]
     assert {"periods = 50, 400", "small replicates = 2"} <= set(lines)
 
 

@@ -1,0 +1,39 @@
+"""The assumptions that reports state for the model `negotiation`."""
+
+from collections.abc import Collection
+
+from ...agents.bargaining.tactics import Tactic
+from ...agents.bargaining.tactics.equilibrium import Equilibrium
+from ...agents.bargaining.tactics.negmas import Negmas
+from ...core.by_party import PerParty
+from ...core.parameters import has_own_code
+from ..assumptions import Assumptions
+from .procedures.deferred_acceptance import DeferredAcceptance
+from .procedures.sealed_offers import SealedOffers
+from .procedures.single_text import SingleText
+from .scenario import NegotiationScenario
+
+__all__ = ["NegotiationAssumptions"]
+
+
+class NegotiationAssumptions(Assumptions[NegotiationScenario]):
+    """Leaves out the choices that a procedure does not use."""
+
+    def can_affect_runs(self, name: str, scenario: NegotiationScenario, unknown: Collection[str]) -> bool:
+        """Return whether a choice matters with this procedure and these tactics."""
+        procedure, tactic = scenario.procedure, scenario.tactic
+        if name == "rivals":  # users easily overlook that `tactic` applies to only one side
+            differs = scenario.rivals != tactic and not isinstance(tactic, PerParty)
+            return differs and self.can_affect_runs("tactic", scenario, unknown)
+        if isinstance(procedure, DeferredAcceptance) and name in procedure.unused:
+            return False
+        if type(procedure) is SingleText and name == "tactic":  # the parties only vote
+            return isinstance(tactic, PerParty) or type(tactic).approves is not Tactic.approves
+        if type(procedure) is SealedOffers and name in ("deadline", "break_off"):  # there is only one round
+            tactics = [tactic, scenario.rivals, *scenario.tactics.by_name.values()]
+            return has_own_code(scenario) or any(map(_may_plan_later_rounds, tactics))
+        return super().can_affect_runs(name, scenario, unknown)
+
+
+def _may_plan_later_rounds(tactic: Tactic) -> bool:
+    return isinstance(tactic, Equilibrium | Negmas | PerParty)

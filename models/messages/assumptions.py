@@ -1,0 +1,53 @@
+"""The assumptions that reports state for models with a message protocol."""
+
+from collections.abc import Collection, Sequence
+
+from ..assumptions import Assumptions
+from ..networks.built import build
+from ..networks.routes import is_complete
+from ..seeds import UNUSED
+from .guarantees import may_lie
+from .scenario import MessageScenario
+
+__all__ = ["MessageAssumptions"]
+
+
+class MessageAssumptions(Assumptions[MessageScenario]):
+    """Adds the relay to the choices, and states `f` as a number."""
+
+    def list_choices(self) -> list[str]:
+        """Return the choices, followed by the relay."""
+        return list(dict.fromkeys([*super().list_choices(), "relay"]))
+
+    def can_affect_runs(self, name: str, scenario: MessageScenario, unknown: Collection[str]) -> bool:
+        """Return whether a choice matters. A relay matters only if links can be missing."""
+        if name == "relay":
+            return _uses_relay(scenario, unknown)
+        return super().can_affect_runs(name, scenario, unknown)
+
+    def read_value(self, name: str, scenario: MessageScenario) -> object:
+        """Return the value of a choice, with a number for the default of `f`."""
+        if name == "f" and scenario.f is None:
+            return self.count_tolerated_faults(scenario)
+        return super().read_value(name, scenario)
+
+    def explain_choice(self, name: str, setting: str, scenarios: Sequence[MessageScenario]) -> str:
+        """Explain a relay, with the routes that it needs if traitors could change messages unnoticed."""
+        if name != "relay":
+            return setting
+        relay = "a `relay` where links are missing"
+        if any(may_lie(scenario) for scenario in scenarios):
+            return f"{relay} (Byzantine protocols without signatures need 2f + 1 disjoint routes, even against crashes)"
+        return relay
+
+    def count_tolerated_faults(self, scenario: MessageScenario) -> int:
+        """Return the number of faults for which the protocol is set up."""
+        return scenario.tolerated(scenario.count_parties())
+
+
+def _uses_relay(scenario: MessageScenario, unknown: Collection[str]) -> bool:
+    if "protocol" in unknown and scenario.has_implied_relay:
+        return False  # the protocol may be a class of agents, which has no relay by default
+    if not scenario.relay:
+        return False
+    return scenario.network.is_random or not is_complete(build(scenario.topology, UNUSED))

@@ -1,0 +1,47 @@
+"""The assumptions that reports state for the model `price-ledger`."""
+
+from collections.abc import Collection, Sequence
+
+from ...agents.conducts.silent import Silent
+from ...agents.mechanisms.quorum import Quorum
+from ...agents.mechanisms.signed_median import SignedMedian
+from ..assumptions import Assumptions
+from ..dissemination.cautions import can_delay_or_lose
+from ..dissemination.task import tells_lies
+from .scenario import PriceLedgerScenario
+
+__all__ = ["PriceLedgerAssumptions"]
+
+
+class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
+    """States the advantages of liars only if there are liars, and explains the defaults."""
+
+    def can_affect_runs(self, name: str, scenario: PriceLedgerScenario, unknown: Collection[str]) -> bool:
+        """Return whether a choice matters with these traitors and this channel."""
+        conduct = scenario.conduct
+        do_traitors_speak = scenario.traitors > 0 and type(conduct) is not Silent
+        if name == "head_start":  # it also decides how much a server sends before it crashes
+            return do_traitors_speak and conduct.lies
+        if name == "lies_use_channel":
+            return do_traitors_speak and tells_lies(conduct) and can_delay_or_lose(scenario.channel)
+        return super().can_affect_runs(name, scenario, unknown)
+
+    def read_value(self, name: str, scenario: PriceLedgerScenario) -> object:
+        """Return the value of a choice. A mechanism shows its decisive parameter even if this is the default."""
+        value = super().read_value(name, scenario)
+        if type(value) is Quorum:
+            return f"quorum(size={value.size})"
+        if type(value) is SignedMedian and value.size is None:
+            return f"signed-median(trim={value.trim})"
+        return value
+
+    def explain_choice(self, name: str, setting: str, scenarios: Sequence[PriceLedgerScenario]) -> str:
+        """Return a setting, with its meaning where the name does not show it."""
+        value = getattr(scenarios[0], name)
+        if name == "witnesses" and value is None:
+            return "just over a third of the servers are `witnesses`"
+        if name == "head_start" and value:
+            return f"liars speak first ({setting})"
+        if type(value) is SignedMedian and value.size is None:
+            return f"{setting} with the votes of more than two thirds of the witnesses"
+        return setting
