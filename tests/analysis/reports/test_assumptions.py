@@ -126,10 +126,11 @@ def test_parameters_that_follow_a_factor_are_named(model, factors, clause):
     assert describe_sweep(model, factors).partition("In these runs, ")[2] == clause
 
 
-def test_a_model_declares_its_assumptions():
-    class Brief(Averaging):
-        assumptions = "an attribute of the user"
-        reported_assumptions = Assumptions(choices=("max_steps", "rule"))
+class Brief(Averaging):
+    assumptions = "an attribute of the user"
+    reported_assumptions = Assumptions(choices=("max_steps", "rule"))
 
+
+def test_a_model_declares_its_assumptions():
     result = accord.sweep(Brief, {"max_steps": 3})
     assert describe_circumstances(result) == ["Assumptions: `max_steps=3`, `rule=linear`."]
