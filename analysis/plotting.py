@@ -87,7 +87,7 @@ def plot(
     """
     if isinstance(drawn, Result):
         from .runs.renamed_columns import find_meant_column
-        from .statistics.of_result import column_names
+        from .statistics.of_result import list_column_names
         from .sweep_plots.picture import draw
 
         if len(columns) > 1:
@@ -96,7 +96,7 @@ def plot(
             )
 
         chosen = columns[0] if columns else options.pop("y", None)
-        given_names = [] if chosen is None else column_names([chosen])
+        given_names = [] if chosen is None else list_column_names([chosen])
         by_step = str(options.get("x")) == "step"
         names = [find_meant_column(drawn, name, by_step=by_step) for name in given_names]
         with use_interval(options.pop("interval", "auto")):

@@ -71,7 +71,7 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
 
 def compute_padded_interval(values: "pd.Series[float]", padding: Padding) -> tuple[float, float]:
     """Return the 95 % interval of one sample of shares, or of their differences. Missing values are ignored."""
-    known = values.dropna().to_numpy(dtype=float)
+    known = np.asarray(values.dropna(), dtype=np.float64)
     groups = np.zeros(len(known), dtype=np.intp)
     weights = compute_padding_weights(known, groups, 1)
     ends = np.concatenate(compute_padded_intervals(groups, known, np.ones(len(known)), padding, weights))

@@ -124,7 +124,8 @@ class ReadValues:
         """Return whether a value has a mutable object that `snapshot` does not cover, such as a DataFrame."""
         kinds = {type(part) for part in self._parts.get(name, ()) if id(part) in self._unrestorable[name]}
         kinds.discard(np.random.SeedSequence)  # each generator has one, which a draw does not change
-        return any(kind.__hash__ in (None, object.__hash__) for kind in kinds)
+        of_mutable_types: tuple[object, ...] = (None, object.__hash__)
+        return any(kind.__hash__ in of_mutable_types for kind in kinds)
 
     def snapshot(self) -> Callable[[Collection[str]], None]:
         """Return a function that gives the values with some names their present contents again."""

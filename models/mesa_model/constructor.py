@@ -100,7 +100,7 @@ class Constructor:
 
     def list_ignored_fallbacks(self, given: Collection[str]) -> list[str]:
         """Return the fields that code such as ``scenario or Harvest(n=500)`` sets in vain, unless they are `given`."""
-        return sorted(self._fallback_fields.difference(filter(self._is_inner, given)))
+        return sorted(self._fallback_fields - {name for name in given if self._is_inner(name)})
 
     def _create_scenario(self, given: Mapping[str, Any], seed: int) -> Any:
         """Return the Mesa scenario of a run. Values that are not given are those of the default in the signature."""

@@ -29,7 +29,7 @@ def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
         runs = runs[~runs["initial"].astype(str).str.startswith("given")]
     if not {*_REQUIRED, "decided", "covered", "vacuous"} <= set(runs.columns):
         return []
-    has_succeeded = runs[_REQUIRED].eq("held").all(axis=1) & runs["decided"].gt(0)
+    has_succeeded = runs[_REQUIRED].isin(["held"]).all(axis=1) & runs["decided"].gt(0)
     is_untested = runs["vacuous"].astype(str).str.contains(r"\bvalidity\b")
     unsupported = runs[has_succeeded & is_untested & runs["covered"].eq(False)]
     if "protocol" not in runs.columns:
