@@ -16,6 +16,7 @@ from ...models.declarations import Feature
 from ..labels import axis_label, heading
 from ..reports.document import Report, write_document
 from ..reports.first_screen import FirstScreen
+from ..reports.line_kinds import Heading
 from ..reports.plain_text import code, code_block, escaped
 from ..reports.tables import without_absolute_paths, write_csv
 from ..statistics.endings import GAPS
@@ -66,9 +67,15 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
         question, [text], figure, table.assign(**gaps), title, [*found.setting_cautions, *cautions]
     )
     hint = f"In the browser, click on the cell of the worst strategy, and then on run {found.run}."
-    lines = ["## The worst run", "", code_block(commands), "", *([] if is_file else [hint, ""])]
+    lines: list[str] = [
+        Heading("The worst run"),
+        "",
+        code_block(commands),
+        "",
+        *([] if is_file else [hint, ""]),
+    ]
     lines += [*reproduction_lines(found.check), f"Optuna {version('optuna')} proposed the strategies.", ""]
-    lines += ["## Checks against theory", "", escaped(theory(found))]
+    lines += [Heading("Checks against theory"), "", escaped(theory(found))]
     return write_document(first, lines, folder / "report.md"), run
 
 

@@ -9,6 +9,7 @@ from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
 from ..reports.document import Report, write_document
 from ..reports.first_screen import FirstScreen
+from ..reports.line_kinds import Heading
 from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from ..styles.style import style
@@ -48,8 +49,8 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     if has_roles:  # the equilibria of the measure pool the roles
         table = table[table["kind"] == "one more liar"].dropna(axis=1, how="all")
         caption = "The share of liars in each role, in each equilibrium between honesty and the best lie."
-        lines += ["## Equilibria", "", *table_lines(found.equilibria, caption, folder, "equilibria")]
-    lines += ["## The curve", "", *table_lines(table, measure.caption, folder, "incentives")]
+        lines += [Heading("Equilibria"), "", *table_lines(found.equilibria, caption, folder, "equilibria")]
+    lines += [Heading("The curve"), "", *table_lines(table, measure.caption, folder, "incentives")]
     lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
     first = FirstScreen(question, [answer.answer], drawn, best, title, [*found.setting_cautions, *cautions])
     return write_document(first, lines, folder / "report.md")

@@ -15,6 +15,7 @@ from ...experiments.folders.manifest import get_stored_files
 from ...experiments.result import Result
 from ..reports import document
 from ..reports.document import table_lines
+from ..reports.line_kinds import Heading
 from ..reports.methods import provenance
 from ..reports.plain_text import code
 from ..reports.tables import markdown
@@ -41,4 +42,4 @@ def range_lines(ranges: Mapping[str, Range], result: Result) -> list[str]:
 
 def reproduction_lines(result: Result) -> list[str]:
     """Return the section with the latest command of a question, and with the versions that computed a sweep."""
-    return ["## How to reproduce", "", *provenance(result, of_question=True)]
+    return [Heading("How to reproduce"), "", *provenance(result, of_question=True)]

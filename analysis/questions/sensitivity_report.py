@@ -19,6 +19,7 @@ from ..labels import caption, heading, number, plural, share
 from ..reports.circumstances import describe_circumstances
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
+from ..reports.line_kinds import Heading
 from ..reports.plain_text import code
 from ..reports.references import list_cited_works
 from ..reports.tables import plain
@@ -197,7 +198,7 @@ class Sensitivity:
         meaning = re.sub(r" \[\d\]_", "", caption(doc)).replace("the response", code(self.response))
         plan = self.result.manifest["plan"]
         lines = [
-            "## What was run",
+            Heading("What was run"),
             "",
             *table_lines(self.table, meaning, folder, report.stem, shown=MOST_ROWS),
             f"{plural(len(self.result.runs), 'run')} of the model {code(plan['model_name'])}: "
@@ -209,7 +210,7 @@ class Sensitivity:
             *range_lines(self.ranges, self.result),
             *reproduction_lines(self.result),
             "",
-            "## References",
+            Heading("References"),
             "",
             *(f"- {each}" for each in list_cited_works(doc)),
         ]

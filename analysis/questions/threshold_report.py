@@ -11,6 +11,7 @@ from ..labels import number, plural
 from ..reports.circumstances import describe_choices, describe_networks
 from ..reports.document import Report, write_document
 from ..reports.first_screen import MOST_ROWS, FirstScreen
+from ..reports.line_kinds import Heading
 from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from ..statistics.summary_tables import name_row
@@ -91,8 +92,8 @@ def write_report(found: Threshold, folder: Path, by: str | None = None) -> Repor
         f"{100 * found.target:g} %. `theory` is the threshold that theory guarantees or predicts."
     )
     write_csv(shares, folder / "tables" / "shares.csv")
-    lines = [
-        "## What was run",
+    lines: list[str] = [
+        Heading("What was run"),
         "",
         *table_lines(table, caption, folder, "threshold", shown=MOST_ROWS),
         f"The search needed {plural(found.runs, 'run')}. The full grid has {found.grid:,}. "

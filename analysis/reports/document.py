@@ -15,6 +15,7 @@ from ...models.files.safe_names import file_name
 from ..statistics.excerpts import describe_excerpt, select_excerpt
 from ..styles.style import save
 from .first_screen import FirstScreen
+from .line_kinds import Heading, TableLine
 from .plain_text import escaped, image, link
 from .tables import markdown, write_csv, write_latex
 
@@ -108,7 +109,10 @@ def save_table(
 
 
 def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Report:
-    """Write a report that has these lines after its first screen. The page of HTML has the same name."""
+    """Write a report that has these lines after its first screen. The page of HTML has the same name.
+
+    Each section must begin with a `Heading`, so that a repeated table can refer to it.
+    """
     report = Report(path)
     report.first_screen = first
     text = "\n".join(_replace_repeated_tables([*first.lines(), *lines]))
@@ -130,11 +134,13 @@ def _replace_repeated_tables(lines: Iterable[str]) -> Iterator[str]:
     """Yield the lines of a report. A table that has appeared before is replaced by a reference to its section."""
     section = ""
     sections: dict[tuple[str, ...], str] = {}  # the section in which each table first appeared
-    for is_table, group in groupby(lines, key=lambda line: line.startswith("|")):
+    for is_table, group in groupby(lines, key=lambda line: isinstance(line, TableLine)):
         block = tuple(group)
         if not is_table:
-            section = next((line.lstrip("# ") for line in block[::-1] if line.startswith("##")), section)
-            yield from block
+            for line in block:
+                if isinstance(line, Heading):
+                    section = line.section
+                yield line
         elif block in sections:
             yield f"See the table under “{sections[block]}” above."
         else:

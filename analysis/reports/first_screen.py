@@ -5,12 +5,14 @@ from dataclasses import dataclass, field
 
 import pandas as pd
 
+from ..statistics.cells import find_symbols
 from ..statistics.endings import RANGES
 from ..statistics.excerpts import describe_excerpt, select_excerpt
+from .line_kinds import Heading
 from .plain_text import escaped
-from .tables import markdown, plain
+from .tables import markdown
 
-__all__ = ["MOST_ROWS", "FirstScreen"]
+__all__ = ["MOST_ROWS", "FirstScreen", "describe_symbols"]
 
 MOST_ROWS = 12
 _SYMBOLS = {"≥": "≥ marks a lower bound.", "–": RANGES}
@@ -65,12 +67,11 @@ class FirstScreen:
 
     def explain_symbols(self) -> list[str]:
         """Return a note for each symbol in the table."""
-        text = plain(self.rows) if len(self.table) else ""
-        return [sentence for symbol, sentence in _SYMBOLS.items() if symbol in text]
+        return describe_symbols(self.rows)
 
     def lines(self) -> list[str]:
         """Return the lines of Markdown, from the question to the notes."""
-        lines = [f"# {escaped(self.question)}", "", "## Answer", ""]
+        lines = [f"# {escaped(self.question)}", "", Heading("Answer"), ""]
         bullet = "- " if len(self.answer) > 1 else ""
         lines += [bullet + escaped(line) for line in self.answer]
         lines.append("")
@@ -86,3 +87,9 @@ class FirstScreen:
         if notes:
             lines += [notes, ""]
         return lines
+
+
+def describe_symbols(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
+    """Return a note for each symbol in the `cells` of a table."""
+    symbols = find_symbols(table, equal=equal) if len(table) else set()
+    return [sentence for symbol, sentence in _SYMBOLS.items() if symbol in symbols]

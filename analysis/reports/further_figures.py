@@ -7,6 +7,7 @@ from typing import NamedTuple
 from ...experiments.result import Result
 from ..figures import figures
 from .document import SavedFigure
+from .line_kinds import Heading
 from .methods import describe_random_numbers, describe_replicates
 from .overview import Overview
 from .sections import FigureSection
@@ -34,7 +35,7 @@ class FurtherFigures(NamedTuple):
         if not self.has_section:
             return
 
-        yield from ("## Figures", "")
+        yield from (Heading("Figures"), "")
         for figure in self.of_overview:
             yield from figure.to_markdown()
         yield from notes

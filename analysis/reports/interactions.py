@@ -13,6 +13,7 @@ from ..statistics.endings import read_outcome
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.of_result import Pairs, describe_versus, list_varied_factors, pair_runs, summarise_changes
 from ..sweep_plots.factor_labels import run_labels
+from .line_kinds import Heading
 from .plain_text import code, escaped
 from .summary_labels import label_summary
 from .tables import markdown, write_csv
@@ -39,6 +40,7 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
         return []
     write_csv(name_text_columns(result, table), folder / _FILE)
 
+    # the caption names the two baselines by the labels of their first runs
     for option, pairs in (("against", first), ("versus", second)):
         labels = run_labels(result, pairs.factors, [int(pairs.is_baseline.argmax())])
         table.attrs[option] = labels.iloc[0].to_dict()
@@ -52,7 +54,7 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
         describe_excerpt(shown),
     ]
     text = f"{escaped(' '.join(filter(None, sentences)))} [{_FILE}]({_FILE}) has all rows."
-    return ["## Differences of differences", "", text, "", *markdown(shown, equal=True), ""]
+    return [Heading("Differences of differences"), "", text, "", *markdown(shown, equal=True), ""]
 
 
 def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
@@ -65,11 +67,14 @@ def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
     if traitors and networks and not result.design.control:
         return _pair_levels(result, traitors[0], baseline), _pair_levels(result, networks[0], baseline)
 
-    other = next(factor for factor in (*networks, *baseline.shared) if factor in baseline.shared)
+    shared_networks = [factor for factor in networks if factor in baseline.shared]
+    other = shared_networks[0] if shared_networks else baseline.shared[0]
     return baseline, _pair_levels(result, other, baseline)
 
 
 def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
     """Return the pairs for the level that a factor has in the first run of the report's baseline."""
     levels = group_numbers(result.runs, [factor]).to_numpy()
-    return pair_runs(result, [factor], levels == levels[baseline.is_baseline.argmax()]).complete()
+    first_baseline_run = baseline.is_baseline.argmax()
+    has_same_level = levels == levels[first_baseline_run]
+    return pair_runs(result, [factor], has_same_level).complete()

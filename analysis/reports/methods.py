@@ -140,7 +140,8 @@ def provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
     yield from _describe_commands(result, of_question)
     yield ""
 
-    sessions = [session for session in result.sessions if session["runs"]] or result.sessions
+    sessions = [session for session in result.sessions if session["runs"]]
+    sessions = sessions or result.sessions
     counts: dict[str, int] = {}
     for session, made_with in zip(sessions, describe_differing_versions(sessions), strict=True):
         counts[made_with] = counts.get(made_with, 0) + sum(
@@ -170,7 +171,9 @@ def _describe_commands(result: "Result", of_question: bool) -> Iterator[str]:
     ]
     calls = [(words, has_runs) for words, has_runs in calls if _find_subcommand(words) != "resume"]
     last = calls[-1][0] if calls else ("python",)
-    different = [*dict.fromkeys(words for words, has_runs in calls if has_runs and words != last), last]
+    earlier = [words for words, has_runs in calls if has_runs]
+    different = [words for words in dict.fromkeys(earlier) if words != last]
+    different.append(last)
 
     if _find_subcommand(last):
         # `until` keeps the replicates of earlier commands, even if it needs fewer
@@ -194,11 +197,13 @@ def _split_command(line: str, is_part: bool) -> tuple[str, ...]:
     ('accord', 'sweep', 'chain', '--seed', '3')
     """
     program, *arguments = shlex.split(line)
-    kept = (
-        word
-        for before, word in pairwise(["", *arguments])
-        if word != "--overwrite" and (is_part or "--part" not in (before, word.partition("=")[0]))
-    )
+    kept = []
+    for before, word in pairwise(["", *arguments]):
+        selects_part = "--part" in (before, word.partition("=")[0])
+        if selects_part and not is_part:
+            continue
+        if word != "--overwrite":
+            kept.append(word)
     return (Path(program).name, *kept)
 
 
@@ -206,8 +211,9 @@ def _find_subcommand(words: tuple[str, ...]) -> str:
     """Return the name of a command of accord, such as "sweep"; empty for other programs."""
     if words[:3] == ("python", "-m", "accord"):
         words = words[2:]
-    is_accord = Path(words[0]).stem == "accord"
-    return next((word for word in words[1:] if is_accord and not word.startswith("-")), "")
+    if Path(words[0]).stem != "accord":
+        return ""
+    return next((word for word in words[1:] if not word.startswith("-")), "")
 
 
 def _describe_repetition(result: "Result") -> Iterator[str]:
@@ -240,17 +246,19 @@ def _format_sweep_call(result: "Result") -> str:
     plan = result.manifest["plan"]
     until = result.manifest.get("until")
     factors = plan["factors"]
-    options = {
-        "where": plan.get("where"),
-        "control": {name: factors[name][-1] for name in plan.get("control", ())},
-        "replicates": until["first"] if until else plan["replicates"],
-        "seed": get_seed_argument(plan),
-        "until": until and until["widths"],
-        "most": until and until["most"],
-    }
-    given = [f"{name}={_format_literal(value)}" for name, value in options.items() if value or name == "seed"]
+    options: dict[str, Any] = {}
+    if plan.get("where"):
+        options["where"] = plan["where"]
+    if plan.get("control"):
+        options["control"] = {name: factors[name][-1] for name in plan["control"]}
+    options["replicates"] = until["first"] if until else plan["replicates"]
+    options["seed"] = get_seed_argument(plan)
+    if until:
+        options.update(until=until["widths"], most=until["most"])
     if plan["record"] != ["steps"]:
-        given.append(f"record={_format_literal(plan['record'])}")
+        options["record"] = plan["record"]
+
+    given = [f"{name}={_format_literal(value)}" for name, value in options.items()]
     arguments = "".join(
         f"    {argument},\n" for argument in (repr(plan["model"]), _format_literal(factors), *given)
     )

@@ -33,6 +33,7 @@ from .document import SavedFigure, save_figure, table_lines
 from .first_screen import FirstScreen
 from .interactions import write_interaction
 from .latex_summary import format_latex_table
+from .line_kinds import Heading
 from .methods import describe_replicates
 from .plain_text import code, escaped
 from .summary_labels import label_summary, name_factors
@@ -122,7 +123,7 @@ def draw_headline_figure(result: Result, folder: Path, cited: Sequence[str] = ()
 
 def _format_changes(comparisons: Sequence[Comparison]) -> list[str]:
     """Return the section with the changes that the first screen does not show."""
-    lines = ["## Changes", ""] if comparisons else []
+    lines: list[str] = [Heading("Changes"), ""] if comparisons else []
     lines += [_CHANGES_CAPTION, ""]
     for comparison in comparisons:
         table, title = comparison.table()
@@ -154,8 +155,8 @@ def _add_factor_effects(
     for column in ("least_at", "most_at"):
         levels = zip(factor_effects["factor"], factor_effects[column], strict=True)
         factor_effects[column] = [level_names.get(factor, {}).get(level) or level for factor, level in levels]
-    lines = [
-        "## Which factor changes what",
+    lines: list[str] = [
+        Heading("Which factor changes what"),
         "",
         *table_lines(factor_effects, _EFFECTS_CAPTION, folder, "effects"),
     ]
@@ -207,7 +208,7 @@ def _write_means(result: Result, names: Sequence[str], folder: Path) -> list[str
     omission = escaped(f"{describe_excerpt(table)} ".lstrip())
     items = _explain_results(result, names)
     return [
-        "## Means",
+        Heading("Means"),
         "",
         f"The values are those at the end of each run. {'' if describe_single_replicate(result) else brackets}".strip(),
         "",

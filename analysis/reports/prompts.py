@@ -9,6 +9,7 @@ from ...agents.language.prompts import SETS, prompts_of
 from ...core.errors import InputError
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.user_code.stored_files import StoredFiles
+from .line_kinds import Heading
 from .plain_text import code, code_block
 
 if TYPE_CHECKING:
@@ -33,7 +34,7 @@ def prompts(result: "Result") -> Iterator[str]:
     if not examples:
         return
     yield from (
-        "## Prompts",
+        Heading("Prompts"),
         "",
         "A repetition needs the recorded answers in the folder `answers`. A model can answer differently when it is "
         "asked again, even with the same seed. A `role` follows the rules.",
@@ -66,7 +67,7 @@ def _format_templates(topic: _Topic, files: StoredFiles) -> Iterator[str]:
     paths = (path for path in files.checksums if files.recorded_checksum(path, name) == files.checksums[path])
     path = next(paths, "")
     label = files.names.get(path, path) or name
-    yield from (f"### Set {code(label)}: {kind or 'a question of your own code'}", "")
+    yield from (Heading(f"Set {code(label)}: {kind or 'a question of your own code'}", level=3), "")
 
     try:
         templates = prompts_of(name if name in SETS else str(path and files.intact(path))).templates

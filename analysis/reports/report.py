@@ -27,6 +27,7 @@ from .circumstances import describe_circumstances
 from .document import Report, write_document
 from .first_screen import FirstScreen
 from .further_figures import choose_further_figures, explain_figures
+from .line_kinds import Heading
 from .methods import describe_replicates, design, provenance, tabulate_factors
 from .overview import Overview, build_overview, draw_headline_figure
 from .plain_text import code, escaped
@@ -123,7 +124,7 @@ def write_report(
     further_figures = choose_further_figures(sections.figures, overview, main_figure, folder)
     figure_notes = explain_figures(selected, sections.figures)
     tables, checks = _split_off_passed_checks(sections.measures)
-    lines = ["## What was run", "", *design(result), ""]
+    lines: list[str] = [Heading("What was run"), "", *design(result), ""]
     lines += _describe_study(study, selected, answer)
     lines += _write_factor_table(result, folder)
     if not further_figures.has_section:
@@ -134,7 +135,7 @@ def write_report(
     lines += overview.table_lines
     lines += further_figures.to_markdown(figure_notes)
     lines += prompts(result)
-    lines += ["## How to reproduce", "", *provenance(result), *_describe_changed_code(result), ""]
+    lines += [Heading("How to reproduce"), "", *provenance(result), *_describe_changed_code(result), ""]
     lines += _write_citations(result, folder)
     lines += _format_checks(checks)
 
@@ -209,7 +210,7 @@ def _split_off_passed_checks(
 
 def _format_checks(checks: list[MeasureSection]) -> Iterator[str]:
     if checks:
-        yield from ("", "## Checks against theory", "")
+        yield from ("", Heading("Checks against theory"), "")
     for check in checks:
         yield from check.to_markdown()
 
@@ -270,7 +271,7 @@ def _format_tables(sections: list[MeasureSection]) -> list[str]:
     if not sections:
         return []
     return [
-        "## Tables",
+        Heading("Tables"),
         "",
         "Brackets contain 95 % confidence intervals: Student's t intervals for means, and Clopper and Pearson's "
         "intervals for shares of runs. A padded t interval includes an added 0 and 1, each weighted by the squared "
@@ -323,7 +324,7 @@ def _write_citations(result: Result, folder: Path) -> list[str]:
     references = collect_references(result.runs)
     (folder / "citations.bib").write_text(references.bibtex() + "\n", encoding="utf-8", newline="\n")
     return [
-        "## How to cite",
+        Heading("How to cite"),
         "",
         "If these results are part of your work, please cite accord, and the works behind the model, the rules and the "
         "other parts that the runs used. [citations.bib](citations.bib) has them for BibTeX.",

@@ -24,6 +24,7 @@ from ..runs.setting_columns import list_settings, recorded_model
 from ..statistics import by_factor
 from ..sweep_plots import main_effects
 from .document import SavedFigure, SavedTable, save_figure, save_table
+from .line_kinds import Heading
 from .plain_text import code_block, escaped
 from .side_by_side import side_by_side
 
@@ -63,7 +64,7 @@ class MeasureSection(NamedTuple):
 
     def to_markdown(self) -> list[str]:
         """Return the lines of the section."""
-        lines = [f"### {escaped(heading(self.name))}", ""]
+        lines = [Heading(escaped(heading(self.name)), level=3), ""]
         if self.failure:
             lines += [self.failure.describe(), ""]
         if self.digest:

@@ -11,7 +11,7 @@ from ..runs.headlines import Headlines, find_headlines
 from ..runs.outcomes import describe_single_replicate
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.of_result import summarise_result
-from .first_screen import FirstScreen
+from .first_screen import describe_symbols
 from .summary_labels import label_summary
 from .tables import cells
 
@@ -21,7 +21,7 @@ _MAX_RESULTS = 4
 
 
 def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
-    """Return the `excerpt` of the summary as texts, and the sentences that explain them."""
+    """Return the excerpt of the summary as texts, and the sentences that explain them."""
     shown = find_headlines(result)
     names = _choose_results(shown)
     table = label_summary(result, summarise_result(result, names), names)
@@ -32,7 +32,7 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         describe_single_replicate(result).replace("`", "") or "Means with 95 % intervals.",
         table.attrs.get("padding"),
         describe_excerpt(table, noun="settings"),
-        *FirstScreen("", (), table=texts).explain_symbols(),
+        *describe_symbols(table, equal=True),
         shown.note,
     ]
     return texts, " ".join(filter(None, notes))

@@ -14,6 +14,7 @@ from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import headings
 from ..statistics.cells import cells, drop_empty_columns, plain
 from ..statistics.excerpts import describe_excerpt
+from .line_kinds import TableLine
 from .plain_text import csv_text, escaped
 
 __all__ = [
@@ -71,13 +72,13 @@ def write_csv(table: pd.DataFrame, path: Path) -> None:
 
 
 def write_latex(table: pd.DataFrame, caption: str, path: Path) -> None:
-    """Write the `excerpt` of a table to a LaTeX file. The name of the file is also the label of the table."""
+    """Write the excerpt of a table to a LaTeX file. The name of the file is also the label of the table."""
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(latex(table, caption, path.stem) + "\n", encoding="utf-8", newline="")
 
 
 def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
-    """Return the `excerpt` of a table as lines of Markdown. With `equal`, a column has equally many decimals.
+    """Return the excerpt of a table as lines of Markdown. With `equal`, a column has equally many decimals.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> for line in markdown(table):
@@ -89,11 +90,9 @@ def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
     table = drop_empty_columns(table)
     columns = cells(table, equal=equal)
     rows = zip(*columns.values(), strict=True)
-    return [
-        markdown_row(headings(columns)),
-        f"|{'|'.join('---:' if _is_numeric(table[column]) else ':---' for column in columns)}|",
-        *map(markdown_row, rows),
-    ]
+    alignments = ["---:" if _is_numeric(table[column]) else ":---" for column in columns]
+    lines = [markdown_row(headings(columns)), f"|{'|'.join(alignments)}|", *map(markdown_row, rows)]
+    return [TableLine(line) for line in lines]
 
 
 def markdown_row(cells: Iterable[str]) -> str:
@@ -109,7 +108,7 @@ def markdown_row(cells: Iterable[str]) -> str:
 def latex(
     table: pd.DataFrame, caption: str, name: str, *, equal: bool = False, label: str | None = None
 ) -> str:
-    r"""Return the `excerpt` of a table in LaTeX, with its caption. The document needs the package booktabs.
+    r"""Return the excerpt of a table in LaTeX, with its caption. The document needs the package booktabs.
 
     With `equal`, all numbers of a result have equally many decimals. The default `label` is "tab:" and the name.
 

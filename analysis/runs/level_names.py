@@ -19,6 +19,7 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
     if not names:
         return column
 
+    # a cell can hold a level or its text, and the level None appears as a missing value
     by_cell: dict[Any, str] = {}
     for level in map(level_to_label, result.factors[factor]):
         by_cell[level] = by_cell[str(level)] = names.get(str(level), str(level))
@@ -27,17 +28,22 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
 
 
 def list_names(result: Result) -> dict[str, dict[Any, str]]:
-    """Return the names by factor and level, with texts in their short and long forms. A missing name is empty."""
+    """Return the name of each level, by factor. A level without a name gets an empty text.
+
+    A level that is a text has two keys: as the user wrote it, and as `spell_out_texts` completes it.
+    """
     if not any(map(result._levels.get_names, result.factors)):
         return {}
 
     by_factor = {}
     for factor, levels in result.factors.items():
-        words = result._levels.get_names(factor)
-        names = {level: words.get(str(level), "") for level in map(level_to_label, levels)}
+        given_names = result._levels.get_names(factor)
+        names = {level: given_names.get(str(level), "") for level in map(level_to_label, levels)}
         texts = [level for level in levels if isinstance(level, str)]
         long_forms = spell_out_texts(find_known_model(result.model), factor, texts)
-        by_factor[factor] = names | {long: words.get(short, "") for short, long in long_forms.items()}
+        for short, long in long_forms.items():
+            names[long] = given_names.get(short, "")
+        by_factor[factor] = names
     return by_factor
 
 

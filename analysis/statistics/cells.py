@@ -2,7 +2,7 @@
 
 import math
 from collections.abc import Callable
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -11,7 +11,13 @@ from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import headings, number, span
 from .excerpts import describe_excerpt, select_excerpt
 
-__all__ = ["cells", "drop_empty_columns", "plain"]
+__all__ = ["cells", "drop_empty_columns", "find_symbols", "plain"]
+
+
+class _Cell(NamedTuple):
+    text: str
+    is_lower_bound: bool
+    is_range: bool
 
 
 def plain(table: pd.DataFrame) -> str:
@@ -52,20 +58,46 @@ def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
     >>> cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
     {'x': ['0–0.7 (14 inconclusive)', '1']}
     """
+    columns = _build_cells(table, equal)
+    return {name: [cell.text for cell in column] for name, column in columns.items()}
+
+
+def find_symbols(table: pd.DataFrame, *, equal: bool = False) -> set[str]:
+    """Return the symbols that the `cells` of a table need: "≥" for lower bounds, and "–" for ranges.
+
+    >>> find_symbols(pd.DataFrame({"x": [3], "x_upper": [3], "x_unfinished": [2]}))
+    {'≥'}
+    >>> find_symbols(pd.DataFrame({"x": [0], "x_upper": [0.7]}))
+    {'–'}
+    """
+    shown = select_excerpt(table)
+    symbols = set()
+    for name, column in _build_cells(table, equal).items():
+        if any(cell.is_lower_bound for cell in column):
+            symbols.add("≥")
+        if any(cell.is_range for cell in column):
+            symbols.add("–")
+        for value in (name, *shown[name]):
+            if isinstance(value, str):  # measures and comparisons can supply texts, such as "≥ 3"
+                symbols |= {"≥", "–"} & set(value)
+    return symbols
+
+
+def _build_cells(table: pd.DataFrame, equal: bool) -> dict[Any, list[_Cell]]:
     ends = {f"{column}{end}" for column in table.columns for end in ENDS}
     value_columns = [column for column in table.columns if column not in ends]
     is_change = "against" in table.attrs
     shown = select_excerpt(table)
     rows = shown.to_dict("records")
 
-    texts_by_column = {}
+    cells_by_column = {}
     for column in value_columns:
         has_interval = f"{column}_low" in table.columns
         format_number = _choose_number_format(shown, column) if equal and has_interval else number
-        texts = [_format_cell(row, column, format_number, is_change) for row in rows]
-        if any(texts) or not rows:
-            texts_by_column[column] = texts
-    return texts_by_column
+        column_cells = [_format_cell(row, column, format_number, is_change) for row in rows]
+        if any(cell.text for cell in column_cells) or not rows:
+            cells_by_column[column] = column_cells
+    return cells_by_column
 
 
 def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
@@ -85,18 +117,21 @@ def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], s
 
 def _format_cell(
     row: dict[Any, Any], column: Any, format_number: Callable[[Any], str], is_change: bool
-) -> str:
+) -> _Cell:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = format_number(row[column])
     upper, low, high = (format_number(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
-    if value:
-        value = span(value, upper or value)
+    is_range = bool(value) and upper not in ("", value)
+    if is_range:
+        value = span(value, upper)
 
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
     # an empty cell already says that all values are missing
     notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]
-    if value and counts["unfinished"] > 0 and not is_change:
+    is_lower_bound = bool(value) and counts["unfinished"] > 0 and not is_change
+    if is_lower_bound:
         value = f"≥ {value}"
     elif value and low and high:
         notes.insert(0, f"{low} to {high}")
-    return f"{value} ({'; '.join(notes)})".strip() if notes else value
+    text = f"{value} ({'; '.join(notes)})".strip() if notes else value
+    return _Cell(text, is_lower_bound, is_range)

@@ -55,17 +55,20 @@ def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
     """
     by = [name for name in list_key_columns(table) if name != column]
     points = table[by].drop_duplicates()
-    place = table.groupby(by, sort=False, dropna=False).ngroup() if by else pd.Series(0, index=table.index)
+    wide_row = table.groupby(by, sort=False, dropna=False).ngroup() if by else pd.Series(0, index=table.index)
 
-    gaps = [name for name in (f"{value}_{kind}" for kind in ("upper", *GAPS)) if name in table.columns]
-    wide = table.assign(place=place).pivot(index="place", columns=column, values=[value, *gaps])
+    suffixes = [f"_{kind}" for kind in ("upper", *GAPS) if f"{value}_{kind}" in table.columns]
+    details = [value + suffix for suffix in suffixes]
+    wide = table.assign(place=wide_row).pivot(index="place", columns=column, values=[value, *details])
 
-    columns = {
-        f"{column}={level}{name.removeprefix(value)}": wide[name][level].to_numpy()
-        for level in dict.fromkeys(table[column])
-        for name in (value, *gaps)
-        if name == value or wide[name][level].any()
-    }
+    columns = {}
+    for level in dict.fromkeys(table[column]):
+        title = f"{column}={level}"
+        columns[title] = wide[value][level].to_numpy()
+        for suffix in suffixes:
+            detail = wide[value + suffix][level]
+            if detail.any():
+                columns[title + suffix] = detail.to_numpy()
     return points.reset_index(drop=True).assign(**columns)
 
 

@@ -12,6 +12,7 @@ from ....experiments.result import Result
 from ...labels import plural
 from ...reports.document import Report, write_document
 from ...reports.first_screen import MOST_ROWS, FirstScreen
+from ...reports.line_kinds import Heading
 from ...reports.plain_text import code, code_block, escaped
 from ...reports.tables import without_absolute_paths, write_csv
 from ..report_parts import figure_lines, range_lines, reproduction_lines, table_lines
@@ -60,10 +61,10 @@ def write_fit(found: Fit) -> tuple[Report, str]:
         main = _Exhibit(main.figure, settings, _SETTINGS, "settings")
     first = _build_first_screen(found, fits[winner], main)
 
-    lines = ["## Test of the fit", ""]
+    lines: list[str] = [Heading("Test of the fit"), ""]
     lines += table_lines(settings, _SETTINGS, folder, "settings", shown=MOST_ROWS if found.rivals else 0)
     for place, fit in enumerate(fits):
-        lines += [f"## The setting {code(fit.setting)}" if found.rivals else "## The fit", ""]
+        lines += [Heading(f"The setting {code(fit.setting)}") if found.rivals else Heading("The fit"), ""]
         if place != winner:  # the first screen has the winner's conclusion
             lines += _format_conclusion(fit)
         for exhibit in exhibits[place]:
@@ -101,8 +102,8 @@ def _write_methods(found: Fit, folder: Path) -> list[str]:
     write_csv(data, folder / "tables" / "observed.csv")
 
     counted = plural(len(observed.statistics), "statistic") if panel is None else plural(len(data), "answer")
-    lines = [
-        "## What was run",
+    lines: list[str] = [
+        Heading("What was run"),
         "",
         f"{plural(found.runs, 'run')} of the model {code(found.model)} were compared with "
         f"{counted} of {plural(len(observed.frame), 'group')}. "
