@@ -40,7 +40,7 @@ def find_changed_labels(
 
 
 def build_factor_attrs(result: Result, columns: Mapping[str, str]) -> dict[str, Any]:
-    """Return what `excerpt` must know about the columns of the factors."""
+    """Return what `select_excerpt` must know about the columns of the factors."""
     drawn = list_drawn_factors(result)
     return {
         "factors": [columns[factor] for factor in list_varied_factors(result) if factor not in drawn],
