@@ -93,6 +93,7 @@ class Comparison:
         if not self.differs:
             return f"{self.title}: {spread}. Each paired mean is the same as with {baseline}."
 
+        # a few compared levels get a sentence each, and many are counted together
         levels = list(cells.groupby(self._name_settings(self._compared), sort=False))
         if len(levels) > _NARROW:
             return (
@@ -150,6 +151,7 @@ class Comparison:
         if self._is_baseline.sum() <= column_count:  # a baseline that fits in one row comes first
             baseline = rows[self._is_baseline].unique().tolist()
 
+        # rank the other rows by their most extreme cell, so that a long table can keep both ends
         sizes = self._cells[["change", "change_upper"] if self.differs else ["mean"]].mean(axis=1)
         extremes = sizes.fillna(0).groupby(rows).agg(lambda values: max(values, key=abs))
         others = extremes.drop(baseline).sort_values(kind="stable").index.tolist()

@@ -36,6 +36,7 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
     if model is None or runs.empty:
         return []
 
+    # keep one run of each design point, and number the levels of the varied factors
     factors = list_settings(model, runs.columns)
     points = runs[~group_numbers(runs, factors).duplicated().to_numpy()].reset_index(drop=True)
     levels = pd.DataFrame({factor: group_numbers(points, [factor]) for factor in factors}, index=points.index)
@@ -43,6 +44,7 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
     if len(points) > _MAX_POINTS:
         points = points.sample(_MAX_POINTS, random_state=0)
 
+    # `unknown` has the fields of each point that cannot be read without a user's class
     scenarios = {}
     unknown: dict[Hashable, list[str]] = {}
     for point, row in points.filter([*factors, "results_folder"]).to_dict("index").items():
@@ -50,6 +52,7 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
         if scenario is not None:
             scenarios[point] = scenario
 
+    # a declared choice is an assumption unless it varies or is unknown
     left_out = {factor.partition(".")[0] for factor in levels.columns}
     left_out.update(*unknown.values())
     declared = model.reported_assumptions

@@ -84,6 +84,7 @@ def describe_conducts(runs: pd.DataFrame) -> list[str]:
     if model is None:
         return []
 
+    # read one scenario for each combination of the factors that can change the traitors
     factors = {factor: str(factor).partition(".")[0] for factor in list_settings(model, runs.columns)}
     deciding = [factor for factor, field in factors.items() if field in (*model.Scenario.of_traitors, SHARE)]
     if SHARE in deciding:  # any factor can change the size, and thus the number of traitors

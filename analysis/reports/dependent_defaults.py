@@ -93,6 +93,7 @@ def describe_dependent_defaults(
     `levels` has a column for each varied factor, with the numbers of its levels. Its index has the keys of `scenarios`.
     `unknown` has the fields of each scenario in which a default stands for a user's class.
     """
+    # collect the state of each open parameter at each design point
     states: dict[_Parameter, dict[Hashable, str]] = {}
     derived_from_f = set()
     for point, scenario in scenarios.items():
@@ -102,6 +103,7 @@ def describe_dependent_defaults(
             if parameter.name != "f" and "f" in sources:
                 derived_from_f.add(parameter)
 
+    # for each parameter whose state varies, find the factors that change it
     deciding = {
         parameter: _find_deciding_factors(pd.Series(by_point), levels)
         for parameter, by_point in states.items()
@@ -109,6 +111,7 @@ def describe_dependent_defaults(
     }
     factors_of_f = next((factors for parameter, factors in deciding.items() if parameter.name == "f"), ["f"])
 
+    # parameters that follow the same factors share a clause
     followers: dict[str, dict[str, None]] = {}
     for parameter, factors in deciding.items():
         if parameter in derived_from_f and factors == factors_of_f:

@@ -144,9 +144,8 @@ def provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
     sessions = sessions or result.sessions
     counts: dict[str, int] = {}
     for session, made_with in zip(sessions, describe_differing_versions(sessions), strict=True):
-        counts[made_with] = counts.get(made_with, 0) + sum(
-            last - first + 1 for first, last in session["runs"]
-        )
+        run_count = sum(last - first + 1 for first, last in session["runs"])
+        counts[made_with] = counts.get(made_with, 0) + run_count
 
     if len(counts) > 1:
         parts = "; ".join(f"{plural(runs, 'run')} with {made_with}" for made_with, runs in counts.items())
@@ -170,6 +169,8 @@ def _describe_commands(result: "Result", of_question: bool) -> Iterator[str]:
         (_split_command(session["command"], is_part), bool(session["runs"])) for session in result.sessions
     ]
     calls = [(words, has_runs) for words, has_runs in calls if _find_subcommand(words) != "resume"]
+
+    # list each command that made runs once, and end with the last command
     last = calls[-1][0] if calls else ("python",)
     earlier = [words for words, has_runs in calls if has_runs]
     different = [words for words in dict.fromkeys(earlier) if words != last]

@@ -112,6 +112,8 @@ def build_printed_summary(
     table = name_factors(result, table, names)
     labels = find_changed_labels(result, table, names)
     lines = [line.replace("`", "") for line in describe_circumstances(result.without_absolute_paths())]
+
+    # all that is printed below the table goes into `attrs`, which pandas keeps when users select rows
     summary = _Summary(table)
     summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": lines}
     summary.attrs["cautions"] = [format_caution(caution) for caution in result.cautions]

@@ -42,9 +42,10 @@ class References:
 
         `entry` is its BibTeX entry. By default, this entry is in references.bib, or is made from the reference.
         """
-        self._texts.setdefault(make_bibtex_key(reference), reference)
-        self._entries[make_bibtex_key(reference)] = entry
-        return list(self._texts).index(make_bibtex_key(reference)) + 1
+        key = make_bibtex_key(reference)
+        self._texts.setdefault(key, reference)
+        self._entries[key] = entry
+        return list(self._texts).index(key) + 1
 
     def listed(self) -> list[str]:
         """Return the references as lines of a numbered list in Markdown."""

@@ -27,9 +27,10 @@ def study_of(result: Result) -> Study:
     answer = result.manifest.get("study_answer")
     preview = result.manifest.get("study_preview")
     built_in = studies[study["name"]] if answer is None and study["name"] in studies else None
-    if built_in is not None and (built_in.model, [*built_in.measures]) == (
-        plan["model"],
-        study.get("measures"),
+    if (
+        built_in is not None
+        and built_in.model == plan["model"]
+        and [*built_in.measures] == study.get("measures")
     ):
         # folders of earlier versions have no answer, and can have a wider question than the runs answer
         answer = built_in.answer

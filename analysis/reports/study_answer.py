@@ -1,4 +1,8 @@
-"""The answer of a study, filled in from the tables of its results."""
+"""The answer of a study, filled in from the tables of its results.
+
+An `Answer` has a text with placeholders, such as "{gain:.0%}". Each names a `Cell`, which says where in the tables its
+number is. The text is used only if these numbers meet the answer's condition, `holds`.
+"""
 
 from collections.abc import Callable, Mapping
 from string import Formatter
@@ -106,6 +110,7 @@ def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
             f"these runs have {len(values)} rows and {values.count()} values for its cell {name}"
         )
 
+    # with "one", a single row is left, so `min` returns its value
     pick: Callable[[Any], Any] = max if cell.of_rows == "greatest" else min
     upper = table.get(f"{cell.column}_upper", table[cell.column])
     upper = upper.mask(count_gaps(table, cell.column, "unfinished") > 0, np.inf)

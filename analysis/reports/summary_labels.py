@@ -1,4 +1,8 @@
-"""The labels of the levels and the titles of the columns, which all forms of a summary share."""
+"""The labels of the levels and the titles of the columns, which all forms of a summary share.
+
+A level can have a *name*, which the user gave it, and a *label*, which figures show. A column has a *title*, from which
+tables make its *heading*. The argument `names` always lists the results in the summary.
+"""
 
 from collections.abc import Mapping, Sequence
 from itertools import chain, count

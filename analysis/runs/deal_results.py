@@ -1,4 +1,8 @@
-"""The results of a run with deals, as tiles and in words, compared with the same run without lies."""
+"""The results of a run with deals, as tiles and in words, compared with the same run without lies.
+
+A *tile* shows one result, such as the efficiency. `repeat_without_lies` computes its usual value, `build_tiles` puts
+both values side by side, and `describe_tiles` turns them into sentences.
+"""
 
 from contextlib import suppress
 from math import isfinite, nan

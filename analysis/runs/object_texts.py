@@ -1,4 +1,8 @@
-"""The texts that stand for objects, such as networks, in a frame of runs."""
+"""The texts that stand for objects, such as networks, in a frame of runs.
+
+A stored text can be incomplete in two ways. A parameter can have its own column, such as "network.n", which *merging*
+writes into the text. And a text omits defaults, which *spelling out* adds if other objects have other values.
+"""
 
 from collections.abc import Collection, Iterable
 from typing import Any
@@ -78,8 +82,8 @@ def value_to_cell(info: FieldInfo, field: str, value: Any, row: Row) -> Any:
 
 def _match_paths_to_row(text: str, row: Row, files: StoredFiles) -> str:
     """Return the text of an object, with absolute paths of files only if the row has them too."""
-    is_named = not any(files.is_named_in(str(cell)) for cell in row.values())
-    return str(files.shown(text) if is_named else files.original_text(text))
+    has_paths = any(files.is_named_in(str(cell)) for cell in row.values())
+    return str(files.original_text(text) if has_paths else files.shown(text))
 
 
 def spell_out_texts(kind: type[AgreementModel] | None, field: str, texts: Iterable[Any]) -> dict[Any, Any]:

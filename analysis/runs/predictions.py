@@ -76,11 +76,15 @@ class Prediction(Generic[T]):
         )
 
         runs = merge_object_texts(runs, self._parameter_names)
+
+        # runs with the same arguments form a case, and its first run stands for all
         cases = group_numbers(
             runs, [name for name in self._parameter_names if name in runs.columns]
         ).to_numpy()
         first = np.unique(cases, return_index=True)[1]
         distinct_runs = runs.iloc[first]
+
+        # an argument is a field of the scenario, or else a column of the runs, or else the parameter's default
         columns = [
             read_field_values(distinct_runs, name)
             if name in fields

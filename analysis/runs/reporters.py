@@ -1,4 +1,8 @@
-"""The reporters of users' agents as results: their means over the honest parties of a run."""
+"""The reporters of users' agents as results: their means over the honest parties of a run.
+
+A reporter records a value of each agent, such as its wealth, in the frame of parties. Its column has no description,
+so its `meaning` equals its name. This tells it from the columns of accord.
+"""
 
 from collections.abc import Iterable
 from copy import copy
@@ -26,11 +30,12 @@ def find_reporters(result: Result) -> dict[str, str]:
 
     runs = columns["runs"]
     mesa_version = result.manifest["sessions"][0]["versions"]["mesa"] if "model_seed" in runs else ""
-    if mesa_version and (
-        "mesa_time" in own or not mesa_version.startswith("3.3.")
-    ):  # later models have a time
-        own = [name for name in own if name != ("mesa_time" if "mesa_time" in own else "time")]
+    if mesa_version and ("mesa_time" in own or not mesa_version.startswith("3.3.")):
+        # after Mesa 3.3, the frame also has the time of the model, which is no reporter
+        time_column = "mesa_time" if "mesa_time" in own else "time"
+        own = [name for name in own if name != time_column]
 
+    # find the columns of the runs that can already hold the mean of a reporter
     stored = {name for name in runs if runs[name].meaning == name}  # means, totals and reporters of a model
     means = {name for name in stored if f"{name}_reported" not in stored.difference(own)}
     if mesa_version and "contracts" not in runs and not has_means(result.manifest):
@@ -38,6 +43,7 @@ def find_reporters(result: Result) -> dict[str, str]:
         has_grown = len(result.manifest["sessions"]) > 1
         means = {name for name in means if has_grown and result.runs[name].hasnans}
 
+    # a reporter whose name means something else gets the ending `_reported`
     taken = {*runs.keys() - means, *columns.get("steps", ()), *quantities.keys() - UNRESERVED}
     return {name: column for column, name in choose_unused_column_names(own, taken, "_reported").items()}
 
@@ -86,9 +92,8 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     if lacking.isdisjoint(find_reporters(result)):
         return result
 
-    last = runs[["run", "steps"]].join(
-        average_reporters(result).set_index(["run", "step"]), on=["run", "steps"]
-    )
+    by_step = average_reporters(result).set_index(["run", "step"])
+    last = runs[["run", "steps"]].join(by_step, on=["run", "steps"])
     means = {
         name: runs[name].fillna(last[name]) if name in runs else last[name] for name in find_reporters(result)
     }

@@ -36,9 +36,11 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     points, rows = find_design_points(frame, factors)
     scenarios = [read_valid_scenario(kind, row) for row in rows]
 
+    # `outcomes` gets a value for each run, and `complete` a level for each design point
     outcomes = {}
     complete = {}
     for field, info in kind.Scenario.model_fields.items():
+        # if a share of traitors is given, the scenario computes their number
         is_counted = field == "traitors" and SHARE in factors and None not in scenarios
         if field in frame.columns and field not in factors and not is_counted:  # an outcome, such as `f`
             # failed runs lack it, so it is taken from another run with the same settings

@@ -52,6 +52,7 @@ def select_unmixed_runs(
         # missing levels, such as no deadline, also have a rank
         rank = pd.factorize(cast("NDArray[Any]", runs[column].values)[kept], use_na_sentinel=False)[0]
         if rank.any():
+            # at each place of the drawing, keep the rows with the earliest level
             place = group_numbers(places, places.columns).loc[runs.index].to_numpy()[kept]
             first = rank == pd.Series(rank).groupby(place).transform("min").to_numpy()
             if not first.all():

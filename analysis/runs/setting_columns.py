@@ -81,13 +81,14 @@ def list_settings(
     """
     if kind is None:
         return []
-    columns, fields = list(columns), set(kind.Scenario.model_fields) - set(but)
+    columns = list(columns)
+    fields = set(kind.Scenario.model_fields) - set(but)
     after = columns[columns.index("replicate") :] if "replicate" in columns else []
     outcomes = {name for name in after if name in kind.outcomes}
     if SHARE in columns and has_traitor_share(kind.Scenario):
         if SHARE in after:  # a reporter of the user can have this name
             outcomes.add(SHARE)
-        elif "traitors" in after:
+        elif "traitors" in after:  # the share is the factor, and the number follows from it
             outcomes.add("traitors")
     of_fields = [name for name in columns if str(name).partition(".")[0] in fields]
     return [name for name in of_fields if name not in outcomes]

@@ -27,6 +27,8 @@ def convert_to_result(given: Any) -> Result | None:
     seed = given.seed
     settings = {field: [getattr(scenario, field)] for field in type(scenario).model_fields}
     settings = {field: levels for field, levels in settings.items() if field in scenario.model_fields_set}
+
+    # a sweep counts its replicates from 0, so it must run up to the model's own
     runs = sweep(
         type(given),
         settings,

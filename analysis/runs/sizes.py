@@ -6,6 +6,7 @@ import pandas as pd
 
 __all__ = ["count_parties", "separate_sizes"]
 
+# the parameter `n` with its comma, as in "ring(n=5)" or "harary(k=3, n=7)"
 _SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
 
 

@@ -54,7 +54,7 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
 
     def build_from_levels(levels: dict[str, Any]) -> Scenario:
         given = json.dumps(files.replace_changed_files_by_copies(levels, exact=exact), default=str)
-        # the label of a network or table from Python can stand for another object after the next folder is opened
+        # "#" marks an object from Python. It skips the cache, because its label can mean another one in the next folder
         make: Callable[..., Scenario] = _build_scenario.__wrapped__ if "#" in given else _build_scenario
         return make(kind, given, tuple(files.checksums.values()))
 

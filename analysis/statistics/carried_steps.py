@@ -20,33 +20,33 @@ def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
     """Return the steps with the column `carried`, and with the rows in which a run keeps an earlier state."""
     recorded = result.steps_with([])
     runs = result.runs
-    every = np.sort(recorded["step"].unique())
+    all_steps = np.sort(recorded["step"].unique())
 
-    # after the limit of a setting, only its fastest runs would have rows, so its curve ends there
+    # If a limit stopped runs of a setting, its curve ends there. Later steps would show only its fastest runs.
     last = runs["run"].map(recorded.groupby("run")["step"].max())
     settings = runs["run"] // result.replicates
     has_limit = is_stopped(runs).groupby(settings).transform("any")
     ends = last.groupby(settings).transform("max").where(has_limit, np.inf).to_numpy()
 
-    count = len(recorded)
+    # count the rows before building them: a run that has ended gets one for each step of its curve
+    row_count = len(recorded)
     if carry:
         has_ended = (is_ok(runs) & ~is_stopped(runs)).to_numpy(dtype=bool)
-        count += int(np.searchsorted(every, ends[has_ended], side="right").sum())
-        count -= int(recorded["run"].isin(runs["run"][has_ended]).sum())
-    _check_memory(count, len(result.columns["steps"]) + len(result.factors), carry=carry)
+        row_count += int(np.searchsorted(all_steps, ends[has_ended], side="right").sum())
+        row_count -= int(recorded["run"].isin(runs["run"][has_ended]).sum())
+    _check_memory(row_count, len(result.columns["steps"]) + len(result.factors), carry=carry)
 
     steps = result.steps.rename(columns={"carried": "carried_recorded"})
     if not carry or steps.empty:
         return steps.assign(carried=False)
 
-    # the rule of the plots, applied to the numbers of the rows, says which row stands for each run and step
-    sources = read_values_at_steps(
-        recorded.assign(row=np.arange(len(recorded))), runs, "row", every
-    ).to_numpy()
+    # carry the numbers of the rows forward; `sources` then has the row to copy for each run and step
+    numbered = recorded.assign(row=np.arange(len(recorded)))
+    sources = read_values_at_steps(numbered, runs, "row", all_steps).to_numpy()
 
-    is_known = ~np.isnan(sources) & (every <= ends[:, np.newaxis])
+    is_known = ~np.isnan(sources) & (all_steps <= ends[:, np.newaxis])
     rows: pd.DataFrame = steps.iloc[sources[is_known].astype(np.intp)].reset_index(drop=True)
-    times = every[is_known.nonzero()[1]]
+    times = all_steps[is_known.nonzero()[1]]
     return rows.assign(step=times, carried=rows["step"] != times)
 
 

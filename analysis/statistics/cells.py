@@ -109,9 +109,13 @@ def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], s
 
     widths = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float)
     narrowest = float(widths[widths > 0].min(initial=np.inf))
+
+    # show two digits of the narrowest margin of error, within the limits for the greatest mean
     first = -math.floor(math.log10(greatest))  # the decimal of the first digit
     needed = first + 2 if math.isinf(narrowest) else -math.floor(math.log10(narrowest / 2)) + 1
-    decimals = max(min(needed, first + (2 if greatest < 1 else 3)), first + 1, 0)
+    fewest = max(first + 1, 0)
+    most = first + (2 if greatest < 1 else 3)
+    decimals = max(min(needed, most), fewest)
     return lambda value: f"{value:z.{decimals}f}" if pd.notna(value) else ""
 
 

@@ -54,15 +54,17 @@ def mark_significant_rows(
     [True, False, False]
     """
     ends = [f"{name}_low", f"{name}_high"]
-    left = summary(0.95)[ends].notna().all(axis=1).to_numpy() & ~np.isnan(np.asarray(least, dtype=float))
-    found = np.zeros(len(left), dtype=bool)
-    while left.any():
+    has_interval = summary(0.95)[ends].notna().all(axis=1).to_numpy()
+    undecided = has_interval & ~np.isnan(np.asarray(least, dtype=float))
+    found = np.zeros(len(undecided), dtype=bool)
+    while undecided.any():
         # each difference that is found leaves fewer comparisons in which chance can mislead
-        low, high = summary(1 - 0.05 / np.count_nonzero(left))[ends].to_numpy(dtype=float).T
+        low, high = summary(1 - 0.05 / np.count_nonzero(undecided))[ends].to_numpy(dtype=float).T
         outside = (low > np.asarray(greatest) + _ROUNDING) | (high < np.asarray(least) - _ROUNDING)
-        if not (left & outside).any():
+        if not (undecided & outside).any():
             break
-        found, left = found | (left & outside), left & ~outside
+        found = found | (undecided & outside)
+        undecided = undecided & ~outside
     return found
 
 

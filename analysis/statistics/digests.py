@@ -100,9 +100,11 @@ def select_settings(table: DataFrame) -> DataFrame:
     counts = {name: table[name].nunique(dropna=False) for name in list_key_columns(table)}
     order = sorted(counts, key=counts.__getitem__)  # settings with many levels keep most of them
 
+    # take one level at a time from the setting that has the most, until few rows remain
     some = table
     while len(table) > LONG and len(some) > _FEW and max(counts.values()) > 2:
-        counts[max(order, key=counts.__getitem__)] -= 1
+        largest = max(order, key=counts.__getitem__)
+        counts[largest] -= 1
         fewer = table
         for name, count in counts.items():
             fewer = fewer.loc[fewer[name].isin(select_levels(table, name, count)[name])]

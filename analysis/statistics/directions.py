@@ -35,6 +35,8 @@ def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) ->
         return pair_with_baseline(result, against).complete()
     runs = result.runs
     control = list(result.design.control)
+
+    # each choice has the factors that define a baseline, and a mask of its runs
     choices = [([factor], group_numbers(runs, [factor]) == 0) for factor in list_varied_factors(result)]
     if control:
         choices.insert(0, (control, runs["run"] == runs["control"]))
@@ -89,20 +91,23 @@ def _test_changes(
     has_interval: "pd.Series[bool]",
 ) -> pd.DataFrame:
     """Return the bounds and the direction of the change at each setting, and whether it is clear."""
+    # bound the change of each pair; rounding errors count as no change
     sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
-    rounding = pd.Series(
-        _ROUNDING * np.maximum(sizes[pairs.treated], 1e-3 * min(sizes.max(), 1)), settings.index
-    )
+    smallest_size = 1e-3 * min(sizes.max(), 1)
+    rounding = pd.Series(_ROUNDING * np.maximum(sizes[pairs.treated], smallest_size), settings.index)
     least, most = (end.mask(end.abs() <= rounding, 0) for end in change.ends())
+    # an unfinished duration could be arbitrarily long
     if "unfinished" in outcome.gaps:
         is_unfinished = outcome.gaps["unfinished"].to_numpy()
         least = least.mask(is_unfinished[pairs.partners], -np.inf)
         most = most.mask(is_unfinished[pairs.treated], np.inf)
 
+    # average these bounds over the pairs of each setting
     ends = pd.DataFrame({"least": least, "most": most})
     table = ends.groupby(settings).mean()
     table = table.mask(table.abs().le(rounding.groupby(settings).mean(), axis=0), 0)
 
+    # the first condition that holds gives the direction
     ways = {
         "higher": table["least"] > 0,
         "lower": table["most"] < 0,
@@ -111,12 +116,15 @@ def _test_changes(
     }
     table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
 
-    # the end of each range that is nearer to 0 must differ from it
+    # test the end of each range that is nearer to 0; a fall changes its sign, so that it is tested as a rise
     rises = least.where(settings.map(ways["higher"]), -most).replace([np.inf, -np.inf], np.nan)
     p_values = _compute_p_values(rises, settings, change.padding, has_interval, is_yes_or_no=outcome.is_share)
     p_values = p_values.where(ways["higher"] | ways["lower"], 1)
+
+    # Holm's correction: multiply the smallest of n p-values by n, the next by n - 1, and so on
     p_values = p_values[ways["open"] & ~ways["same"]].sort_values()
-    table["is_clear"] = (p_values * np.arange(len(p_values), 0, -1)).cummax() < 0.05  # Holm's correction
+    corrected = (p_values * np.arange(len(p_values), 0, -1)).cummax()
+    table["is_clear"] = corrected < 0.05
     return table
 
 

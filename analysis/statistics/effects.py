@@ -42,26 +42,27 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
         values = values[np.isfinite(values)]
         total_squares = float(((values - values.mean()) ** 2).sum())
         if len(values) < 3 or total_squares <= 1e-18 * max(float((values**2).sum()), 1e-300):
-            continue
+            continue  # too few values, or they differ only by rounding errors
 
         for factor in factors:
             levels = group_levels(runs.loc[values.index, factor])
             groups = values.groupby(levels, sort=False, observed=True)
             means = groups.mean()
             count = groups.size()
+
+            # the sum of squares between the levels, minus the part that chance alone would give
             between = float((count * (means - values.mean()) ** 2).sum())
             degrees_of_freedom = len(values) - len(means)
             variance_within = (
                 (total_squares - between) / degrees_of_freedom if degrees_of_freedom > 0 else 0.0
             )
+            explained = between - (len(means) - 1) * variance_within
 
             rows.append(
                 {
                     "outcome": outcome,
                     "factor": factor,
-                    "explains": float(
-                        np.clip((between - (len(means) - 1) * variance_within) / total_squares, 0, 1)
-                    ),
+                    "explains": float(np.clip(explained / total_squares, 0, 1)),
                     "least": float(means.min()),
                     "least_at": means.idxmin(),
                     "most": float(means.max()),

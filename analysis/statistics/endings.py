@@ -251,6 +251,7 @@ def read_values_at_steps(
     times = steps["step"].to_numpy()
     values = steps[column].to_numpy(dtype=float, na_value=np.nan)
 
+    # the steps of each run are one slice of the frame
     starts, ends = (np.searchsorted(owners, numbers, side=side) for side in ("left", "right"))
     is_shown = is_ok(runs).to_numpy() & (ends > starts)
     cut = is_stopped(runs).to_numpy()
@@ -319,6 +320,7 @@ def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome
     if quantity.is_distance:
         return Outcome(values, is_share=False, gaps=gaps, bounds=(0, None))
 
+    # the remaining quantities lie between 0 and 1; a fraction in an inconclusive run could still rise to 1
     is_share = quantity.is_share or not ((values > 0) & (values < 1)).any()
     known = values.mask(np.any([*gaps.values()], axis=0))
     return Outcome(

@@ -29,7 +29,9 @@ def select_excerpt(table: pd.DataFrame, most: int = ROWS) -> pd.DataFrame:
     if len(table) <= most or table.attrs.get("is_excerpt"):
         return table
     is_shown = _mark_missing_levels(table, np.zeros(len(table), dtype=bool))
-    is_shown[np.flatnonzero(~is_shown)[: max(most - is_shown.sum(), 0)]] = True
+    free_rows = max(most - is_shown.sum(), 0)
+    is_shown[np.flatnonzero(~is_shown)[:free_rows]] = True
+
     shown = table[is_shown]
     shown.attrs["is_excerpt"] = True
     return shown
@@ -43,7 +45,8 @@ def add_missing_levels(table: pd.DataFrame, chosen: pd.DataFrame) -> pd.DataFram
     [3, 0, 4]
     """
     is_chosen = table.index.isin(chosen.index)
-    return table.loc[[*chosen.index, *table.index[_mark_missing_levels(table, is_chosen) & ~is_chosen]]]
+    is_added = _mark_missing_levels(table, is_chosen) & ~is_chosen
+    return table.loc[[*chosen.index, *table.index[is_added]]]
 
 
 def describe_excerpt(table: pd.DataFrame, most: int = ROWS, noun: str = "rows") -> str:
@@ -74,9 +77,10 @@ def _mark_missing_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> ND
     is_shown = is_shown.copy()
     for factor in _list_factors(table):
         levels = group_numbers(table, [factor]).to_numpy()
-        firsts = np.unique(levels, return_index=True)[1]
-        if len(firsts) <= _LEVELS:
-            is_shown[np.delete(firsts, levels[is_shown])] = True
+        first_rows = np.unique(levels, return_index=True)[1]
+        if len(first_rows) <= _LEVELS:
+            rows_of_missing_levels = np.delete(first_rows, levels[is_shown])
+            is_shown[rows_of_missing_levels] = True
     return is_shown
 
 

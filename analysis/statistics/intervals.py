@@ -92,6 +92,7 @@ def compute_padded_intervals(
 ) -> tuple[Floats, Floats]:
     """Return the ends of each group's padded interval. `weights` has the weight of an added value in each group.
 
+    A small sample of shares can miss a rare extreme run. To allow for it, the two values of `padding` join the sample.
     The first three arguments describe the observations, as in `mean_intervals`.
     """
     size = len(weights)
@@ -129,10 +130,11 @@ def mean_intervals(
     >>> means.tolist(), low.round(1).tolist()
     ([2.0, 5.0, nan], [-10.7, nan, nan])
     """
-    _check(confidence)
+    _check_confidence(confidence)
     if weights is None:
         weights = np.ones(len(groups))
 
+    # `np.bincount(groups, values, size)` sums the values of each group
     n = np.bincount(groups, weights, size)
     whole = np.bincount(groups, weights * counts, size)
     with np.errstate(all="ignore"):
@@ -146,11 +148,11 @@ def mean_intervals(
         scale = np.maximum(np.abs(least), np.abs(most))
 
         # in units of the greatest value, because the squares can be too large or too small for floats
-        squares = np.bincount(
-            groups, weights * ((totals - means[groups] * counts) / scale[groups]) ** 2, size
-        )
+        residuals = (totals - means[groups] * counts) / scale[groups]
+        squares = np.bincount(groups, weights * residuals**2, size)
         half = stdtrit(n - 1, (1 + confidence) / 2) * scale * np.sqrt(squares * n / (n - 1)) / whole
-        half = np.where((n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale), half, np.nan)
+        has_interval = (n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale)
+        half = np.where(has_interval, half, np.nan)
         return Estimates(means, means - half, means + half)
 
 
@@ -171,7 +173,7 @@ def share_interval(
     >>> low.round(4), high.round(4)
     (array([0.4439, 0.    ]), array([0.9748, 0.1684]))
     """
-    _check(confidence)
+    _check_confidence(confidence)
     k, n = np.broadcast_arrays(np.asarray(successes, dtype=float), np.asarray(trials, dtype=float))
     if not ((k >= 0) & (k <= n)).all():
         bad = np.flatnonzero(~((k >= 0) & (k <= n)))[0]
@@ -208,7 +210,7 @@ def combine_strata(
     return total, total - below, total + above
 
 
-def _check(confidence: float) -> None:
+def _check_confidence(confidence: float) -> None:
     if not 0 < confidence < 1:
         raise InputError(
             f"confidence={quote_value(confidence)} must lie between 0 and 1; use for example 0.95"

@@ -120,7 +120,10 @@ class Observations:
         return ~self._find_equal_replicates()
 
     def _find_equal_replicates(self) -> NDArray[np.bool_]:
-        """Mark the groups whose observations all have the same sum of hashes, in every column of results."""
+        """Mark the groups whose replicates all have the same results.
+
+        An observation can have several runs. In each column, the sum of their hashes serves as its fingerprint.
+        """
         runs = self._runs
         ignored = {*_NOT_RESULTS, *list_settings(recorded_model(runs), runs.columns)}
         results = [runs[name] for name in runs.columns.tolist() if name not in ignored]
@@ -139,6 +142,7 @@ class Observations:
             observations, first_rows = np.unique(self._observation_of_run[rows], return_index=True)
             sums = np.add.reduceat(hashes, first_rows)
 
+            # the fingerprints of a group are all equal if the smallest equals the greatest
             groups, first_sums = np.unique(self._group_of_observation[observations], return_index=True)
             is_equal[groups] = np.minimum.reduceat(sums, first_sums) == np.maximum.reduceat(sums, first_sums)
         return is_equal

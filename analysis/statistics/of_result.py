@@ -75,6 +75,7 @@ class Pairs(NamedTuple):
         least = subtract_partners(lower, upper)
         most = subtract_partners(upper, lower)
 
+        # a pair with several gaps counts only under the first one
         gaps: dict[str, Any] = {}
         counted = pd.Series(False, index=index)
         for name, marks in outcome.gaps.items():
@@ -158,6 +159,7 @@ def summarise_result(
             table = summarise_changes(result, outcomes, pairs, second)
 
         table.attrs["against"] = _list_baseline_levels(result, pairs, against)
+        # `pairs.factors` begins with the factors that the user has named
         further = pairs.factors[len(against) :]
         if versus is not None and second is not None:
             table.attrs["versus"] = _list_baseline_levels(result, second, versus)
@@ -273,6 +275,7 @@ def pair_runs(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]
     others = [factor for factor in list_varied_factors(result) if factor not in factors]
     shared = [factor for factor in others if runs[factor][is_baseline].nunique(dropna=False) > 1]
 
+    # partners have the same key, so a table from keys to baseline runs finds them
     keys = group_numbers(runs, [*shared, "seed", "replicate"]).to_numpy()
     partner = np.full(keys.max() + 1, -1)
     partner[keys[is_baseline]] = np.flatnonzero(is_baseline)

@@ -77,7 +77,7 @@ def summarise(
         The ends of an interval are NaN if there is no interval. Further counts have a column only if they are not all
         0: `cut`, and `name_untested`, `name_inconclusive`, `name_unfinished` and `name_missing`. If `by` has
         a column `cut`, the first count is `cut_runs`. A column of `by` that has one of the other names ends in
-        `_level`, and such a share or mean ends in `_read_mean`.
+        `_level`, and such a share or mean ends in `_mean`.
 
     Raises
     ------
@@ -212,6 +212,7 @@ def compute_ratio_terms(
     top, bottom = (
         values.groupby(list(by), dropna=False).transform("mean").astype(float) for values in (part, whole)
     )
+    # the delta method: the ratio of the means, plus each run's effect on it to first order
     terms: pd.Series[float] = (top + part - top / bottom * whole) / bottom
     return terms.where(bottom != 0)
 
@@ -247,6 +248,7 @@ def factors(
     described = [name for name in several if name in (*named, *_LIMITS) or "." in str(name)]
     by = list(dict.fromkeys([*always, *(name for name in several if name not in described)]))
     for name in described:
+        # add the setting only if it splits a group
         if not by or runs.duplicated(by).sum() > runs.duplicated([*by, name]).sum():
             by.append(name)
     return by
