@@ -89,6 +89,9 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "analysis.reports.citation": {"citation": Alias("format_citation"), "bibtex": Alias("format_bibtex")},
     "analysis.reports.dialogue": {"dialogue": Alias("describe_dialogue")},
+    "analysis.browser.cell_texts": {"remark_with_ranges": Alias("describe_tally_of_cells")},
+    "analysis.questions.tally": {"remark_on": Alias("describe_tally")},
+    "analysis.sweep_plots.marks": {"drop_crowded_remarks": Alias("drop_crowded_annotations")},
     "analysis.reports.games": {
         "Hindsight.remarks": Alias("comments"),
         "briefing": Alias("describe_rules"),

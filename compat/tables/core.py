@@ -10,7 +10,11 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Catalogue.names": Wrapper("lookup:names", "tuple(catalogue)"),
         **{name: Alias(f"core.name_search:{name}") for name in _SEARCHES},
     },
-    "core.errors": {"quoted": Alias("quote_value"), "shortened": Alias("shorten_text")},
+    "core.errors": {
+        "Note": Alias("core.notes:Note"),
+        "quoted": Alias("quote_value"),
+        "shortened": Alias("shorten_text"),
+    },
     "core.fields": {"entries": Alias("list_entry_names")},
     "core.name_search": {
         name: Arguments(

@@ -76,6 +76,11 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Precision.remarks": Alias("describe_uncertain_outcomes"),
         "estimates": Alias("experiments.frames.estimates:estimates"),
     },
+    "experiments.designs.plan_context": {"Remarks": Alias("Origin")},
+    "experiments.designs.plan_notes": {
+        "warn_of_settings": Alias("experiments.designs.plan_cautions:warn_of_settings")
+    },
+    "experiments.designs.setting_cautions": {"SettingWarnings": Alias("SettingCautions")},
     "experiments.designs.run_cautions": {
         name: Wrapper(f"seeds:{name}", f"accord.experiments.designs.shared_seeds.{successor}")
         for name, successor in (

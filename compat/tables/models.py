@@ -85,7 +85,10 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.catalogue.registers": {
         "Registers.promise": Wrapper("stores:promise", "scenario.protocol.promise"),
     },
+    "models.mesa_model.cautions": {"collect_warnings": Alias("core.cautions:collect_cautions")},
     "models.deals.base": {
+        "run_gains": Wrapper("gains:run_gains", "accord.models.deals.base.summarise_gains"),
+        "party_gains": Wrapper("gains:party_gains", "accord.models.deals.base.tabulate_gains"),
         "ModelWithGains": Alias("DealingModel"),
         "DealingScenario.check_seats": Alias("check_parties_fit_network"),
         "DealingModel.shared_parties": Alias("build_shared_party_columns"),

@@ -11,7 +11,7 @@ from scipy import stats
 from ...analysis.runs.frames import group_numbers
 from ...analysis.statistics.digests import select_levels
 from ...analysis.statistics.endings import GAPS
-from ...analysis.statistics.intervals import _check, share_interval
+from ...analysis.statistics.intervals import _check_confidence, share_interval
 from ...analysis.statistics.tallies import count_gaps
 
 
@@ -29,7 +29,7 @@ def wilson(
 
 def bootstrap(values: ArrayLike, confidence: float = 0.95, *, seed: int = 0) -> tuple[float, float]:
     """Return the bias-corrected and accelerated bootstrap interval for a mean, from 2,000 resamples."""
-    _check(confidence)
+    _check_confidence(confidence)
     sample = np.sort(np.asarray(values, dtype=float).ravel())
     if len(sample) < 2 or not np.isfinite(sample).all():
         return math.nan, math.nan

@@ -24,7 +24,7 @@ from ...agents.messages.faulty_machine import honest_state
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.server import Country
 from ..bargaining.domains import Domain, domains
-from ..deals.base import DealingModel, party_gains, run_gains
+from ..deals.base import DealingModel, summarise_gains, tabulate_gains
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..declarations import Feature, Theory
@@ -301,7 +301,7 @@ class Treaty(MessageModel[TreatyScenario]):
         times = [decision.time for decision in self.collect_decisions().first.values()]
         only = deals[0].outcome if len(deals) == 1 else np.nan
         return {
-            **run_gains(
+            **summarise_gains(
                 self.network,
                 gains=self.gains(),
                 dues=self.dues(),
@@ -349,7 +349,7 @@ class Treaty(MessageModel[TreatyScenario]):
         """Return each party's gain, approval, ratified deal and number of messages, at the current step."""
         decisions = self.simulation.decisions
         return {
-            **party_gains(
+            **tabulate_gains(
                 self.network,
                 step=self.clock,
                 gains=self.gains(),

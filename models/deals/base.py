@@ -39,7 +39,7 @@ from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 from .default_conduct import HARMED_RESULTS
 
-__all__ = ["DealingModel", "DealingScenario", "party_gains", "run_gains"]
+__all__ = ["DealingModel", "DealingScenario", "summarise_gains", "tabulate_gains"]
 
 Values = NDArray[np.float64]
 
@@ -340,7 +340,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
     def shared(self) -> dict[str, Any]:
         """Return the values of the columns in `shared_outcomes`."""
         return {
-            **run_gains(
+            **summarise_gains(
                 self.network,
                 gains=self.gains(),
                 dues=self.dues(),
@@ -355,7 +355,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
 
     def build_shared_party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the current values of the columns in `shared_party_outcomes`, and the step."""
-        return party_gains(
+        return tabulate_gains(
             self.network,
             step=self.clock,
             gains=self.gains(),
@@ -368,7 +368,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
         return () if self.stage is None else self.stage.cautions
 
 
-def run_gains(
+def summarise_gains(
     network: Network,
     *,
     gains: Values,
@@ -389,7 +389,7 @@ def run_gains(
     }
 
 
-def party_gains(
+def tabulate_gains(
     network: Network,
     *,
     step: int,

@@ -1,0 +1,31 @@
+"""Released functions that read the gains from a whole model."""
+
+from typing import Any
+
+import numpy as np
+
+from ...models.deals.base import summarise_gains, tabulate_gains
+
+
+def run_gains(model: Any) -> dict[str, Any]:
+    """Call `summarise_gains` with the data of a model."""
+    return summarise_gains(
+        model.network,
+        gains=model.gains(),
+        dues=model.dues(),
+        honest=np.asarray(model.honest, dtype=np.intp),
+        traitors=model.traitors,
+        traitor_names=model.format_party_names(model.traitors.tolist()),
+    )
+
+
+def party_gains(model: Any) -> dict[str, Any]:
+    """Call `tabulate_gains` with the data of a model."""
+    return tabulate_gains(
+        model.network,
+        step=model.clock,
+        gains=model.gains(),
+        dues=model.dues(),
+        traitors=model.traitors,
+        caught=model.caught,
+    )
