@@ -1,4 +1,13 @@
-"""The answer of a sweep: a line that counts the directions of a result's changes, and a table of real settings."""
+"""The answer of a sweep: a line that counts the directions of a result's changes, and a table of real settings.
+
+Take a sweep with 0, 1 and 2 traitors on two networks. It has six *settings*, which are combinations of levels. Those
+without traitors are the *baseline*. Every other run forms a *pair* with the baseline run that has the same network and
+random numbers, and their difference is a *change*. Here, `traitors` is the *compared* factor, and `network` is
+*shared*. The line then says, for example, that the price is "higher in 2 settings" with one traitor.
+
+Some runs end before their result is known. A mean or a change is then a range of possible values, which is not a
+confidence interval.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -31,15 +40,22 @@ _WAYS = {"higher": "higher", "lower": "lower", "same": "the same", "open": "unde
 class Comparison:
     """One result of a sweep at each setting, and its changes from the baseline. Without `pairs`, it has no changes.
 
-    A *cell* is the row of `accord.analysis.statistics.directions` for one setting. It has the `mean`, the direction of
-    the change (`way`), its bounds (`least` and `most`), and whether it is significant (`is_clear`).
+    A *cell* is the row of `accord.analysis.statistics.directions` for one setting. It has these fields:
+
+    - `mean` and `mean_upper`: the range of the mean. They are equal if all results are known.
+    - `least` and `most`: the range of the change.
+    - `mean_low`, `mean_high`, `change_low` and `change_high`: the 95 % intervals.
+    - `mean_unfinished`: positive if durations had not ended, so that the mean is a lower bound.
+    - `counted`: the number of runs in the mean, or 0 if it has all.
+    - `way`: "higher", "lower", "same", or "open" if the range has no direction. It is missing without a pair.
+    - `is_clear`: whether the change is significant.
     """
 
     def __init__(self, result: Result, name: str, pairs: Pairs | None) -> None:
         runs = result.runs
         outcome = read_outcome(runs, name)
         self._has_converged = has_converged(runs, outcome)
-        if self._has_converged:
+        if self._has_converged:  # the values are only errors of convergence, so they count as 0
             outcome = outcome._replace(values=outcome.values * 0 + 0.0)  # keeps NaN, and avoids -0.0
 
         self.name = name
@@ -50,11 +66,11 @@ class Comparison:
         self._has_replicates = result.replicates > 1 and not has_shared_seeds(result)
         with watch_padding() as padding:
             self._cells = compute_directions(result, outcome, pairs)
-        self._padding = padding
+        self._padding = padding  # knows whether intervals were padded, which the caption must say
 
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())
-        self._drawn = list_drawn_factors(result)
+        self._drawn = list_drawn_factors(result)  # factors whose levels were sampled
         self._compared = [factor for factor in factors if pairs is None or factor in pairs.factors]
         self._is_baseline = pd.Series(
             pairs is not None and pairs.is_baseline[self._cells.index], self._cells.index
@@ -96,11 +112,12 @@ class Comparison:
         # a few compared levels get a sentence each, and many are counted together
         levels = list(cells.groupby(self._name_settings(self._compared), sort=False))
         if len(levels) > _NARROW:
-            return (
-                f"{self.title}, compared with {baseline}: {self._count_directions(cells, is_single=False)}."
-            )
-        is_single = len(levels) == len(cells)
-        parts = [(code(level), self._count_directions(part, is_single=is_single)) for level, part in levels]
+            return f"{self.title}, compared with {baseline}: {self._count_directions(cells, is_one_setting=False)}."
+        is_one_setting = len(levels) == len(cells)
+        parts = [
+            (code(level), self._count_directions(part, is_one_setting=is_one_setting))
+            for level, part in levels
+        ]
         if len(parts) == 1:
             name, words = parts[0]
             return f"{self.title} with {name}, compared with {baseline}: {words}."
@@ -126,14 +143,7 @@ class Comparison:
             position: self._format_cell(cell, has_interval=has_interval) for position, cell in cells.items()
         }
 
-        table = row_levels.loc[kept]
-        table.attrs = {"is_excerpt": True}
-        table.columns = pd.Index([heading(factor) for factor in row_factors])
-        for column in dict.fromkeys([*columns[self._is_baseline], *columns]):
-            name = heading(column)
-            while name in table.columns:  # different names can have the same heading
-                name += "′"
-            table[name] = [texts.get((row, column), "not run") for row in kept]
+        table = self._arrange_texts(texts, row_levels.loc[kept], columns)
 
         title = self._describe_table(has_interval=has_interval)
         if any(self._has_star(cell) for cell in cells.values()):
@@ -144,6 +154,20 @@ class Comparison:
             extreme = "changes" if self.differs else "values"
             title += f" Of {len(row_levels):,} rows, these include the lowest and the highest {extreme}."
         return table.reset_index(drop=True), title
+
+    def _arrange_texts(
+        self, texts: dict[tuple[Any, Any], str], row_levels: pd.DataFrame, columns: "pd.Series[str]"
+    ) -> pd.DataFrame:
+        """Return a table with the levels of each row, followed by its texts. The baseline's columns come first."""
+        table = row_levels.copy()
+        table.attrs = {"is_excerpt": True}
+        table.columns = pd.Index([heading(factor) for factor in row_levels.columns])
+        for column in dict.fromkeys([*columns[self._is_baseline], *columns]):
+            name = heading(column)
+            while name in table.columns:  # different names can have the same heading
+                name += "′"
+            table[name] = [texts.get((row, column), "not run") for row in row_levels.index]
+        return table
 
     def _choose_rows(self, rows: "pd.Series[int]", row_levels: pd.DataFrame, column_count: int) -> list[int]:
         """Return the numbers of the rows to show. `rows` has the row of each setting."""
@@ -183,17 +207,21 @@ class Comparison:
     def _has_intervals(self) -> bool:
         if self._pairs is None:
             return bool(self._cells["mean_low"].notna().any())
-        return bool((self._cells["change_low"].notna() & (self._cells["least"] == self._cells["most"])).any())
+        is_exact = self._cells["least"] == self._cells["most"]
+        has_interval = self._cells["change_low"].notna()
+        return bool((has_interval & is_exact).any())
 
     def _choose_column_factors(self) -> list[str]:
         """Return the factors whose levels are the columns of the table. These are the compared ones, if they fit."""
         if self._pairs is None or not self._pairs.shared:
             return []
         shared = self._pairs.shared
-        levels, others = (self._name_settings(factors).nunique() for factors in (self._compared, shared))
-        if levels <= min(max(others, _NARROW), _MAX_COLUMNS):
+        compared_count = self._name_settings(self._compared).nunique()
+        shared_count = self._name_settings(shared).nunique()
+        is_compact = compared_count <= _NARROW or compared_count <= shared_count
+        if is_compact and compared_count <= _MAX_COLUMNS:
             return self._compared
-        return shared if others <= _MAX_COLUMNS else []
+        return shared if shared_count <= _MAX_COLUMNS else []
 
     def _name_settings(self, factors: Sequence[str]) -> "pd.Series[str]":
         """Return for each setting the text with its levels of some factors."""
@@ -201,16 +229,18 @@ class Comparison:
         return pd.Series([setting_name(row) for row in levels.to_dict("records")], levels.index)
 
     def _name_baseline(self) -> str:
-        return code(setting_name(self._levels[self._compared].iloc[self._is_baseline.argmax()].to_dict()))
+        first_baseline = self._is_baseline.argmax()
+        levels = self._levels[self._compared].iloc[first_baseline]
+        return code(setting_name(levels.to_dict()))
 
-    def _count_directions(self, cells: pd.DataFrame, *, is_single: bool) -> str:
+    def _count_directions(self, cells: pd.DataFrame, *, is_one_setting: bool) -> str:
         """Return the number of settings with each direction, with the sizes of their changes."""
         parts: list[str] = []
         for way, words in _WAYS.items():
             some = cells[cells["way"] == way]
             if some.empty:
                 continue
-            if not is_single:
+            if not is_one_setting:
                 words += f" in {len(some):,}" if parts else f" in {plural(len(some), 'setting')}"
             if way in ("higher", "lower"):
                 notes = [self._format_change(some["least"].min(), some["most"].max())]
@@ -236,9 +266,16 @@ class Comparison:
             return "unfinished" if cell["mean_unfinished"] > 0 else "no value"
 
         text = self._format_mean(cell)
-        notes = []
         if cell["counted"]:
             text += f" [{plural(int(cell['counted']), 'run')}]"
+        notes = self._list_bracket_texts(cell, has_interval=has_interval)
+        if notes:
+            text += f" ({'; '.join(notes)})"
+        return f"{text}*" if self._has_star(cell) else text
+
+    def _list_bracket_texts(self, cell: "pd.Series[Any]", *, has_interval: bool) -> list[str]:
+        """Return the change and its interval. Without a baseline, return the interval of the mean."""
+        notes = []
         if self._pairs is None:
             if pd.notna(cell["mean_low"]) and not cell["mean_unfinished"] > 0:
                 notes.append(
@@ -248,10 +285,7 @@ class Comparison:
             notes.append(self._format_change(cell["least"], cell["most"]))
             if has_interval and cell["least"] == cell["most"] and pd.notna(cell["change_low"]):
                 notes.append(self._format_change(cell["change_low"], cell["change_high"], has_unit=False))
-
-        if notes:
-            text += f" ({'; '.join(notes)})"
-        return f"{text}*" if self._has_star(cell) else text
+        return notes
 
     def _format_mean(self, cell: "pd.Series[Any]") -> str:
         lower, upper = self._format_number(cell["mean"]), self._format_number(cell["mean_upper"])

@@ -1,6 +1,10 @@
 """Assumptions: the choices that a sweep did not vary, although they can decide its results.
 
 Each model declares these choices in `reported_assumptions`.
+
+A sweep over networks can thus get the sentence "Assumptions: `rule=linear`, `placement=random`." A *point* is one
+combination of the sweep's levels, and its *scenario* holds all parameters of the model there. Scenarios are rebuilt
+from the table of runs. A parameter is *unknown* if this needs a user's class that is not loaded.
 """
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
@@ -52,23 +56,35 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
         if scenario is not None:
             scenarios[point] = scenario
 
-    # a declared choice is an assumption unless it varies or is unknown
-    left_out = {factor.partition(".")[0] for factor in levels.columns}
+    declared = model.reported_assumptions
+    choices = _list_assumed_choices(model, list(levels.columns), scenarios, unknown)
+    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
+    return [*sentences, *describe_dependent_defaults(scenarios, levels, unknown, declared)]
+
+
+def _list_assumed_choices(
+    model: type[AgreementModel],
+    varied: Sequence[str],
+    scenarios: Mapping[Hashable, Scenario],
+    unknown: Mapping[Hashable, list[str]],
+) -> list[str]:
+    """Return a text for each choice that the model declares, unless it is varied or unknown."""
+    left_out = {factor.partition(".")[0] for factor in varied}
     left_out.update(*unknown.values())
     declared = model.reported_assumptions
     names = [name for name in declared.list_choices() if name in model.Scenario.model_fields]
     unvaried = [name for name in names if name not in left_out]
     choices = [*_describe_choices(declared, unvaried, scenarios, unknown)]
-    if "placement" in left_out:  # the name of the level `worst` promises more than it does
+
+    # `worst` only searches among some placements of the traitors, so it is explained even if the placement varies
+    if "placement" in left_out:
         searching = {
             point: scenario
             for point, scenario in scenarios.items()
             if isinstance(vars(scenario).get("placement"), Worst)
         }
         choices += _describe_choices(declared, ["placement"], searching, unknown)
-
-    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
-    return [*sentences, *describe_dependent_defaults(scenarios, levels, unknown, declared)]
+    return choices
 
 
 def _read_known_settings(

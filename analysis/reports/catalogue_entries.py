@@ -1,6 +1,10 @@
 """Functions that find and explain the entries of all catalogues. Users choose these entries by name.
 
 The catalogues are imported only when they are needed. Help and tab completion are therefore fast.
+
+An *entry* is something that users choose by name, such as "w-msr". Each *kind* of entry, such as "rule" or "network",
+has a *catalogue* that maps the names to the entries. A search also knows names from the literature: "degroot" finds the
+rule "linear".
 """
 
 import re
@@ -85,7 +89,7 @@ CORE_MODELS = "price-ledger", "negotiation", "market", "averaging", "generals", 
 """The models with which a new user should start."""
 
 PARTIAL = "conduct", "protocol"
-"""The kinds whose entries fit only some models."""
+"""The kinds whose entries fit only some models. Their explanations therefore list these models."""
 
 
 class Matches(NamedTuple):

@@ -2,6 +2,9 @@
 
 Networks of different sizes are easily mistaken for different topologies, and the default conduct of traitors is a lie
 in some models and silence in others. Summaries and reports therefore state both, and the main assumptions.
+
+A *traitor* is a faulty party, and its *conduct* is how it misbehaves. A *point* is one combination of the sweep's
+levels, and its *scenario* holds all parameters of the model there. `describe_circumstances` has an example.
 """
 
 from collections.abc import Iterator, Sequence
@@ -135,8 +138,10 @@ def _list_conducts_with_own_code(runs: pd.DataFrame) -> list[str]:
 
 
 def _name_conducts(found: Sequence[Traitors]) -> str:
+    """Return the distinct conducts. A long list loses their parameters, or becomes a count."""
     texts = dict.fromkeys(without_folders(traitors.conduct) for traitors in found)
-    if len(texts) > _MAX_DETAILED_CONDUCTS and any(text.startswith("{") for text in texts):
+    is_by_party = any(text.startswith("{") for text in texts)
+    if len(texts) > _MAX_DETAILED_CONDUCTS and is_by_party:
         return f"{len(texts)} assignments to single parties"
     if not found[0].parameter:
         return ", ".join(texts)

@@ -4,6 +4,10 @@ By default, `trimmed-mean` drops as many opinions as there are traitors. A sweep
 the defence. Most such parameters stay None until the run begins, so a table lists the quantities that determine them.
 The table covers rules, protocols and other parts. A model declares its own parameters in `reported_assumptions`.
 Defaults that a scenario fills in itself need no entry, because their values can be compared.
+
+A *point* is one combination of the sweep's levels, and its *scenario* holds all parameters of the model there. A *part*
+is an object among them, such as a rule. `n` is the number of parties, and `f` the number of faults to tolerate. The
+result is a sentence such as "In these runs, `rule.f` follows `traitors`."
 """
 
 from collections.abc import Hashable, Iterator, Mapping
@@ -20,7 +24,7 @@ from .plain_text import code
 
 __all__ = ["describe_dependent_defaults"]
 
-_SPECTRUM = ("network", "weights")
+_SPECTRUM = ("network", "weights")  # these determine the eigenvalues of the weight matrix
 _SEPARATE_QUORUMS = ("read_quorum", "write_quorum")
 _SOURCES: dict[str, tuple[str, ...]] = {
     "rule.f": ("traitors",),
@@ -109,6 +113,13 @@ def describe_dependent_defaults(
         for parameter, by_point in states.items()
         if len(set(by_point.values())) > 1
     }
+    return _describe_followers(deciding, derived_from_f)
+
+
+def _describe_followers(
+    deciding: Mapping[_Parameter, list[str]], derived_from_f: set[_Parameter]
+) -> list[str]:
+    """Return the sentence about the parameters, each of which follows its `deciding` factors."""
     factors_of_f = next((factors for parameter, factors in deciding.items() if parameter.name == "f"), ["f"])
 
     # parameters that follow the same factors share a clause

@@ -1,4 +1,8 @@
-"""The dialogue of a run with language models or persons, for a terminal."""
+"""The dialogue of a run with language models or persons, for a terminal.
+
+An answer becomes a line of the form "Answer of MODEL for node 2 (valid): TEXT". `Usage` holds the answers that a run
+received. In a negotiation, a *table* is one session between some parties.
+"""
 
 from ...agents.language.records import Usage
 from ...models.catalogue.negotiation import Negotiation

@@ -1,4 +1,9 @@
-"""The files of a report: Markdown as the source, and one self-contained page of HTML."""
+"""The files of a report: Markdown as the source, and one self-contained page of HTML.
+
+Figures and tables are saved first, with `save_figure` and `save_table`. The returned objects give the Markdown that
+shows them. `write_document` puts these lines after the *first screen*, which has the question and its answer. A
+*digest* is a table that was condensed for readers.
+"""
 
 from base64 import b64encode
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,5 +1,8 @@
 """Explaining: the texts of `accord list` and `accord show`. In Python, they are `accord.catalogue` and `accord.show`.
 
+An *entry* is something that users choose by name, such as "w-msr". Each *kind* of entry, such as "rule" or "network",
+has a *catalogue* that maps the names to the entries. `show` also explains users' classes and input files.
+
 >>> import accord
 >>> accord.show("w-msr")
 w-msr (rule)
@@ -117,7 +120,7 @@ def _list_models_and_kinds() -> Iterator[str]:
 
 
 def _list_entries(kind: str | None) -> Iterator[str]:
-
+    """Yield the lines of `catalogue`: an overview, all names, or the entries of one kind."""
     if kind is None:
         yield from _list_models_and_kinds()
         return
@@ -131,12 +134,17 @@ def _list_entries(kind: str | None) -> Iterator[str]:
             f"{kind} is an entry, and no kind; use {format_shell_command('accord', 'show', kind)}"
         )
 
-    kind = parse_kind(kind)
+    yield from _summarise_entries(parse_kind(kind))
+
+
+def _summarise_entries(kind: str) -> Iterator[str]:
+    """Yield each name of one kind with a sentence about it."""
     entries = load_catalogue(kind)
     width = max(map(len, entries), default=0)
+    fits_only_some_models = kind in PARTIAL  # a protocol, for example, is written for certain models
     for name in list_names(kind):
         yield f"{name:<{width}}  {summary(entries.modules, name)}"
-        if kind in PARTIAL:
+        if fits_only_some_models:
             yield f"{'':<{width}}  models: {', '.join(list_accepting_models(kind, name))}"
 
 
@@ -157,7 +165,7 @@ def _explain_name(name: str) -> str:
         from ... import agents
 
         return f"accord.{name} (base class of your own agents)\n\n{getdoc(getattr(agents, name))}"
-    if prefix == "parties":
+    if prefix == "parties":  # a table of parties, as in "parties:people.csv"
         from ...models.parties.tables import tables
 
         return tables.choose(entry).summary

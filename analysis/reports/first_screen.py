@@ -1,4 +1,8 @@
-"""The first screen of every report: the question, the answer with its cautions, one figure and one table."""
+"""The first screen of every report: the question, the answer with its cautions, one figure and one table.
+
+Readers who stop here should know the result. The report begins with `FirstScreen.lines`, and the terminal prints from
+the same fields.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -1,4 +1,9 @@
-"""The figures that a report shows after its first screen."""
+"""The figures that a report shows after its first screen.
+
+Figures have two sources. A *study* names figures of the catalogue, and the *overview* draws the model's main results.
+The first screen, at the top of the report, takes the study's first figure, or else that of the overview. This module
+orders the rest, so that none appears twice.
+"""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path

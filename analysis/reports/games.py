@@ -1,6 +1,11 @@
 """Negotiations in words for people: the moves so far, the next decision, and the result next to theory.
 
 The terminal of ``accord play`` and the browser show the same words. Rounds count from 1, as in the question.
+
+A `Table` is one session of a negotiation, and a *seat* is the index of a party in it. Parties bargain over *issues*,
+such as price and delivery. An *outcome* has a value for each issue, and is passed as its index in the `Space` of all
+outcomes. A party's *profile* has its utility for each outcome, which people see as *points*. A `Turn` is a decision
+that a person must make now.
 """
 
 import re
@@ -259,8 +264,9 @@ def _find_improvements(table: Table) -> list[int]:
 
 def find_persons(table: Table) -> list[int]:
     """Return the indices of the parties of a session that are persons."""
-    tactics = (getattr(tactic, "honest", tactic) for tactic in table.tactics)  # a person can be a traitor
-    # only speakers have `needs_server`, and it is true for language models
+    # a person can be a traitor, whose original tactic is then in `honest`
+    tactics = (getattr(tactic, "honest", tactic) for tactic in table.tactics)
+    # `needs_server` is false for persons, true for language models, and missing in all other tactics
     return [seat for seat, tactic in enumerate(tactics) if not getattr(tactic, "needs_server", True)]
 
 

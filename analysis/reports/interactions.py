@@ -1,4 +1,9 @@
-"""The section of a report with differences of differences, such as the cost of traitors on two networks."""
+"""The section of a report with differences of differences, such as the cost of traitors on two networks.
+
+If traitors raise the price by 5 on a ring and by 2 on a star, the difference of differences is 3. Each of the two
+subtractions needs `Pairs`, which match runs with *baseline* runs that have the same random numbers. Partners differ in
+the `factors` of the pairs, and agree in the `shared` ones.
+"""
 
 from collections.abc import Sequence
 from pathlib import Path

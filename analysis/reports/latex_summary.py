@@ -1,4 +1,8 @@
-"""The summary of a sweep for papers: a LaTeX table whose caption says how it was made."""
+"""The summary of a sweep for papers: a LaTeX table whose caption says how it was made.
+
+The table has the means at each setting. With ``against={"traitors": 0}``, it has the differences to the runs without
+traitors. `versus` compares these differences between the levels of a second factor.
+"""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -53,7 +57,25 @@ def format_latex_table(
     result: Result, table: pd.DataFrame, names: Sequence[str], *, title: str = "", label: str | None = None
 ) -> str:
     """Return a summary of these results as LaTeX. The caption begins with `title`."""
-    levels = ", ".join(
+    violations = [describe_violation_steps(result.runs, name) for name in names]
+    sentences = [
+        _describe_numbers(result, table, names),
+        *filter(None, violations),
+        *describe_cautions_of(result, names),
+        *describe_circumstances(result),
+    ]
+    caption = " ".join(sentences)
+    if title := title.strip():
+        stop = "" if title.endswith((".", "?", "!", ":")) else "."
+        caption = f"{title}{stop} {caption}"
+
+    name = "differences" if table.attrs.get("against") else "means"
+    return latex(label_summary(result, table, names), caption, name, equal=True, label=label)
+
+
+def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
+    """Return sentences that say whether the numbers are means or differences, and how certain they are."""
+    baseline = ", ".join(
         f"`{factor}` = {number(level)}" for factor, level in table.attrs.get("against", {}).items()
     )
     means = (
@@ -61,30 +83,16 @@ def format_latex_table(
         if describe_single_replicate(result)
         else "Means over the runs of each setting."
     )
-    caption = f"Paired differences to the runs with {levels}." if levels else means
+    caption = f"Paired differences to the runs with {baseline}." if baseline else means
     if "versus" in table.attrs:
         caption = describe_versus(table)
 
     if any(f"{name}_unfinished" in table.columns for name in names):
         caption += (
             " Differences of unfinished durations are uncertain in both directions."
-            if levels
+            if baseline
             else " Means with unfinished durations are lower bounds."
         )
     if "padding" in table.attrs:
         caption += f" {table.attrs['padding']}"
-    violations = (describe_violation_steps(result.runs, name) for name in names)
-    caption = " ".join(
-        [
-            caption,
-            *filter(None, violations),
-            *describe_cautions_of(result, names),
-            *describe_circumstances(result),
-        ]
-    )
-    if title := title.strip():
-        stop = "" if title.endswith((".", "?", "!", ":")) else "."
-        caption = f"{title}{stop} {caption}"
-
-    name = "differences" if levels else "means"
-    return latex(label_summary(result, table, names), caption, name, equal=True, label=label)
+    return caption

@@ -1,4 +1,10 @@
-"""The lines for the methods section of a paper: which runs were made, and with which command and versions."""
+"""The lines for the methods section of a paper: which runs were made, and with which command and versions.
+
+The *manifest* of a results folder has the *plan*: the arguments of the sweep. A *point* is one combination of levels,
+and a *replicate* is one of its runs. In a plan that is `side_by_side`, the levels are matched in order instead of being
+crossed. With `until`, replicates were added until the intervals were narrow enough. A *session* is one call that worked
+on the folder, so a resumed sweep has several.
+"""
 
 import math
 import re
@@ -80,7 +86,7 @@ def _describe_points(result: "Result") -> str:
     """Return words that say how the levels were combined."""
     plan = result.manifest["plan"]
     points = "every combination of the levels below"
-    if _is_listed(result):
+    if _has_few_matched_points(result):
         points = "the levels below, matched in order (first with first, and so on)"
     elif plan.get("side_by_side"):
         points = f"{plural(len(result.design), 'point')}, each with one level of every factor below"
@@ -110,7 +116,7 @@ def describe_replicates(result: "Result") -> str:
     return least + plural(max(numbers), "replicate")
 
 
-def _is_listed(result: "Result") -> bool:
+def _has_few_matched_points(result: "Result") -> bool:
     """Return whether the levels are paired, and the points are few enough to list the levels of each one."""
     return (
         result.design.side_by_side
@@ -122,7 +128,11 @@ def tabulate_factors(result: "Result") -> pd.DataFrame:
     """Return a table of the factors, with a text that lists all levels. Many numbers of a sample become a range."""
     rows = {}
     files = get_stored_files(result.folder, result.manifest)
-    listed = files.shown(dict(result.design.repeat_levels().levels)) if _is_listed(result) else result.factors
+    listed = (
+        files.shown(dict(result.design.repeat_levels().levels))
+        if _has_few_matched_points(result)
+        else result.factors
+    )
     for factor, levels in listed.items():
         if result.design.side_by_side and by_factor.are_many_numbers(levels):
             rows[factor] = range_of(levels)
@@ -140,6 +150,11 @@ def provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
     yield from _describe_commands(result, of_question)
     yield ""
 
+    yield from _describe_versions(result)
+
+
+def _describe_versions(result: "Result") -> Iterator[str]:
+    """Yield the software versions. If they differ between the sessions, count the runs of each."""
     sessions = [session for session in result.sessions if session["runs"]]
     sessions = sessions or result.sessions
     counts: dict[str, int] = {}

@@ -2,6 +2,11 @@
 
 It has the answer, the means and the figures of the model's headline results. Reports without selected measures and
 figures contain it.
+
+*Headline results* are the columns that matter most for a model, such as the efficiency of a market. Usually, each
+setting is compared with a *baseline*, such as the runs without traitors. A *sample* has many drawn combinations of
+levels, its *points*, so its overview says instead which factors matter most. The *first screen* is the top of the
+report.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,6 +15,7 @@ from itertools import product
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import pandas as pd
 from matplotlib import pyplot as plt
 
 from ...core.errors import InputError
@@ -81,7 +87,8 @@ def build_overview(
 
     # the points of a sample have no natural baseline
     is_sample = by_factor.is_sample(result)
-    pairs = choose_baseline(result, against) if against or result.design.control or not is_sample else None
+    has_baseline = against or result.design.control or not is_sample
+    pairs = choose_baseline(result, against) if has_baseline else None
     compared = [Comparison(result, name, pairs) for name in names]
     main = next((comparison for comparison in compared if comparison.differs), compared[0])
     others = [comparison for comparison in compared if comparison is not main]
@@ -163,14 +170,7 @@ def _add_factor_effects(
     if has_pairs:
         return first, lines
 
-    # a factor without any effect rarely explains more than this by chance
-    by_chance = min(10 / len(result.design), 0.9)
-    strongest = factor_effects[factor_effects["explains"] > by_chance].groupby("outcome")["factor"].first()
-    answer = [
-        f"{line} The strongest factor is {code(strongest[name])}." if name in strongest else line
-        for name, line in zip(names, first.answer, strict=True)
-    ]
-
+    answer = _add_strongest_factors(first.answer, names, factor_effects, len(result.design))
     points = summarise_result(result, names[:4])
     table = by_factor.summarise_by_factor(label_summary(result, points, names[:4]))
     if table.empty:
@@ -186,6 +186,19 @@ def _add_factor_effects(
     if len(table) > by_factor.MOST:
         lines += [by_factor.CAPTION, "", *markdown(table), ""]
     return replace(first, answer=answer, table=table.drop(columns="runs"), title=by_factor.CAPTION), lines
+
+
+def _add_strongest_factors(
+    lines: Sequence[str], names: Sequence[str], factor_effects: pd.DataFrame, point_count: int
+) -> list[str]:
+    """Return the line of each result, followed by the factor that explains most of it."""
+    # a factor without any effect rarely explains more than this by chance
+    by_chance = min(10 / point_count, 0.9)
+    strongest = factor_effects[factor_effects["explains"] > by_chance].groupby("outcome")["factor"].first()
+    return [
+        f"{line} The strongest factor is {code(strongest[name])}." if name in strongest else line
+        for name, line in zip(names, lines, strict=True)
+    ]
 
 
 def _write_means(result: Result, names: Sequence[str], folder: Path) -> list[str]:

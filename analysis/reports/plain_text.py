@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 __all__ = ["code", "code_block", "csv_text", "escaped", "for_spreadsheets", "image", "link"]
 
+# a text between two equally long series of backquotes
 _CODE = re.compile(r"(?<![`\\])(`+)(?!`)(?:.+?)(?<!`)\1(?!`)")
 _MARKUP = re.compile(
     r"""\\(?=[!-/:-@\[-`{-~])           # a backslash before a character that it would escape
@@ -55,15 +56,20 @@ def code(text: Any) -> str:
     `ring(n=5)` ``a`b``
     """
     text = _join_lines(str(text))
-    fence = "`" * (max(map(len, re.findall("`+", text)), default=0) + 1)
+    fence = "`" * (_count_consecutive_backquotes(text) + 1)
     blank = " " if text[:1] == "`" or text[-1:] == "`" else ""
     return f"{fence}{blank}{text}{blank}{fence}"
 
 
 def code_block(text: str) -> str:
     """Return a text as a block of code in Markdown."""
-    fence = "`" * max(3, max(map(len, re.findall("`+", text)), default=0) + 1)
+    fence = "`" * max(3, _count_consecutive_backquotes(text) + 1)
     return f"{fence}\n{text}\n{fence}"
+
+
+def _count_consecutive_backquotes(text: str) -> int:
+    """Return the length of the longest series of backquotes. A fence around the text must be longer."""
+    return max(map(len, re.findall("`+", text)), default=0)
 
 
 def link(text: str, file: Path) -> str:
@@ -112,7 +118,7 @@ def for_spreadsheets(table: "pd.DataFrame") -> "pd.DataFrame":
     if table.empty:
         return table
     for name in table.columns:
-        if table[name].dtype.kind not in "biufc":
+        if table[name].dtype.kind not in "biufc":  # neither Booleans nor numbers
             table[name] = table[name].map(_escape_formula)
     return table
 

@@ -1,4 +1,12 @@
-"""The summary of a sweep for Python and notebooks: a data frame that prints its labels, cautions and notes."""
+"""The summary of a sweep for Python and notebooks: a data frame that prints its labels, cautions and notes.
+
+The table has the means at each setting. With ``against={"traitors": 0}``, it has the differences to the runs without
+traitors. `versus` compares these differences between the levels of a second factor.
+
+A *label* is the text that figures show for a level. *Cautions* say what can make a conclusion false, and
+*circumstances* state facts that no column shows, such as the sizes of the networks. All are kept in the frame's
+`attrs`.
+"""
 
 from collections.abc import Mapping, Sequence
 from html import escape
@@ -25,7 +33,7 @@ __all__ = ["build_printed_summary"]
 
 _WIDTH = 110
 _EXPLAINED_LABELS = 3
-_WHOLE = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
+_NO_DISPLAY_LIMITS = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
 
 
 @escape_unprintable_text
@@ -47,7 +55,7 @@ class _Summary(pd.DataFrame):
 
     def __repr__(self) -> str:
         rows, lines = self._choose_rows_and_notes()
-        with pd.option_context(*_WHOLE):
+        with pd.option_context(*_NO_DISPLAY_LIMITS):
             return "\n".join([repr(rows), *map(self._wrap_line, lines)])
 
     def _wrap_line(self, line: str) -> str:
@@ -57,7 +65,7 @@ class _Summary(pd.DataFrame):
 
     def _repr_html_(self) -> Any:
         rows, lines = self._choose_rows_and_notes()
-        with pd.option_context(*_WHOLE):
+        with pd.option_context(*_NO_DISPLAY_LIMITS):
             html = rows._repr_html_()  # type: ignore[operator]
         return html and html + "".join(f"<p>{escape(line)}</p>" for line in lines)
 

@@ -1,11 +1,17 @@
-"""The section of a report that prints the prompts of language models and persons."""
+"""The section of a report that prints the prompts of language models and persons.
+
+A party can ask a language model or a person for its decisions. Each request is made from a *set* of templates: a
+built-in one, named "first", "second" or "third", or a user's file. The results folder records the requests with their
+answers. For each set and kind of decision, such as a move in a negotiation, the section shows the templates and one
+real request.
+"""
 
 import json
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...agents.language.answer_files import PROMPT_SET, AnswerFiles
-from ...agents.language.prompts import SETS, prompts_of
+from ...agents.language.prompts import SETS, Prompts, prompts_of
 from ...core.errors import InputError
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.user_code.stored_files import StoredFiles
@@ -16,6 +22,8 @@ if TYPE_CHECKING:
     from ...experiments.result import Result
 
 __all__ = ["prompts"]
+
+_DEFAULT_SET = "first"  # the built-in set of records that name none
 
 _KINDS = {"move": "negotiation", "prices": "trade", "quotes": "opinions", "claims": "claim", "keep": "keep"}
 """The kind of a decision, by the first key of its answer."""
@@ -33,6 +41,8 @@ def prompts(result: "Result") -> Iterator[str]:
     examples = _find_shortest_requests(result)
     if not examples:
         return
+
+    # `role` is the user's own instruction to a speaker; in a request, it comes after the rules of the game
     yield from (
         Heading("Prompts"),
         "",
@@ -54,30 +64,55 @@ def _find_shortest_requests(result: "Result") -> dict[_Topic, list[dict[str, Any
         answer = json.loads(line.split(b" ", 2)[2])  # the third field of the line
         request = answer.get("request", {})
         if messages := request.get("messages"):
-            schema = request.get("response_format", {}).get("json_schema", {}).get("schema", {})
-            first_key = next(iter(schema.get("properties", ())), "")
-            topic = _Topic(str(answer.get(PROMPT_SET) or "first"), _KINDS.get(first_key, ""))
+            topic = _Topic(str(answer.get(PROMPT_SET) or _DEFAULT_SET), _find_decision_kind(request))
             shortest[topic] = min(shortest.get(topic, messages), messages, key=_rank_by_length)
     return shortest
+
+
+def _find_decision_kind(request: dict[str, Any]) -> str:
+    """Return the kind of a decision, from the JSON schema that the request prescribes for its answer."""
+    schema = request.get("response_format", {}).get("json_schema", {}).get("schema", {})
+    first_key = next(iter(schema.get("properties", ())), "")
+    return _KINDS.get(first_key, "")
 
 
 def _format_templates(topic: _Topic, files: StoredFiles) -> Iterator[str]:
     """Yield the heading of a topic, and its templates."""
     name, kind = topic
-    paths = (path for path in files.checksums if files.recorded_checksum(path, name) == files.checksums[path])
-    path = next(paths, "")
+    path = _find_path_with_checksum(name, files)  # empty for a built-in set
     label = files.names.get(path, path) or name
     yield from (Heading(f"Set {code(label)}: {kind or 'a question of your own code'}", level=3), "")
 
-    try:
-        templates = prompts_of(name if name in SETS else str(path and files.intact(path))).templates
-    except InputError:
+    prompt_set = _load_prompt_set(name, path, files)
+    if prompt_set is None:
         yield from ("The file with these templates is missing.", "")
         return
     if kind:
+        templates = prompt_set.templates
         parts = {**templates[kind], "invalid answer": templates["invalid"]["question"]}
         for part, text in parts.items():
             yield from (f"Template for the {part}:", "", code_block(text), "")
+
+
+def _find_path_with_checksum(checksum: str, files: StoredFiles) -> str:
+    """Return the path of the sweep's input file with this checksum; empty if there is none."""
+    for path, expected in files.checksums.items():
+        # a copy with other line ends has another checksum, which is translated to the recorded one
+        translated = files.recorded_checksum(path, checksum)
+        if translated == expected:
+            return path
+    return ""
+
+
+def _load_prompt_set(name: str, path: str, files: StoredFiles) -> Prompts | None:
+    """Return the built-in set `name`, or else the user's set at `path`; None if its file is lost or has changed."""
+    try:
+        if name in SETS:
+            return prompts_of(name)
+        unchanged_file = files.intact(path) if path else None
+        return None if unchanged_file is None else prompts_of(str(unchanged_file))
+    except InputError:
+        return None
 
 
 def _rank_by_length(messages: list[dict[str, Any]]) -> tuple[int, str]:

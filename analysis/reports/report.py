@@ -3,6 +3,10 @@
 The report is a Markdown file and a page of HTML next to the results. Its tables are also written as CSV and LaTeX
 files, and its figures as PNG and PDF files. If a measure or figure fails, the report shows the reason instead, and
 still contains everything else.
+
+A *study* is a sweep with a question. Each of its *measures* computes a table from the runs, and a *check* is a measure
+that compares them with theory. Without measures, an *overview* compares the model's main results. The *first screen*
+has the question, the answer, one figure and one table.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,4 +1,9 @@
-"""The section of a report for each measure and figure, with its files. If one fails, its section shows the reason."""
+"""The section of a report for each measure and figure, with its files. If one fails, its section shows the reason.
+
+A *measure* computes a table from the runs. The CSV file gets all of it, and the report shows a *digest*, which is
+condensed for readers. In a *sample*, whose many settings were drawn, the digest has the means by factor.
+`watch_padding` notices intervals that were padded with added values, so that the caption can say so.
+"""
 
 import traceback
 from collections.abc import Callable

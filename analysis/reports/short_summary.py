@@ -1,4 +1,8 @@
-"""The summary of a sweep in few columns, for the terminal. Levels have their labels."""
+"""The summary of a sweep in few columns, for the terminal. Levels have their labels.
+
+It has a row for each setting, and a column for each of the first *headline results*: those that matter most for the
+model, such as the efficiency of a market. Of a long table, it keeps an *excerpt* of the rows.
+"""
 
 from collections.abc import Sequence
 

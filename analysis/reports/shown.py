@@ -1,8 +1,12 @@
-"""The report of a result, for users of Python: its study and its folder."""
+"""The report of a result, for users of Python: its study and its folder.
+
+`result.report()` calls `report_of`. A report needs a `Study`: a question, the measures and figures to show, and a
+template for the answer. `study_of` rebuilds it from the *manifest*, the file in which a results folder describes its
+sweep. A result in a temporary folder gets its report in a new one, such as ``results/market-report``.
+"""
 
 import re
 from collections.abc import Mapping
-from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -19,25 +23,38 @@ __all__ = ["Report", "report_of", "study_of"]
 def study_of(result: Result) -> Study:
     """Return the study that the manifest of a folder describes. A plain sweep has no question and no measures."""
     plan = result.manifest["plan"]
-    name = _name_folder(result) if result.is_temporary else result.folder.resolve().name
-    study = result.manifest.get("study") or {"name": name, "question": ""}
-    if not is_folder_name(study["name"]):  # earlier versions accepted such names
-        study = {**study, "name": name}
-
+    fields = _read_study_fields(result)
     answer = result.manifest.get("study_answer")
     preview = result.manifest.get("study_preview")
-    built_in = studies[study["name"]] if answer is None and study["name"] in studies else None
-    if (
-        built_in is not None
-        and built_in.model == plan["model"]
-        and [*built_in.measures] == study.get("measures")
-    ):
-        # folders of earlier versions have no answer, and can have a wider question than the runs answer
+
+    built_in = _find_built_in_study(fields, plan["model"]) if answer is None else None
+    if built_in is not None:
         answer = built_in.answer
-        study = {**study, "question": built_in.question}
+        fields = {**fields, "question": built_in.question}
     return Study(
-        **study, answer=answer, preview=bool(preview), model=plan["model"], factors={}, record=plan["record"]
+        **fields, answer=answer, preview=bool(preview), model=plan["model"], factors={}, record=plan["record"]
     )
+
+
+def _read_study_fields(result: Result) -> dict[str, Any]:
+    """Return the recorded fields of the study. Without a usable name, it is named after the folder."""
+    name = _name_folder(result) if result.is_temporary else result.folder.resolve().name
+    fields: dict[str, Any] = result.manifest.get("study") or {"name": name, "question": ""}
+    if not is_folder_name(fields["name"]):  # earlier versions accepted such names
+        return {**fields, "name": name}
+    return fields
+
+
+def _find_built_in_study(fields: Mapping[str, Any], model: str) -> Study | None:
+    """Return the built-in study with the recorded name, model and measures, if there is one.
+
+    Folders of earlier versions need it: they have no answer, and can have a wider question than their runs answer.
+    """
+    if fields["name"] not in studies:
+        return None
+    study = studies[fields["name"]]
+    is_same = study.model == model and list(study.measures) == fields.get("measures")
+    return study if is_same else None
 
 
 def report_of(
@@ -48,13 +65,21 @@ def report_of(
 ) -> Report:
     """Write the report that `Result.report` documents, and return its path."""
     if folder is None and result.is_temporary:
-        name = _name_folder(result)
-        folders = (Path("results") / (name if number == 1 else f"{name}-{number}") for number in count(1))
-        folder = next(candidate for candidate in folders if not candidate.exists())
+        folder = _find_unused_folder(_name_folder(result))
     with use_interval(interval):
         return write_report(
             result, study_of(result), result.folder if folder is None else folder, against=against
         )
+
+
+def _find_unused_folder(name: str) -> Path:
+    """Return the first of ``results/name``, ``results/name-2`` and so on that does not exist."""
+    folder = Path("results") / name
+    number = 1
+    while folder.exists():
+        number += 1
+        folder = Path("results") / f"{name}-{number}"
+    return folder
 
 
 def _name_folder(result: Result) -> str:

@@ -1,4 +1,9 @@
-"""Sources: the rules, networks and other entries that runs used, their descriptions, and the works that they cite."""
+"""Sources: the rules, networks and other entries that runs used, their descriptions, and the works that they cite.
+
+Runs with ``rule="w-msr"`` should cite the paper on this rule. `collect_settings` rebuilds the values of the parameters
+from the runs, `find_used_entries` finds their classes, and `describe_class` reads the docstrings of these. An object
+can consist of several *parts* that are joined with "+".
+"""
 
 import re
 import sys

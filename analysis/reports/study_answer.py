@@ -2,6 +2,10 @@
 
 An `Answer` has a text with placeholders, such as "{gain:.0%}". Each names a `Cell`, which says where in the tables its
 number is. The text is used only if these numbers meet the answer's condition, `holds`.
+
+For example, "Traitors gain {gain:.0%}." with the condition "gain > 0" can become "Traitors gain 12 %." A cell selects
+rows by their levels (`row`) or by a condition (`where`). `of_rows` says whether it takes the only value, an extreme or
+the count.
 """
 
 from collections.abc import Callable, Mapping
@@ -93,14 +97,7 @@ def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
         if column not in table.columns:
             raise InputError(f"the table of its cell {name} has no column {quote_value(column)}")
 
-    fits = _match_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
-    for column, level in cell.row.items():
-        has_level = table[column].isna() if level is None else table[column].isin([level, str(level)])
-        if not has_level.any() and not isinstance(level, bool):
-            # otherwise, a count would be 0 without any runs
-            raise InputError(f"these runs lack {column}={quote_value(level)} for its cell {name}")
-        fits &= has_level.to_numpy()
-
+    fits = _select_cell_rows(name, cell, table)
     values = table.loc[fits, cell.column]
     if cell.of_rows == "count":
         count = int(values.count())
@@ -115,6 +112,18 @@ def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
     upper = table.get(f"{cell.column}_upper", table[cell.column])
     upper = upper.mask(count_gaps(table, cell.column, "unfinished") > 0, np.inf)
     return _Bounds(pick(values.tolist()), pick(upper[fits].tolist()))
+
+
+def _select_cell_rows(name: str, cell: Cell, table: pd.DataFrame) -> Any:
+    """Return whether each row has the levels of a cell and meets its condition."""
+    fits = _match_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
+    for column, level in cell.row.items():
+        has_level = table[column].isna() if level is None else table[column].isin([level, str(level)])
+        if not has_level.any() and not isinstance(level, bool):
+            # otherwise, a count would be 0 without any runs
+            raise InputError(f"these runs lack {column}={quote_value(level)} for its cell {name}")
+        fits &= has_level.to_numpy()
+    return fits
 
 
 def _format_bounds(value: Any, upper: Any, form: str) -> str:

@@ -2,6 +2,10 @@
 
 A level can have a *name*, which the user gave it, and a *label*, which figures show. A column has a *title*, from which
 tables make its *heading*. The argument `names` always lists the results in the summary.
+
+A *summary* has a row for each setting of a sweep. Its columns are the factors, counts of runs, and the results. A
+result such as `price` has companions with the endings in `ENDS`, such as `price_low` for its interval. They are renamed
+together.
 """
 
 from collections.abc import Mapping, Sequence
@@ -65,7 +69,6 @@ def label_summary(result: Result, table: pd.DataFrame, names: Sequence[str]) -> 
 
     All columns get different headings. Only the intervals and gaps of results keep endings such as `_low`.
     """
-    columns = summary_names(list_varied_factors(result) or ["model"], names)
     table = name_factors(result, table, names)
     table = apply_labels(table, find_changed_labels(result, table, names))
     if not list_varied_factors(result):
@@ -73,6 +76,12 @@ def label_summary(result: Result, table: pd.DataFrame, names: Sequence[str]) -> 
     if not table["failed"].any():
         table = table.drop(columns="failed")
 
+    return _give_titles(result, table, names)
+
+
+def _give_titles(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
+    """Rename the columns. If headings collide, counts have the first claim, then factors, then results."""
+    columns = summary_names(list_varied_factors(result) or ["model"], names)
     counts = ("runs", "failed", columns.cut)
     present = [column for column in counts if column in table.columns]
     used = {*map(heading, present), *headings(present)}

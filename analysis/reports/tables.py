@@ -1,6 +1,9 @@
 """Tables of a report: as Markdown for the report, as LaTeX for a paper, and as CSV for other programs.
 
 Markdown and LaTeX show each value in one column, with its confidence interval and the numbers of runs that lack it.
+
+For example, the columns `share`, `share_low` and `share_high` become "0.5 (0.2 to 0.8)". Of a long table, these two
+forms show only an *excerpt* of the rows, whereas CSV has all.
 """
 
 import re
