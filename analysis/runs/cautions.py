@@ -2,6 +2,9 @@
 
 The folder keeps the cautions that arose in the plan and during the runs. All others follow from the frame of runs, so
 the folders of earlier versions have them, too.
+
+A *caution* is a sentence about something that can make a conclusion false, with a fix. Examples are an *idle* setting,
+which has no effect, and *cut* runs, which a limit of steps or events stopped before they ended.
 """
 
 from collections.abc import Collection, Iterator, Mapping

@@ -2,8 +2,12 @@
 
 A *tile* shows one result, such as the efficiency. `repeat_without_lies` computes its usual value, `build_tiles` puts
 both values side by side, and `describe_tiles` turns them into sentences.
+
+For example, the tile ("Deals kept", "7", "9") says that 7 deals were kept, and 9 in the run without lies. A *side* is a
+role or a single party whose gain has its own tile.
 """
 
+from collections.abc import Mapping
 from contextlib import suppress
 from math import isfinite, nan
 from threading import Event
@@ -80,7 +84,7 @@ def repeat_without_lies(
     """Return the results without lies at the same step, or at the end if the run has ended; none if unknown."""
     step = model.clock
     has_ended = not model.running
-    end = thread_time() + _MAX_SECONDS
+    deadline = thread_time() + _MAX_SECONDS
     with suppress(Exception):  # a limit, or a bug in a user's code, must not hide the run itself
         changes = find_honest_settings(model)
         if not changes:
@@ -89,14 +93,14 @@ def repeat_without_lies(
         scenario = model.scenario.but(**changes)
         if runs_own_code or not model.involves_user_code(scenario):
             with guard_repeat(type(model), scenario):
-                twin = type(model)(scenario, rng=model.seed, record=())
-                while twin.running and (has_ended or twin.clock < step):
-                    if thread_time() > end or (cancelled and cancelled.is_set()):
+                honest_model = type(model)(scenario, rng=model.seed, record=())
+                while honest_model.running and (has_ended or honest_model.clock < step):
+                    if thread_time() > deadline or (cancelled and cancelled.is_set()):
                         return {}
-                    assert has_network(twin)
-                    DEALING_STEPS.require((twin.clock + 1) * twin.network.n)
-                    twin.step()
-            return _collect_results(twin)
+                    assert has_network(honest_model)
+                    DEALING_STEPS.require((honest_model.clock + 1) * honest_model.network.n)
+                    honest_model.step()
+            return _collect_results(honest_model)
     return {}
 
 
@@ -166,22 +170,27 @@ def _find_sides(model: AgreementModel) -> dict[str, list[int]]:
     return {f"Gain {'of' if len(nodes) == 1 else 'per'} {name}": nodes for name, nodes in sides.items()}
 
 
+def _select_meaningful_results(row: Mapping[str, Any], *, has_sessions: bool) -> dict[str, Any]:
+    """Return the results that have a tile, except those that would mislead in this run."""
+    hidden = {
+        "efficiency": has_sessions,  # it would leave out sessions without a deal
+        "welfare": "proposer_share" not in row,  # it would be no share of one dollar
+        "excess_cost": "excess_cost" in row and row.get("mismatch", 0) < -0.05,  # a shortage is no saving
+    }
+    return {
+        name: row[name]
+        for name in (*_TITLES, *find_price_column(row))
+        if name in row and not hidden.get(name)
+    }
+
+
 def _collect_results(model: AgreementModel) -> dict[str, float]:
     """Return the results by the keys of `_TITLES` and `_find_sides`, and the price. Most are columns of `runs`."""
     counts = model.count_deals()
     assert counts is not None
     row = {} if counts.sessions and model.running else model.outcome()  # open sessions have no efficiency
 
-    hidden = {
-        "efficiency": counts.sessions,  # it would leave out sessions without a deal
-        "welfare": "proposer_share" not in row,  # it would be no share of one dollar
-        "excess_cost": "excess_cost" in row and row.get("mismatch", 0) < -0.05,  # a shortage is no saving
-    }
-    found = {
-        name: row[name]
-        for name in (*_TITLES, *find_price_column(row))
-        if name in row and not hidden.get(name)
-    }
+    found = _select_meaningful_results(row, has_sessions=bool(counts.sessions))
     if not (model.running and "excess_cost" in row):  # the only deal of a dispatch is its final schedule
         found |= counts._asdict()
 

@@ -1,4 +1,8 @@
-"""Delay bounds: from when the channel of a run delivers each message in time."""
+"""Delay bounds: from when the channel of a run delivers each message in time.
+
+Many protocols promise a decision only once the delays of messages are bounded. For example, a channel may delay
+messages freely until time 30, and by at most 2 afterwards. The time to decide is then counted from 30.
+"""
 
 from math import inf
 from typing import NamedTuple

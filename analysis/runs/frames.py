@@ -1,4 +1,8 @@
-"""Functions that check DataFrames and select rows from them, for measures and figures."""
+"""Functions that check DataFrames and select rows from them, for measures and figures.
+
+A sweep has a frame of *runs*, with one row for each run. It can also record frames of *steps* and *parties*, which have
+many rows for each run. In the checks, `asker` names the measure or figure for the error message.
+"""
 
 from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING, Any, cast

@@ -1,6 +1,9 @@
 """Headlines: the results that the model of a sweep declares as the first ones to show.
 
 Plots, summaries, reports, notebooks and the browser all take them from here.
+
+For example, a market declares its efficiency first. A headline is a stored column, or a *quantity* that is computed
+from several columns. If the runs lack it, the next headline takes its place.
 """
 
 from typing import NamedTuple
@@ -38,24 +41,21 @@ def find_headlines(result: Result) -> Headlines:
     >>> find_headlines(sweep("market", {"periods": 1})).names
     ('efficiency', 'honest_gain', 'price')
     """
-    kind = find_known_model(result.model)
+    model_class = find_known_model(result.model)
     runs = result.runs
     stored = result.columns["runs"]
     declared = tuple(
-        result.manifest["plan"].get("headlines", ()) if kind is None else kind.headlines_of(runs)
+        result.manifest["plan"].get("headlines", ())
+        if model_class is None
+        else model_class.headlines_of(runs)
     )
 
-    lacking = [
-        name
-        for name in declared
-        if name not in stored
-        and not (name in quantities and all(column in stored for column in quantities[name].needs))
-    ]
+    lacking = [name for name in declared if not _is_available(result, name)]
     names = [name for name in declared if name not in lacking and not _is_taken_by_reporter(result, name)]
     if not names:
         names = _choose_default_names(result)
 
-    # a derived column is empty if all runs are inconclusive, but its share still has a range
+    # drop only stored columns that are empty; a computed share has bounds even if no run decided it
     filled = [
         name for name in names if name not in stored or name not in runs.columns or runs[name].notna().any()
     ]
@@ -64,6 +64,14 @@ def find_headlines(result: Result) -> Headlines:
         listed = ", ".join(f"`{name}`" for name in lacking)
         note = f"These runs lack the result {listed}, so the next one is shown."
     return Headlines(tuple(filled or names), note)
+
+
+def _is_available(result: Result, name: str) -> bool:
+    """Return whether a result is stored, or can be computed from the stored columns."""
+    stored = result.columns["runs"]
+    if name in stored:
+        return True
+    return name in quantities and all(column in stored for column in quantities[name].needs)
 
 
 def _choose_default_names(result: Result) -> list[str]:

@@ -1,4 +1,8 @@
-"""The names that a user gave to the levels of a sweep with `accord.named`."""
+"""The names that a user gave to the levels of a sweep with `accord.named`.
+
+A *level* is one value of a factor, such as "ring(n=8)" for `network`. If the user has named it "small", these functions
+put that name in its place for tables and figures.
+"""
 
 from collections.abc import Mapping
 from typing import Any

@@ -2,6 +2,9 @@
 
 A stored text can be incomplete in two ways. A parameter can have its own column, such as "network.n", which *merging*
 writes into the text. And a text omits defaults, which *spelling out* adds if other objects have other values.
+
+For example, merging turns "ring" and n = 8 into "ring(n=8)". Next to "harary(k=2)", spelling out turns "harary" into
+"harary(k=3)". Below, `kind` is the class of the model, and `info` is the declaration of a field of its scenario.
 """
 
 from collections.abc import Collection, Iterable

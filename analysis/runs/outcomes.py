@@ -1,4 +1,9 @@
-"""The outcomes of a sweep that have a share or a mean: the properties of the runs, and columns with numbers."""
+"""The outcomes of a sweep that have a share or a mean: the properties of the runs, and columns with numbers.
+
+An *outcome* is something that a run records, unlike a factor, which the user sets. A *property*, such as agreement, is
+an outcome with a verdict, such as "held" or "violated". This module also explains why outcomes can lack intervals: each
+setting has only one run (*replicate*), or its replicates are all equal.
+"""
 
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.outcomes import NO_OUTCOMES, is_property
@@ -12,7 +17,7 @@ __all__ = [
     "list_properties",
 ]
 
-_OTHERS = {*NO_OUTCOMES, "seconds"}
+_BOOKKEEPING_COLUMNS = {*NO_OUTCOMES, "seconds"}
 
 
 def list_properties(result: Result) -> list[str]:
@@ -31,7 +36,7 @@ def list_numeric_outcomes(result: Result) -> list[str]:
         for name in runs.columns
         if name in result.columns["runs"]
         and runs[name].dtype.kind in "biuf"
-        and name not in {*_OTHERS, *result.factors, *steps, "steps"}
+        and name not in {*_BOOKKEEPING_COLUMNS, *result.factors, *steps, "steps"}
     ]
     return [*found, "steps"]
 
@@ -65,12 +70,12 @@ def describe_equal_replicates(result: Result) -> str:
     runs = result.runs
     if result.replicates < 2 or runs.empty or (runs["status"] != "ok").any():
         return ""
-    different = (
+    distinct_rows = (
         runs[[*result.factors, *list_properties(result), *list_numeric_outcomes(result)]]
         .astype(str)
         .drop_duplicates()
     )
-    if len(runs) <= len(result.design) or len(different) > len(result.design):
+    if len(runs) <= len(result.design) or len(distinct_rows) > len(result.design):
         return ""
     return (
         "All replicates have the same outcomes. If nothing in these runs is random, one replicate is enough."

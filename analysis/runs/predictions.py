@@ -11,7 +11,7 @@ The parameters of a prediction have the names of scenario fields, or of columns 
     forecast.of(result.runs)  # one prediction for each run
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterable
 from functools import update_wrapper
 from typing import Any, Generic, TypeVar
 
@@ -63,11 +63,11 @@ class Prediction(Generic[T]):
             If the frame has runs of several models, or lacks a column that the prediction reads. Columns of scenario
             fields and of parameters with a default may be missing. Their defaults are then used.
         """
-        kind = recorded_model(runs)
-        if kind is None or self.theory not in kind.theory:
+        model_class = recorded_model(runs)
+        if model_class is None or self.theory not in model_class.theory:
             return _build_series([self._otherwise] * len(runs), runs)
 
-        fields = kind.Scenario.model_fields
+        fields = model_class.Scenario.model_fields
         optional = {*fields, *self._defaults}
         require(
             runs,
@@ -77,26 +77,28 @@ class Prediction(Generic[T]):
 
         runs = merge_object_texts(runs, self._parameter_names)
 
-        # runs with the same arguments form a case, and its first run stands for all
-        cases = group_numbers(
-            runs, [name for name in self._parameter_names if name in runs.columns]
-        ).to_numpy()
-        first = np.unique(cases, return_index=True)[1]
-        distinct_runs = runs.iloc[first]
+        # runs with the same arguments form a group, and its first run stands for all
+        argument_columns = [name for name in self._parameter_names if name in runs.columns]
+        group_of_run = group_numbers(runs, argument_columns).to_numpy()
+        _, first_rows = np.unique(group_of_run, return_index=True)
+        distinct_runs = runs.iloc[first_rows]
 
-        # an argument is a field of the scenario, or else a column of the runs, or else the parameter's default
-        columns = [
-            read_field_values(distinct_runs, name)
-            if name in fields
-            else distinct_runs.get(name, [self._defaults.get(name)] * len(distinct_runs))
-            for name in self._parameter_names
-        ]
+        columns = [self._read_argument(distinct_runs, name, fields) for name in self._parameter_names]
+        by_group = [self._predict_run(arguments) for arguments in zip(*columns, strict=True)]
+        return _build_series([by_group[group] for group in group_of_run], runs)
 
-        found = [
-            self._otherwise if any(value is UNKNOWN for value in case) else self._compute(*case)
-            for case in zip(*columns, strict=True)
-        ]
-        return _build_series([found[case] for case in cases], runs)
+    def _read_argument(self, runs: DataFrame, name: str, fields: Collection[str]) -> Iterable[Any]:
+        """Return one argument for each run: a field of the scenario, or else a column, or else the default."""
+        if name in fields:
+            return read_field_values(runs, name)
+        if name in runs.columns:
+            return runs[name]
+        return [self._defaults.get(name)] * len(runs)
+
+    def _predict_run(self, arguments: tuple[Any, ...]) -> Any:
+        if any(argument is UNKNOWN for argument in arguments):
+            return self._otherwise
+        return self._compute(*arguments)
 
     @property
     def _name(self) -> str:

@@ -1,7 +1,10 @@
 """Repeated runs: build the models of recorded runs again, before their first step.
 
-Only the frame says which class a model has. Callers of `repeat_run` and `rebuild_models` therefore
-declare the type they need.
+A figure can need something that a sweep did not record, such as the network of a run. The row of the run has its model,
+settings and seed, which are enough to build it again. `rebuild` does so for one row, and `rebuild_models` for many.
+`repeat_run` also guards against side effects while the caller steps the model.
+
+The last two yield `Any`, because only the frame says which class a model has.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -43,8 +46,8 @@ def rebuild(row: Row, record: Iterable[str] = ()) -> AgreementModel:
         If a column is missing, if the class of the model is not loaded, or if the row does not describe a valid
         scenario. Also if a file has changed, and the results folder has no copy.
     """
-    kind = _require_model_class(row)
-    return _start_model(kind, read_scenario(kind, row), read_seed_of_row(row), record, row)
+    model_class = _require_model_class(row)
+    return _start_model(model_class, read_scenario(model_class, row), read_seed_of_row(row), record, row)
 
 
 @contextmanager
@@ -53,8 +56,8 @@ def repeat_run(row: Row) -> Iterator[Any]:
 
     Raises SideEffectError instead of letting the user's code change a file or start a program.
     """
-    kind = _require_model_class(row)
-    with guard_repeat(kind, read_scenario(kind, row)):
+    model_class = _require_model_class(row)
+    with guard_repeat(model_class, read_scenario(model_class, row)):
         yield rebuild(row)
 
 
@@ -63,32 +66,38 @@ def rebuild_models(
 ) -> Iterator[Any]:
     """Yield the model of each run before its first step. For many runs, this is faster than `rebuild`.
 
-    The function `instead` gets the class of the model, the scenario and the seed. Its result replaces the model, unless
-    it is None.
+    A caller that needs only a part of each model can pass `instead`, a function that builds a cheaper substitute from
+    the model's class, the scenario and the seed. For example, `starts` draws only the initial state. If the function
+    returns None for a run, the full model is built.
     """
     if runs.empty:
         return
-    kind = _require_model_class(runs.iloc[0].to_dict())
-    points, rows = find_design_points(runs, list_settings(kind, runs.columns))
-    scenarios = [read_scenario(kind, row) for row in rows]
+    model_class = _require_model_class(runs.iloc[0].to_dict())
+
+    # runs with the same settings (a design point) share one scenario, and differ only in their seeds
+    points, rows = find_design_points(runs, list_settings(model_class, runs.columns))
+    scenarios = [read_scenario(model_class, row) for row in rows]
     seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
 
     for point, seed in zip(points, map(read_seed_of_row, seed_rows), strict=True):
         scenario = scenarios[point]
-        with guard_repeat(kind, scenario):
-            found = None if instead is None else instead(kind, scenario, seed)
-            if found is None:
-                found = _start_model(kind, scenario, seed, (), rows[point])
-        yield found
+        with guard_repeat(model_class, scenario):
+            substitute = None if instead is None else instead(model_class, scenario, seed)
+            model = (
+                _start_model(model_class, scenario, seed, (), rows[point])
+                if substitute is None
+                else substitute
+            )
+        yield model
 
 
 def _start_model(
-    kind: type[AgreementModel], scenario: Scenario, seed: Seed, record: Iterable[str], row: Row
+    model_class: type[AgreementModel], scenario: Scenario, seed: Seed, record: Iterable[str], row: Row
 ) -> AgreementModel:
-    """Return a model that reads the recorded answers in the results folder of a row."""
+    """Return a new model. If the run asked a language model, the answers come from the row's results folder."""
     folder = row.get("results_folder")
     with recorded_in(folder) if isinstance(folder, str) else nullcontext():
-        return kind(scenario, rng=seed, record=record)
+        return model_class(scenario, rng=seed, record=record)
 
 
 def _require_model_class(row: Row) -> type[AgreementModel]:
@@ -99,10 +108,10 @@ def _require_model_class(row: Row) -> type[AgreementModel]:
                 f"to repeat a run, its row needs the column {quote_value(column)}, but it has "
                 f"{', '.join(row) or 'no columns'}"
             )
-    kind = find_known_model(str(row["model"]))
-    if kind is None:
+    model_class = find_known_model(str(row["model"]))
+    if model_class is None:
         raise InputError(
             f"to repeat a run of {row['model']}, this class must be loaded; import it first, or use "
             f"{format_shell_command('--model', row['model'])} on the command line"
         )
-    return kind
+    return model_class

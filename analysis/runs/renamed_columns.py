@@ -1,4 +1,8 @@
-"""Renamed columns: find a user's result whose name was taken, so that its column ends in `_reported`."""
+"""Renamed columns: find a user's result whose name was taken, so that its column ends in `_reported`.
+
+For example, a model has a reporter (a recorded value) called `error`. The frame of runs uses this name for failures, so
+the values are stored as `error_reported`. A user who asks for the mean of `error` still means the reporter.
+"""
 
 from logging import getLogger
 

@@ -1,7 +1,13 @@
 """The reporters of users' agents as results: their means over the honest parties of a run.
 
-A reporter records a value of each agent, such as its wealth, in the frame of parties. Its column has no description,
-so its `meaning` equals its name. This tells it from the columns of accord.
+A *reporter* records a value of each agent, such as `wealth`, in the frame of parties. A summary needs one number for
+each run, so the result `wealth` is the mean at the last step. If the name already means something else, as `steps`
+does, the result is called `steps_reported`.
+
+A sweep stores these means in the frame of runs. Older folders lack them, and `add_reporter_means` computes them.
+
+Each column of accord has a description, its `meaning`. A column of the user has only its name there, so the test
+``column.meaning == name`` recognises it.
 """
 
 from collections.abc import Iterable
@@ -20,42 +26,65 @@ __all__ = ["add_reporter_advice", "add_reporter_means", "average_reporters", "fi
 
 
 def find_reporters(result: Result) -> dict[str, str]:
-    """Return the column of the frame of parties for each reporter with numbers, by its name as a result."""
+    """Map the result name of each numeric reporter to its column in the frame of parties."""
     columns = result.columns
-    own = [
+    reporters = _list_numeric_reporters(result)
+    other_run_columns = columns["runs"].keys() - _find_possible_means(result, reporters)
+    taken = {*other_run_columns, *columns.get("steps", ()), *quantities.keys() - UNRESERVED}
+    name_by_column = choose_unused_column_names(reporters, taken, "_reported")
+    return {name: column for column, name in name_by_column.items()}
+
+
+def _list_numeric_reporters(result: Result) -> list[str]:
+    """Return the user's columns in the frame of parties that have numbers or truth values."""
+    names = [
         name
-        for name, column in columns.get("parties", {}).items()
+        for name, column in result.columns.get("parties", {}).items()
         if column.meaning == name and column.dtype in ("bool", "int64", "float64")
     ]
+    mesa_version = _read_mesa_version(result)
+    if not mesa_version:
+        return names
 
-    runs = columns["runs"]
-    mesa_version = result.manifest["sessions"][0]["versions"]["mesa"] if "model_seed" in runs else ""
-    if mesa_version and ("mesa_time" in own or not mesa_version.startswith("3.3.")):
-        # after Mesa 3.3, the frame also has the time of the model, which is no reporter
-        time_column = "mesa_time" if "mesa_time" in own else "time"
-        own = [name for name in own if name != time_column]
+    # after Mesa 3.3, the frame also has the time of the model, which is no reporter
+    if "mesa_time" in names:
+        names.remove("mesa_time")
+    elif "time" in names and not mesa_version.startswith("3.3."):
+        names.remove("time")
+    return names
 
-    # find the columns of the runs that can already hold the mean of a reporter
-    stored = {name for name in runs if runs[name].meaning == name}  # means, totals and reporters of a model
-    means = {name for name in stored if f"{name}_reported" not in stored.difference(own)}
-    if mesa_version and "contracts" not in runs and not has_means(result.manifest):
-        # Only the runs that were added later have means. Other columns of this name are reporters of the model.
+
+def _find_possible_means(result: Result, reporters: list[str]) -> set[str]:
+    """Return the columns of the runs that can hold the mean of a reporter of the same name."""
+    columns = result.columns["runs"]
+    user_columns = {name for name in columns if columns[name].meaning == name}
+    # if the mean of `wealth` was stored as `wealth_reported`, the column `wealth` is something else
+    possibly_renamed = user_columns.difference(reporters)
+    means = {name for name in user_columns if f"{name}_reported" not in possibly_renamed}
+
+    if _read_mesa_version(result) and "contracts" not in columns and not has_means(result.manifest):
+        # In this older folder, only runs that were added later have means. A full column is a reporter of the model.
         has_grown = len(result.manifest["sessions"]) > 1
-        means = {name for name in means if has_grown and result.runs[name].hasnans}
+        return {name for name in means if has_grown and result.runs[name].hasnans}
+    return means
 
-    # a reporter whose name means something else gets the ending `_reported`
-    taken = {*runs.keys() - means, *columns.get("steps", ()), *quantities.keys() - UNRESERVED}
-    return {name: column for column, name in choose_unused_column_names(own, taken, "_reported").items()}
+
+def _read_mesa_version(result: Result) -> str:
+    """Return the version of Mesa that began a sweep of a Mesa model; empty for other models."""
+    if "model_seed" not in result.columns["runs"]:
+        return ""
+    version: str = result.manifest["sessions"][0]["versions"]["mesa"]
+    return version
 
 
 def add_reporter_advice(error: Exception, result: Result, *names: str) -> Exception:
     """Return an error about an unknown result, with advice if one of the names can be a reporter."""
     parties = result.columns.get("parties", {})
     numeric = find_reporters(result).values()
-    others = [name for name in names if name in parties and name not in numeric]
+    non_numeric = [name for name in names if name in parties and name not in numeric]
     has_own_code = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
-    if others and parties[others[0]].meaning == others[0]:
-        return InputError(f"the reporter {others[0]} is not a number; give each number its own reporter")
+    if non_numeric and parties[non_numeric[0]].meaning == non_numeric[0]:
+        return InputError(f"the reporter {non_numeric[0]} is not a number; give each number its own reporter")
     if (
         has_own_code
         and not has_means(result.manifest)
@@ -98,5 +127,5 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
         name: runs[name].fillna(last[name]) if name in runs else last[name] for name in find_reporters(result)
     }
     extended = copy(result)
-    vars(extended)["runs"] = runs.assign(**means)
+    vars(extended)["runs"] = runs.assign(**means)  # replace the cached frame in the copy only
     return extended

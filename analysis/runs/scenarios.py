@@ -3,23 +3,30 @@
 A frame of runs has a column for each factor, and the column `model`, which names the model. `described` adds all other
 parameters with their defaults. Objects, such as networks, are written as texts that accord can read. A row then
 describes its run completely.
+
+For example, a sweep over "network.n" has no column `rule`, so `described` adds one with the default rule. It builds one
+scenario for each *design point* (a combination of levels of the factors), and copies its values to all runs of that
+point.
 """
 
 from collections.abc import Collection, Iterable
 from typing import Any
 
 import pandas as pd
+from numpy.typing import NDArray
+from pydantic.fields import FieldInfo
 
 from ...experiments.result import Result
+from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .frames import require, select_finished_runs
 from .object_texts import value_to_cell
-from .setting_columns import find_design_points, list_origin_columns, list_settings, recorded_model
+from .setting_columns import Row, find_design_points, list_origin_columns, list_settings, recorded_model
 from .stored_scenarios import read_valid_scenario
 
 __all__ = ["add_default_settings", "described", "join_run_settings", "require_finished_runs"]
 
-_PLAIN = {"str": str, "int64": int, "float64": float, "bool": bool}
+_TYPE_BY_DTYPE = {"str": str, "int64": int, "float64": float, "bool": bool}
 
 
 def described(frame: pd.DataFrame) -> pd.DataFrame:
@@ -29,51 +36,81 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     texts in the column "network". If a row has an invalid scenario, its existing values do not change. If the model is
     unknown, the whole frame does not change.
     """
-    kind = recorded_model(frame)
-    if kind is None:
+    model_class = recorded_model(frame)
+    if model_class is None:
         return frame
-    factors = list_settings(kind, frame.columns)
+    factors = list_settings(model_class, frame.columns)
     points, rows = find_design_points(frame, factors)
-    scenarios = [read_valid_scenario(kind, row) for row in rows]
+    scenarios = [read_valid_scenario(model_class, row) for row in rows]
 
-    # `outcomes` gets a value for each run, and `complete` a level for each design point
-    outcomes = {}
-    complete = {}
-    for field, info in kind.Scenario.model_fields.items():
-        # if a share of traitors is given, the scenario computes their number
-        is_counted = field == "traitors" and SHARE in factors and None not in scenarios
-        if field in frame.columns and field not in factors and not is_counted:  # an outcome, such as `f`
-            # failed runs lack it, so it is taken from another run with the same settings
-            found = frame[field]
-            outcomes[field] = found.where(found.notna(), found.groupby(points).transform("first"))
-            continue
-        complete[field] = [
-            row.get(field, info.default)
-            if scenario is None
-            else value_to_cell(info, field, getattr(scenario, field), row)
-            for row, scenario in zip(rows, scenarios, strict=True)
-        ]
+    recorded_fields = {name for name in frame.columns if name not in factors}
+    if SHARE in factors and None not in scenarios:
+        recorded_fields.discard("traitors")  # the scenarios compute the number of traitors from their share
+
+    recorded_columns = {}
+    levels_by_field = {}
+    for field, info in model_class.Scenario.model_fields.items():
+        if field in recorded_fields:  # the runs report the value that they used, as for `f`
+            recorded_columns[field] = _fill_failed_runs(frame[field], points)
+        else:
+            levels_by_field[field] = [
+                _read_level(info, field, row, scenario) for row, scenario in zip(rows, scenarios, strict=True)
+            ]
+
+    # pandas is slow at writing columns, so skip those that would not change
+    levels_to_write = {
+        field: levels
+        for field, levels in levels_by_field.items()
+        if not _is_column_current(frame, rows, field, levels)
+    }
+    return _write_columns(frame, recorded_columns, levels_to_write, points)
+
+
+def _fill_failed_runs(column: "pd.Series[Any]", points: NDArray[Any]) -> "pd.Series[Any]":
+    """Replace each missing value by that of another run of the same design point."""
+    return column.where(column.notna(), column.groupby(points).transform("first"))
+
+
+def _read_level(info: FieldInfo, field: str, row: Row, scenario: Scenario | None) -> Any:
+    """Return the cell for a field at one design point. Without a valid scenario, use the row or the default."""
+    if scenario is None:
+        return row.get(field, info.default)
+    return value_to_cell(info, field, getattr(scenario, field), row)
+
+
+def _is_column_current(
+    frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, levels: list[Any]
+) -> bool:
+    """Return whether writing the levels would change neither the values of a column nor its dtype.
+
+    `rows` has the present cells of each design point, and `levels` has the wanted cell of each.
+    """
+    if field not in frame.columns:
+        return False
+    cell_type = _TYPE_BY_DTYPE.get(str(frame[field].dtype))
+    return all(
+        type(level) is cell_type and level == row.get(field) for row, level in zip(rows, levels, strict=True)
+    )
+
+
+def _write_columns(
+    frame: pd.DataFrame,
+    by_run: dict[str, "pd.Series[Any]"],
+    by_point: dict[str, list[Any]],
+    points: NDArray[Any],
+) -> pd.DataFrame:
+    """Return the frame with columns that have a value for each run, and others that have one for each design point."""
 
     def expand_to_runs(names: list[str]) -> pd.DataFrame:
-        levels = pd.DataFrame({name: complete[name] for name in names}, index=range(len(rows)))
+        levels = pd.DataFrame({name: by_point[name] for name in names})
         return levels.take(points).set_axis(frame.index)
 
-    # pandas takes long for each single column, so unchanged ones stay, and one call adds all new ones
-    new = [name for name in complete if name not in frame.columns]
-    changed = [
-        name for name in complete if name not in new and not _has_levels(frame, rows, name, complete[name])
-    ]
-    replaced = {str(name): column for name, column in expand_to_runs(changed).items()} if changed else {}
-    known = frame.assign(**outcomes, **replaced)
-    return pd.concat([known, expand_to_runs(new)], axis=1) if new else known
+    existing = [name for name in by_point if name in frame.columns]
+    replaced = {str(name): column for name, column in expand_to_runs(existing).items()} if existing else {}
+    updated = frame.assign(**by_run, **replaced)
 
-
-def _has_levels(frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, levels: list[Any]) -> bool:
-    """Return whether a column already has some levels at its design points, in the dtype that pandas gives them."""
-    kind = _PLAIN.get(str(frame[field].dtype))
-    return all(
-        type(level) is kind and level == row.get(field) for row, level in zip(rows, levels, strict=True)
-    )
+    new = [name for name in by_point if name not in frame.columns]
+    return pd.concat([updated, expand_to_runs(new)], axis=1) if new else updated
 
 
 def require_finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a figure") -> pd.DataFrame:
@@ -92,8 +129,8 @@ def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.Da
            model  traitors    rule
     0  averaging         1  linear
     """
-    kind = recorded_model(frame)
-    known = () if kind is None else kind.Scenario.model_fields
+    model_class = recorded_model(frame)
+    known = () if model_class is None else model_class.Scenario.model_fields
     missing = [name for name in columns if name not in frame.columns and name in known]
     return frame.join(described(frame)[missing]) if missing else frame
 

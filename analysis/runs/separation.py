@@ -3,6 +3,9 @@
 A drawing separates some settings, for example by its axes, colours and panels. If another setting varies, its levels
 would be mixed in one mark. `select_unmixed_runs` keeps only the first level of such a setting, and
 `describe_shown_levels` names the levels that are left.
+
+For example, a sweep varies `traitors` and `rule`, but a curve shows only `traitors`. Each *mark* (a dot or a bar) would
+then average two rules. The curve keeps the first rule, and the setting `rule` is called *thinned*.
 """
 
 from collections.abc import Collection

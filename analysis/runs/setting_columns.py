@@ -1,4 +1,9 @@
-"""The columns that identify a run: its model, its settings and its design point."""
+"""The columns that identify a run: its model, its settings and its design point.
+
+A *setting* is a field of the model's scenario, such as `network`, or a parameter of one, such as "network.n". A *design
+point* is one combination of their values: two rules on three networks give six points, however often each is run. An
+*outcome* is a column that a run records. `kind` is the class of the model.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -83,12 +88,12 @@ def list_settings(
         return []
     columns = list(columns)
     fields = set(kind.Scenario.model_fields) - set(but)
-    after = columns[columns.index("replicate") :] if "replicate" in columns else []
-    outcomes = {name for name in after if name in kind.outcomes}
+    result_columns = columns[columns.index("replicate") :] if "replicate" in columns else []
+    outcomes = {name for name in result_columns if name in kind.outcomes}
     if SHARE in columns and has_traitor_share(kind.Scenario):
-        if SHARE in after:  # a reporter of the user can have this name
+        if SHARE in result_columns:  # a reporter of the user can have this name
             outcomes.add(SHARE)
-        elif "traitors" in after:  # the share is the factor, and the number follows from it
+        elif "traitors" in result_columns:  # the share is the factor, and the number follows from it
             outcomes.add("traitors")
     of_fields = [name for name in columns if str(name).partition(".")[0] in fields]
     return [name for name in of_fields if name not in outcomes]

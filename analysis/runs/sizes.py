@@ -1,4 +1,8 @@
-"""The number of parties of each run, as a column of its own."""
+"""The number of parties of each run, as a column of its own.
+
+The text of a network includes its size, as in "ring(n=5)". To draw one curve for all rings against their size, a figure
+needs "ring" and 5 in separate columns. `scenarios.described` supplies the complete texts.
+"""
 
 import re
 

@@ -1,4 +1,8 @@
-"""The initial states of recorded runs with opinions, from which theory predicts the runs."""
+"""The initial states of recorded runs with opinions, from which theory predicts the runs.
+
+A prediction needs only the network, the weights, the first opinions and the traitors. For plain runs of `Averaging`,
+these are drawn again from the seed. For all other runs, the whole model is rebuilt.
+"""
 
 from collections.abc import Iterator
 from functools import cached_property

@@ -2,6 +2,9 @@
 
 A cell is one level, and is never divided. Most cells are the level itself. Only a cell such as "None" or "[1, 2]" can
 stand for a text or for another value.
+
+A *level* is a value that a sweep gave to a factor. The cell "[1, 2]" has two *readings*: the list and the text. The
+manifest of the results folder can tell which was meant. Otherwise, the readings are tried in turn.
 """
 
 from collections.abc import Callable, Mapping, Sequence

@@ -1,4 +1,9 @@
-"""Stored scenarios: read the rows of a frame of runs as scenarios, and its cells as their fields."""
+"""Stored scenarios: read the rows of a frame of runs as scenarios, and its cells as their fields.
+
+A *scenario* is the object with all settings of a run. A frame stores them as numbers and texts, so the cell "ring(n=8)"
+must become an object again. Runs with the same settings form a *design point*, and share a scenario. Below, `kind` is
+the class of the model, and `info` is the declaration of a field.
+"""
 
 import json
 from collections.abc import Callable, Iterator

@@ -1,8 +1,13 @@
 """Tables of a sample by factor: what each factor changes, on average over all others.
 
-A sample has different levels of all factors at each point. A table with one row for each point then shows no pattern.
-`summarise_by_factor` combines the points with similar levels of a factor, for one factor after the other.
-These means are called main effects.
+A *point* is one combination of levels of the factors. A grid has all combinations, whereas a *sample* draws some, for
+example 100 random pairs of a noise and a tolerance. A table with one row for each point then shows no pattern.
+`summarise_by_factor` therefore averages the points with similar noise, and then those with similar tolerance. These
+means are called main effects.
+
+Two tests answer different questions. `is_sample` asks about the design: can two points be compared to isolate one
+factor, or not? `is_summary_of_sample` asks about a table: is it long enough to be shown by factor? For this, one factor
+with many numbers suffices. A design is `side_by_side` if its levels are paired and form no grid.
 """
 
 import re
@@ -43,7 +48,7 @@ CAPTION = (
 MOST = 12
 """Largest number of levels of a factor that a table or a list shows one by one."""
 
-_GROUPS = 4  # number of ranges that replace the levels of a factor with more numbers
+_RANGE_COUNT = 4  # number of ranges that replace the levels of a factor with more numbers
 
 
 class Factor(NamedTuple):
@@ -78,8 +83,15 @@ def list_drawn_factors(result: "Result") -> list[str]:
 
 def is_summary_of_sample(result: "Result", table: pd.DataFrame) -> bool:
     """Return whether a table is a summary of many points of a sample, which has many numbers and no grid."""
-    has_points = result.design.side_by_side and any(map(are_many_numbers, result.factors.values()))
-    return has_points and "runs" in table.columns and len(table) > MOST and bool(list_quantities(table))
+    has_many_paired_levels = result.design.side_by_side and any(
+        map(are_many_numbers, result.factors.values())
+    )
+    return (
+        has_many_paired_levels
+        and "runs" in table.columns
+        and len(table) > MOST
+        and bool(list_quantities(table))
+    )
 
 
 def summarise_by_factor(
@@ -100,7 +112,7 @@ def summarise_by_factor(
     4      x   8 to 11       4     4       0    0.75
     5      x  12 to 15       4     4       0    0.75
     """
-    # the mean of ranges is a range, and the mean of lower bounds is a lower bound
+    # `x_upper` counts inconclusive runs as successes, and is averaged like `x`; counts of runs are summed
     with_upper_ends = [name + end for name in list_quantities(table) for end in ("", "_upper")]
     quantities = [name for name in with_upper_ends if name in table.columns]
     run_counts = [name for name in ("runs", "failed") if name in table.columns]
@@ -191,7 +203,7 @@ def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
 
     ranges = levels
     if levels.nunique() > MOST:
-        ranges = pd.qcut(levels.rank(method="min"), _GROUPS, labels=False, duplicates="drop")
+        ranges = pd.qcut(levels.rank(method="min"), _RANGE_COUNT, labels=False, duplicates="drop")
 
     groups = []
     for _, points in table.groupby(ranges):

@@ -1,4 +1,9 @@
-"""The frame of steps in which a run that has ended keeps its last state, as it does in plots over time."""
+"""The frame of steps in which a run that has ended keeps its last state, as it does in plots over time.
+
+Suppose that one run ends at step 3, and another at step 5. A mean at step 5 would describe only the slow run. The last
+row of the first run is therefore *carried*: it is copied to steps 4 and 5. A run that a limit stopped is not carried,
+because its later states are unknown.
+"""
 
 import numpy as np
 import pandas as pd

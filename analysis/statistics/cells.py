@@ -1,4 +1,10 @@
-"""Cells: the values of a summary as texts, each with its confidence interval and the numbers of runs that lack it."""
+"""Cells: the values of a summary as texts, each with its confidence interval and the numbers of runs that lack it.
+
+A summary has several columns for a result `x`, which become one cell. `x_low` and `x_high` are its confidence
+*interval*, as in "0.5 (0.2 to 0.8)". If runs are inconclusive, the value itself is a *range* from `x` to `x_upper`, as
+in "0–0.7". A *gap* is a reason why runs lack a final value, and a column such as `x_unfinished` counts them. Unfinished
+durations make the mean a lower bound, as in "≥ 12 (3 unfinished)".
+"""
 
 import math
 from collections.abc import Callable

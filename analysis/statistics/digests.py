@@ -1,4 +1,9 @@
-"""Digests: the few columns and rows of a summary that a report shows as the main table of a measure."""
+"""Digests: the few columns and rows of a summary that a report shows as the main table of a measure.
+
+A summary has the settings, then `runs`, and then the values. A value `x` can come with an interval (`x_low`, `x_high`),
+an *upper end* that counts inconclusive runs as successes (`x_upper`), and *gaps*, which count the runs that lack it
+(such as `x_missing`). A *level* is one value of a setting.
+"""
 
 import numpy as np
 from pandas import DataFrame, concat

@@ -2,6 +2,10 @@
 
 No mean covers two settings. A change compares runs with the same random numbers. If runs are inconclusive or
 unfinished, the change is a range, and it has a direction only if the whole range has.
+
+For example, a change between 0.1 and 0.3 is "higher", and one between -0.1 and 0.3 is "open". It is *clear* if it is
+statistically significant. An `Outcome` has the value of the result in each run. `Pairs` matches each *treated* run with
+its *partner* in the baseline. *Padding* adds two extreme values to a test, to allow for rare extreme runs.
 """
 
 from collections.abc import Mapping
@@ -91,16 +95,8 @@ def _test_changes(
     has_interval: "pd.Series[bool]",
 ) -> pd.DataFrame:
     """Return the bounds and the direction of the change at each setting, and whether it is clear."""
-    # bound the change of each pair; rounding errors count as no change
-    sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
-    smallest_size = 1e-3 * min(sizes.max(), 1)
-    rounding = pd.Series(_ROUNDING * np.maximum(sizes[pairs.treated], smallest_size), settings.index)
-    least, most = (end.mask(end.abs() <= rounding, 0) for end in change.ends())
-    # an unfinished duration could be arbitrarily long
-    if "unfinished" in outcome.gaps:
-        is_unfinished = outcome.gaps["unfinished"].to_numpy()
-        least = least.mask(is_unfinished[pairs.partners], -np.inf)
-        most = most.mask(is_unfinished[pairs.treated], np.inf)
+    rounding = _estimate_rounding_errors(outcome, pairs, settings)
+    least, most = _bound_changes(outcome, change, pairs, rounding)
 
     # average these bounds over the pairs of each setting
     ends = pd.DataFrame({"least": least, "most": most})
@@ -121,11 +117,37 @@ def _test_changes(
     p_values = _compute_p_values(rises, settings, change.padding, has_interval, is_yes_or_no=outcome.is_share)
     p_values = p_values.where(ways["higher"] | ways["lower"], 1)
 
-    # Holm's correction: multiply the smallest of n p-values by n, the next by n - 1, and so on
-    p_values = p_values[ways["open"] & ~ways["same"]].sort_values()
-    corrected = (p_values * np.arange(len(p_values), 0, -1)).cummax()
-    table["is_clear"] = corrected < 0.05
+    is_tested = ways["open"] & ~ways["same"]
+    table["is_clear"] = _apply_holm_correction(p_values[is_tested]) < 0.05
     return table
+
+
+def _estimate_rounding_errors(
+    outcome: Outcome, pairs: Pairs, settings: "pd.Series[int]"
+) -> "pd.Series[float]":
+    """Return for each pair the greatest change that counts as a rounding error."""
+    sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
+    smallest_size = 1e-3 * min(sizes.max(), 1)
+    return pd.Series(_ROUNDING * np.maximum(sizes[pairs.treated], smallest_size), settings.index)
+
+
+def _bound_changes(
+    outcome: Outcome, change: Outcome, pairs: Pairs, rounding: "pd.Series[float]"
+) -> "tuple[pd.Series[float], pd.Series[float]]":
+    """Return the smallest and the greatest possible change of each pair. Rounding errors count as no change."""
+    least, most = (end.mask(end.abs() <= rounding, 0) for end in change.ends())
+    # an unfinished duration could be arbitrarily long
+    if "unfinished" in outcome.gaps:
+        is_unfinished = outcome.gaps["unfinished"].to_numpy()
+        least = least.mask(is_unfinished[pairs.partners], -np.inf)
+        most = most.mask(is_unfinished[pairs.treated], np.inf)
+    return least, most
+
+
+def _apply_holm_correction(p_values: "pd.Series[float]") -> "pd.Series[float]":
+    """Multiply the smallest of n p-values by n, the next by n - 1, and so on, without changing their order."""
+    corrected: pd.Series[float] = p_values.sort_values() * np.arange(len(p_values), 0, -1)
+    return corrected.cummax()
 
 
 def _compute_p_values(

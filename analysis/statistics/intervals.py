@@ -4,6 +4,10 @@ An interval describes the uncertainty that random numbers cause. The replicates 
 Runs of the same replicate are not independent, because they share random numbers.
 `accord.analysis.statistics.observations` therefore combines them into one observation.
 
+Yes/no results get an exact binomial interval, and other numbers a t interval. A fraction such as the efficiency can be
+near 1 in most runs and collapse in a few, which a small sample misses. Its t interval is therefore *padded*: two
+extreme values join the observations. `record_padding` reports this, so that the table or figure can say so.
+
 References
 ----------
 .. [1] Student, "The probable error of a mean", Biometrika 6 (1908) 1-25, doi:10.1093/biomet/6.1.1.

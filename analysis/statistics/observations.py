@@ -2,6 +2,13 @@
 
 A *group* has the runs of one row of a summary. Its runs with the same replicate share their random numbers, so together
 they are one *observation*. Groups and observations are numbered from 0.
+
+For example, a row that pools 3 networks with 20 replicates has 60 runs, but only 20 observations.
+
+The `Outcome`, which describes one result of the runs, decides the kind of interval. Yes/no results get a binomial
+interval, and other numbers a t interval. With *padding*, two extreme values join the observations, to allow for rare
+runs that a few replicates can miss. A group whose replicates are equal in all results counts as deterministic, and gets
+no interval.
 """
 
 from functools import cached_property
@@ -37,7 +44,8 @@ class _Sums(NamedTuple):
 class Observations:
     """The finished `runs`, combined to observations. Each method returns one entry for each group.
 
-    `groups` has the group of every run, including the failed ones. `confidence` and `chance` are as in `summarise`.
+    `groups` has the group of every run, including the failed ones. `confidence` is the level of the intervals.
+    `chance` says that the results are known to be random, so that no group counts as deterministic.
     """
 
     def __init__(
@@ -45,7 +53,7 @@ class Observations:
     ) -> None:
         self._runs = runs
         self._confidence = confidence
-        self._chance = chance
+        self._is_known_random = chance
         self._group_count = int(groups.max()) + 1
         self._group_of_run = self._select_finished(groups)
 
@@ -103,49 +111,64 @@ class Observations:
         plain = mean_intervals(*sums, self._group_count, self._confidence)
         low, high = compute_padded_intervals(*sums, padding, weights, self._confidence)
 
-        is_certain = np.isnan(plain.low) & ~self._is_random
-        if np.any((weights > 0) & ~is_certain & ~np.isnan(low)):
-            record_padding()
+        is_deterministic = np.isnan(plain.low) & ~self._is_random
+        if np.any((weights > 0) & ~is_deterministic & ~np.isnan(low)):
+            record_padding()  # lets the table or figure say that its intervals are padded
 
         # the padding shifts the interval, which at a low confidence level could leave out the mean
-        low = np.where(is_certain, np.nan, np.minimum(low, plain.mean))
-        high = np.where(is_certain, np.nan, np.maximum(high, plain.mean))
+        low = np.where(is_deterministic, np.nan, np.minimum(low, plain.mean))
+        high = np.where(is_deterministic, np.nan, np.maximum(high, plain.mean))
         return Estimates(plain.mean, low, high)
 
     @cached_property
     def _is_random(self) -> NDArray[np.bool_]:
         """Whether the results of each group depend on random numbers."""
-        if self._chance or "replicate" not in self._runs.columns or self._runs.empty:
+        if self._is_known_random or "replicate" not in self._runs.columns or self._runs.empty:
             return np.ones(self._group_count, dtype=bool)
         return ~self._find_equal_replicates()
 
     def _find_equal_replicates(self) -> NDArray[np.bool_]:
-        """Mark the groups whose replicates all have the same results.
-
-        An observation can have several runs. In each column, the sum of their hashes serves as its fingerprint.
-        """
-        runs = self._runs
-        ignored = {*_NOT_RESULTS, *list_settings(recorded_model(runs), runs.columns)}
-        results = [runs[name] for name in runs.columns.tolist() if name not in ignored]
-        # numbers first, because they differ in almost all runs that depend on chance
-        results.sort(key=lambda column: column.dtype.kind != "f")
-
+        """Mark the groups whose replicates all have the same results."""
         is_equal = self.count_runs() > 0
         rows = np.argsort(self._observation_of_run, kind="stable")
-        for column in results:
+        for column in self._list_result_columns():
             rows = rows[is_equal[self._group_of_run[rows]]]  # skip the groups that already differ
             if not len(rows):
                 break
 
-            values = column.iloc[rows]
-            hashes = pd.util.hash_array((values.map(str) if has_lists(values) else values).to_numpy())
-            observations, first_rows = np.unique(self._observation_of_run[rows], return_index=True)
-            sums = np.add.reduceat(hashes, first_rows)
-
-            # the fingerprints of a group are all equal if the smallest equals the greatest
-            groups, first_sums = np.unique(self._group_of_observation[observations], return_index=True)
-            is_equal[groups] = np.minimum.reduceat(sums, first_sums) == np.maximum.reduceat(sums, first_sums)
+            observations, fingerprints = _compute_fingerprints(
+                column.iloc[rows], self._observation_of_run[rows]
+            )
+            groups, are_equal = _compare_within_groups(fingerprints, self._group_of_observation[observations])
+            is_equal[groups] = are_equal
         return is_equal
+
+    def _list_result_columns(self) -> "list[pd.Series[Any]]":
+        runs = self._runs
+        ignored = {*_NOT_RESULTS, *list_settings(recorded_model(runs), runs.columns)}
+        results = [runs[name] for name in runs.columns.tolist() if name not in ignored]
+        # floats first: they differ in almost all random runs, which ends the comparison early
+        results.sort(key=lambda column: column.dtype.kind != "f")
+        return results
+
+
+def _compute_fingerprints(values: pd.Series, sorted_observations: Places) -> tuple[Places, NDArray[Any]]:
+    """Return the distinct observations, and for each the sum of the hashes of its values.
+
+    Observations with the same values, in any order, get the same sum. Both arguments have one entry for each run.
+    """
+    hashable = values.map(str) if has_lists(values) else values
+    hashes = pd.util.hash_array(hashable.to_numpy())
+    observations, starts = np.unique(sorted_observations, return_index=True)
+    return observations, np.add.reduceat(hashes, starts)  # sums each slice from one start to the next
+
+
+def _compare_within_groups(values: NDArray[Any], sorted_groups: Places) -> tuple[Places, NDArray[np.bool_]]:
+    """Return the distinct groups, and for each whether all its values are equal."""
+    groups, starts = np.unique(sorted_groups, return_index=True)
+    smallest = np.minimum.reduceat(values, starts)
+    greatest = np.maximum.reduceat(values, starts)
+    return groups, smallest == greatest
 
 
 def _number_replicates(runs: pd.DataFrame) -> Places:

@@ -1,4 +1,12 @@
-"""The summary of a sweep: the mean of some results at each setting, or their paired differences to one level."""
+"""The summary of a sweep: the mean of some results at each setting, or their paired differences to one level.
+
+For example, with ``against={"traitors": 0}``, the runs without traitors are the *baseline*. Every other run is
+*treated*, and its *partner* is the baseline run with the same random numbers. The table has their mean difference.
+`versus` names a second baseline, and compares these differences in turn.
+
+An `Outcome` has the value of one result in each run, and its *gaps* mark the runs without a final value. *Padding*
+widens an interval to allow for rare extreme runs; the table has a note if it was used.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -158,20 +166,7 @@ def summarise_result(
         with watch_padding() as padding:
             table = summarise_changes(result, outcomes, pairs, second)
 
-        table.attrs["against"] = _list_baseline_levels(result, pairs, against)
-        # `pairs.factors` begins with the factors that the user has named
-        further = pairs.factors[len(against) :]
-        if versus is not None and second is not None:
-            table.attrs["versus"] = _list_baseline_levels(result, second, versus)
-            further += second.factors[len(versus) :]
-            notes.append(describe_versus(table))
-        else:
-            baseline = ", ".join(f"{factor} = {number(level)}" for factor, level in against.items())
-            notes.append(f"Each value is the change from {baseline}.")
-        if further:
-            notes.append(
-                f"The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
-            )
+        notes += _record_baselines(table, result, pairs, against, second=second, versus=versus)
 
     notes += [describe_violation_steps(runs, name) for name in names]
     notes += [describe_single_replicate(result), padding.note]
@@ -180,6 +175,34 @@ def summarise_result(
     if any(notes):
         table.attrs["note"] = " ".join(filter(None, notes))
     return table
+
+
+def _record_baselines(
+    table: pd.DataFrame,
+    result: Result,
+    pairs: Pairs,
+    against: Mapping[str, Any],
+    *,
+    second: Pairs | None,
+    versus: Mapping[str, Any] | None,
+) -> list[str]:
+    """Store the levels of the baselines in `table.attrs`, and return the notes that explain the comparison."""
+    notes = []
+    table.attrs["against"] = _list_baseline_levels(result, pairs, against)
+    # `pairs.factors` begins with the factors that the user has named
+    further = pairs.factors[len(against) :]
+    if versus is not None and second is not None:
+        table.attrs["versus"] = _list_baseline_levels(result, second, versus)
+        further += second.factors[len(versus) :]
+        notes.append(describe_versus(table))
+    else:
+        baseline = ", ".join(f"{factor} = {number(level)}" for factor, level in against.items())
+        notes.append(f"Each value is the change from {baseline}.")
+    if further:
+        notes.append(
+            f"The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
+        )
+    return notes
 
 
 def summarise_changes(

@@ -1,4 +1,10 @@
-"""Summaries of runs, grouped by factors: shares and means with their intervals, and the numbers of failed runs."""
+"""Summaries of runs, grouped by factors: shares and means with their intervals, and the numbers of failed runs.
+
+`summarise` reads each result as an `Outcome` (its value in each run), groups the runs, and estimates each mean. Two
+kinds of uncertainty stay apart. The confidence interval, `x_low` to `x_high`, comes from random numbers. The range, `x`
+to `x_upper`, comes from inconclusive runs. Columns such as `x_missing` count the *gaps*: runs without a final value.
+`factors` chooses the columns to group by.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
@@ -150,7 +156,7 @@ def _estimate_columns(
         high = np.where(has_interval & np.isnan(upper.high), upper.mean, upper.high)
 
     low, high = np.clip([low, high], *bounds)
-    if outcome.padding is not None:
+    if outcome.padding is not None:  # the interval was widened for rare extreme runs
         low, high = np.clip([low, high], *outcome.bounds)
         # a mean can exceed its bound by a rounding error
         low = np.minimum(low, mean)
@@ -245,9 +251,9 @@ def factors(
     ]
 
     # the texts of objects contain the values of columns such as "network.n"
-    described = [name for name in several if name in (*named, *_LIMITS) or "." in str(name)]
-    by = list(dict.fromkeys([*always, *(name for name in several if name not in described)]))
-    for name in described:
+    implied = [name for name in several if name in (*named, *_LIMITS) or "." in str(name)]
+    by = list(dict.fromkeys([*always, *(name for name in several if name not in implied)]))
+    for name in implied:
         # add the setting only if it splits a group
         if not by or runs.duplicated(by).sum() > runs.duplicated([*by, name]).sum():
             by.append(name)

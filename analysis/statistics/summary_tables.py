@@ -1,4 +1,9 @@
-"""The layout of a summary: its key columns, the names of its rows, and shorter forms of the table."""
+"""The layout of a summary: its key columns, the names of its rows, and shorter forms of the table.
+
+The *key columns* have the settings of a row, such as `rule` and `traitors`. After `runs` come the values. A value `x`
+can have an interval (`x_low`, `x_high`), an *upper end* that counts inconclusive runs as successes (`x_upper`), and
+*gaps*, which count the runs that lack it (such as `x_missing`).
+"""
 
 from collections.abc import Collection
 from typing import Any

@@ -1,4 +1,9 @@
-"""Tallies: the rule of `accord.analysis.statistics.endings` for the events and times of measures."""
+"""Tallies: the rule of `accord.analysis.statistics.endings` for the events and times of measures.
+
+Suppose that a measure asks whether a deal was made. A run that a limit *cut* before any deal is neither a yes nor a no.
+These functions therefore build an `Outcome`: the value of each run, together with its *gaps*, which mark the runs
+without a final value by their reason, such as "inconclusive".
+"""
 
 import numpy as np
 import pandas as pd
