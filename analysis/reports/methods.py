@@ -3,7 +3,7 @@
 The *manifest* of a results folder has the *plan*: the arguments of the sweep. A *point* is one combination of levels,
 and a *replicate* is one of its runs. In a plan that is `side_by_side`, the levels are matched in order instead of being
 crossed. With `until`, replicates were added until the intervals were narrow enough. A *session* is one call that worked
-on the folder, so a resumed sweep has several.
+on the folder, so a resumed sweep has several. A *sample* is a sweep whose points were drawn.
 """
 
 import math
@@ -66,8 +66,8 @@ def design(result: "Result") -> Iterator[str]:
 
     networks = plan.get("networks")  # folders of earlier versions have no such entry
     if networks:
-        read = [*map(without_folders, networks)]
-        yield from markdown(pd.DataFrame({"your files and networks, as they were read": read}))
+        descriptions = [*map(without_folders, networks)]
+        yield from markdown(pd.DataFrame({"your files and networks, as they were read": descriptions}))
         yield ""
 
     if ranges := list_price_ranges(result.runs):
@@ -92,6 +92,7 @@ def _describe_points(result: "Result") -> str:
         points = f"{plural(len(result.design), 'point')}, each with one level of every factor below"
     if plan.get("where"):
         points += f" for which {code(plan['where'])}"
+    # the level of a control run is the last one of its factor
     controls = [
         code(f"{factor}={level_to_label(result.factors[factor][-1])}") for factor in result.design.control
     ]
@@ -111,13 +112,14 @@ def describe_random_numbers(result: "Result") -> str:
 
 def describe_replicates(result: "Result") -> str:
     """Return the number of replicates at a point, in words. Points can have different numbers of them."""
-    numbers = result.manifest.get("needed") or [result.manifest["plan"]["replicates"]]
-    least = f"{min(numbers):,} to " if min(numbers) < max(numbers) else ""
-    return least + plural(max(numbers), "replicate")
+    # "needed" has a count for each point
+    counts = result.manifest.get("needed") or [result.manifest["plan"]["replicates"]]
+    range_start = f"{min(counts):,} to " if min(counts) < max(counts) else ""
+    return range_start + plural(max(counts), "replicate")
 
 
 def _has_few_matched_points(result: "Result") -> bool:
-    """Return whether the levels are paired, and the points are few enough to list the levels of each one."""
+    """Return whether the levels are matched in order, and the points are few enough to list the levels of each one."""
     return (
         result.design.side_by_side
         and max(map(len, result.design.repeat_levels().levels.values()), default=1) <= by_factor.MOST
@@ -177,7 +179,8 @@ def _describe_versions(result: "Result") -> Iterator[str]:
 def _describe_commands(result: "Result", of_question: bool) -> Iterator[str]:
     """Yield the lines that repeat all runs of a folder.
 
-    A folder accepts only its own sweep or a larger one. The last command that names a sweep therefore covers all runs.
+    A folder accepts only its own sweep or a larger one. The last command that names a sweep therefore covers all runs,
+    except with `until`.
     """
     is_part = bool(result.manifest.get("part"))
     calls = [
@@ -186,28 +189,30 @@ def _describe_commands(result: "Result", of_question: bool) -> Iterator[str]:
     calls = [(words, has_runs) for words, has_runs in calls if _find_subcommand(words) != "resume"]
 
     # list each command that made runs once, and end with the last command
-    last = calls[-1][0] if calls else ("python",)
-    earlier = [words for words, has_runs in calls if has_runs]
-    different = [words for words in dict.fromkeys(earlier) if words != last]
-    different.append(last)
+    last_command = calls[-1][0] if calls else ("python",)
+    commands_with_runs = [words for words, has_runs in calls if has_runs]
+    distinct_commands = [words for words in dict.fromkeys(commands_with_runs) if words != last_command]
+    distinct_commands.append(last_command)
 
-    if _find_subcommand(last):
+    if _find_subcommand(last_command):
         # `until` keeps the replicates of earlier commands, even if it needs fewer
-        is_series = "until" in result.manifest and all(_find_subcommand(words) for words in different)
-        if is_series and len(different) > 1:
+        needs_all_commands = "until" in result.manifest and all(
+            _find_subcommand(words) for words in distinct_commands
+        )
+        if needs_all_commands and len(distinct_commands) > 1:
             yield from ("These commands made the runs. Run them in this order, with a new folder:", "")
-        commands = different if is_series else [last]
+        commands = distinct_commands if needs_all_commands else [last_command]
         yield code_block("\n".join(format_shell_command(*words) for words in commands))
-    elif is_launcher(last[0]) or (len(different) > 1 and not of_question):
+    elif is_launcher(last_command[0]) or (len(distinct_commands) > 1 and not of_question):
         yield from _describe_repetition(result)  # a script may have only resumed the sweep of another program
     else:
-        yield code_block(format_shell_command(*last))
+        yield code_block(format_shell_command(*last_command))
 
 
 def _split_command(line: str, is_part: bool) -> tuple[str, ...]:
-    """Return the words of a recorded command. It loses `--part` if the folder has the whole sweep.
+    """Return the words of a recorded command. Drop `--overwrite`, which does not affect the results.
 
-    It also loses `--overwrite`, which does not affect the results.
+    Keep `--part` and its value only with `is_part`, which means that the folder has only a part of the sweep.
 
     >>> _split_command("/bin/accord sweep chain --part 1/2 --overwrite --seed 3", False)
     ('accord', 'sweep', 'chain', '--seed', '3')
@@ -236,23 +241,24 @@ def _describe_repetition(result: "Result") -> Iterator[str]:
     """Yield lines that repeat a sweep without a command, such as one that a notebook or a console has started."""
     manifest = result.manifest
     plan = manifest["plan"]
-    uses_own = ":" in plan["model"] or any(manifest.get(key) for key in ("files", "parts", "answers"))
+    # a user's model has an address such as "module:Class"
+    needs_user_files = ":" in plan["model"] or any(manifest.get(key) for key in ("files", "parts", "answers"))
     # the text of an object ends with its checksum
     has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"])) or plan.get("networks")
 
-    if uses_own or has_objects or plan.get("side_by_side"):
-        copied = (
+    if needs_user_files or has_objects or plan.get("side_by_side"):
+        copy_instruction = (
             "A Python session made these runs. To repeat them, copy this folder without its `.parquet` files to a new "
             "folder `again`."
         )
         module, _, name = plan["model"].partition(":")
         if module == "__main__":
-            yield from (f"{copied} Define the model {code(name)} as in this session, and call:", "")
+            yield from (f"{copy_instruction} Define the model {code(name)} as in this session, and call:", "")
             yield code_block(
                 f"from accord.experiments import resume\n\nresult = resume('again', model={name})"
             )
         else:
-            yield from (f"{copied} Then run:", "", code_block("accord resume again"))
+            yield from (f"{copy_instruction} Then run:", "", code_block("accord resume again"))
     else:
         yield code_block(_format_sweep_call(result))
 

@@ -230,12 +230,13 @@ def _tabulate_points(plan: Plan) -> pd.DataFrame:
 
 def _describe_model(model: type[AgreementModel], references: References) -> dict[str, str]:
     """Return the texts of the sections 1 to 4, which describe the model with any parameters."""
-    text, sources = describe_class(model, references)
-    about, *concepts = re.split(r"\n\n(?=\*\*[A-Z])", text)
-    purpose, _, process = about.partition("\n\n")
-    if sources:
-        concepts = [f"**Basic principles.** The model builds on {sources}.", *concepts]
-    missing = (
+    text, citations = describe_class(model, references)
+    # each design concept begins with a bold heading
+    introduction, *concepts = re.split(r"\n\n(?=\*\*[A-Z])", text)
+    purpose, _, process = introduction.partition("\n\n")
+    if citations:
+        concepts = [f"**Basic principles.** The model builds on {citations}.", *concepts]
+    placeholder = (
         f"*Not described. Add a paragraph about it to the docstring of the model `{get_public_name(model)}`.*"
     )
 
@@ -249,11 +250,11 @@ def _describe_model(model: type[AgreementModel], references: References) -> dict
 
     return {
         "title": heading(get_public_name(model)),
-        "purpose": purpose or missing,
+        "purpose": purpose or placeholder,
         "patterns": "\n".join(f"- {heading(judged.name)}: {judged.meaning}." for judged in model.properties),
         "entities": " ".join(["The agents are called parties.", *entities]),
         "variables": "\n\n".join(variable_tables),
-        "process": process or missing,
+        "process": process or placeholder,
         "concepts": "\n\n".join(concepts),
         "outcomes": _format_columns("Result of a run", model.outcomes),
     }
@@ -307,14 +308,14 @@ def _describe_submodels(parameters: Settings, references: References) -> Iterato
             if value is UNKNOWN and has_effect(name, parameters):
                 yield f"*Not described: accord does not know {code(text)}, a value of `{name}`.*"
 
-    for entry, names in find_used_entries(parameters).items():
-        text, sources = describe_class(entry, references)
+    for entry, parameter_names in find_used_entries(parameters).items():
+        description, citations = describe_class(entry, references)
         yield f"### {get_public_name(entry)}"
-        yield f"*Value of {' and '.join(f'`{name}`' for name in names)}.* {text}"
+        yield f"*Value of {' and '.join(f'`{name}`' for name in parameter_names)}.* {description}"
         yield "\n".join(
             f"- `{name}` ({form}): {meaning}" for name, form, meaning in explained(entry.model_fields)
         )
-        yield f"Sources: {sources}." if sources else ""
+        yield f"Sources: {citations}." if citations else ""
 
 
 def _format_columns(title: str, columns: Mapping[str, Column]) -> str:

@@ -6,7 +6,7 @@ figures contain it.
 *Headline results* are the columns that matter most for a model, such as the efficiency of a market. Usually, each
 setting is compared with a *baseline*, such as the runs without traitors. A *sample* has many drawn combinations of
 levels, its *points*, so its overview says instead which factors matter most. The *first screen* is the top of the
-report.
+report. In the code, `result` is the sweep, and `names` or `outcomes` are columns of its runs.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -48,6 +48,7 @@ from .tables import markdown, write_csv
 __all__ = ["Overview", "build_overview", "draw_headline_figure"]
 
 _MAX_RESULTS = 8  # largest number of results with a line, a table and figures
+_MAX_RESULTS_BY_FACTOR = 4  # largest number of results in the table of means by factor
 _CHANGES_CAPTION = (
     "A change compares runs with the same random numbers. It is significant if it passes a test at 5 %, with Holm's "
     "correction for the settings of its result. A change that is the same in every replicate needs at least six "
@@ -79,42 +80,47 @@ def build_overview(
     if select_finished_runs(result.runs).empty:
         return Overview(FirstScreen("", ["No run has finished."]))
 
-    shown = Headlines(tuple(columns)) if columns else find_headlines(result)
-    if not columns:
-        shown = shown._replace(names=tuple(dict.fromkeys((*shown.names, *find_reporters(result)))))
-    result = add_reporter_means(result, shown.names)
-    names = list(shown.names[:_MAX_RESULTS])
+    if columns:
+        headlines = Headlines(tuple(columns))
+    else:
+        # reporters are the user's own columns about parties; their means count as headline results
+        headlines = find_headlines(result)
+        headlines = headlines._replace(
+            names=tuple(dict.fromkeys((*headlines.names, *find_reporters(result))))
+        )
+    result = add_reporter_means(result, headlines.names)
+    shown_names = list(headlines.names[:_MAX_RESULTS])
 
     # the points of a sample have no natural baseline
     is_sample = by_factor.is_sample(result)
-    has_baseline = against or result.design.control or not is_sample
-    pairs = choose_baseline(result, against) if has_baseline else None
-    compared = [Comparison(result, name, pairs) for name in names]
-    main = next((comparison for comparison in compared if comparison.differs), compared[0])
-    others = [comparison for comparison in compared if comparison is not main]
+    wants_baseline = against or result.design.control or not is_sample
+    baseline_pairs = choose_baseline(result, against) if wants_baseline else None
+    comparisons = [Comparison(result, name, baseline_pairs) for name in shown_names]
+    main = next((comparison for comparison in comparisons if comparison.differs), comparisons[0])
+    others = [comparison for comparison in comparisons if comparison is not main]
 
     figures = list(_draw_outcomes(result, [comparison.name for comparison in (main, *others)], folder))
     table, title = main.table()
-    first = FirstScreen(
+    first_screen = FirstScreen(
         "",
-        [comparison.line() for comparison in compared],
+        [comparison.line() for comparison in comparisons],
         table=table,
         title=title,
-        notes=[*filter(None, _generate_notes(result, shown))],
+        notes=[*filter(None, _generate_notes(result, headlines))],
     )
 
     lines = []
-    if pairs is not None:
+    if baseline_pairs is not None:
         lines += _format_changes(others)
         if not is_sample:
-            lines += write_interaction(result, names, pairs, folder)
+            lines += write_interaction(result, shown_names, baseline_pairs, folder)
     if is_sample:
-        first, effect_lines = _add_factor_effects(
-            result, first, compared, folder, has_pairs=pairs is not None
+        first_screen, effect_lines = _add_factor_effects(
+            result, first_screen, comparisons, folder, has_baseline=baseline_pairs is not None
         )
         lines += effect_lines
-    lines += _write_means(result, shown.names, folder)
-    return Overview(first, lines, figures)
+    lines += _write_means(result, headlines.names, folder)
+    return Overview(first_screen, lines, figures)
 
 
 def draw_headline_figure(result: Result, folder: Path, cited: Sequence[str] = ()) -> SavedFigure | None:
@@ -138,25 +144,33 @@ def _format_changes(comparisons: Sequence[Comparison]) -> list[str]:
     return lines
 
 
-def _generate_notes(result: Result, shown: Headlines) -> Iterator[str]:
+def _generate_notes(result: Result, headlines: Headlines) -> Iterator[str]:
     """Yield what a reader must know about the runs. Some texts are empty."""
-    yield from (shown.note, describe_single_replicate(result), describe_equal_replicates(result))
-    yield from (describe_violation_steps(result.runs, name) for name in shown.names)
-    if len(shown.names) > _MAX_RESULTS:
-        yield f"The report shows {_MAX_RESULTS} of the {len(shown.names)} results."
+    yield from (headlines.note, describe_single_replicate(result), describe_equal_replicates(result))
+    yield from (describe_violation_steps(result.runs, name) for name in headlines.names)
+    if len(headlines.names) > _MAX_RESULTS:
+        yield f"The report shows {_MAX_RESULTS} of the {len(headlines.names)} results."
 
 
 def _add_factor_effects(
-    result: Result, first: FirstScreen, compared: Sequence[Comparison], folder: Path, *, has_pairs: bool
+    result: Result,
+    first_screen: FirstScreen,
+    comparisons: Sequence[Comparison],
+    folder: Path,
+    *,
+    has_baseline: bool,
 ) -> tuple[FirstScreen, list[str]]:
-    """Return the first screen of a sample, and the section about its factors. Only a sample combines its points."""
+    """Return the first screen of a sample, and the section about its factors.
+
+    With a baseline, the first screen stays as it is. Otherwise, it gets the strongest factors and the means by factor.
+    """
     runs = result.runs
-    names = [comparison.name for comparison in compared]
-    factor_effects = compute_effects(
-        runs, list_varied_factors(result), {name: read_outcome(runs, name).ends()[0] for name in names}
-    )
+    names = [comparison.name for comparison in comparisons]
+    # at the lower end, inconclusive runs count as failures
+    lower_ends = {name: read_outcome(runs, name).ends()[0] for name in names}
+    factor_effects = compute_effects(runs, list_varied_factors(result), lower_ends)
     if factor_effects.empty:
-        return first, []
+        return first_screen, []
 
     level_names = list_names(result)
     for column in ("least_at", "most_at"):
@@ -167,25 +181,26 @@ def _add_factor_effects(
         "",
         *table_lines(factor_effects, _EFFECTS_CAPTION, folder, "effects"),
     ]
-    if has_pairs:
-        return first, lines
+    if has_baseline:
+        return first_screen, lines
 
-    answer = _add_strongest_factors(first.answer, names, factor_effects, len(result.design))
-    points = summarise_result(result, names[:4])
-    table = by_factor.summarise_by_factor(label_summary(result, points, names[:4]))
+    answer = _add_strongest_factors(first_screen.answer, names, factor_effects, len(result.design))
+    point_means = summarise_result(result, names[:_MAX_RESULTS_BY_FACTOR])
+    table = by_factor.summarise_by_factor(label_summary(result, point_means, names[:_MAX_RESULTS_BY_FACTOR]))
     if table.empty:
-        return replace(first, answer=answer), lines
+        return replace(first_screen, answer=answer), lines
 
     # the strongest factors of the first result come first
-    order = factor_effects.sort_values(
+    ordered_effects = factor_effects.sort_values(
         "outcome", key=lambda outcomes: outcomes.map(names.index), kind="stable"
     )
-    ranks = {heading(factor): rank for rank, factor in enumerate(order["factor"].unique())}
+    ranks = {heading(factor): rank for rank, factor in enumerate(ordered_effects["factor"].unique())}
     table = table.sort_values("factor", key=lambda factors: factors.map(heading).map(ranks), kind="stable")
-    table.attrs = {"is_excerpt": True}  # each row is a level
+    table.attrs = {"is_excerpt": True}  # do not shorten it: each row is a level
     if len(table) > by_factor.MOST:
         lines += [by_factor.CAPTION, "", *markdown(table), ""]
-    return replace(first, answer=answer, table=table.drop(columns="runs"), title=by_factor.CAPTION), lines
+    table = table.drop(columns="runs")
+    return replace(first_screen, answer=answer, table=table, title=by_factor.CAPTION), lines
 
 
 def _add_strongest_factors(
@@ -211,23 +226,27 @@ def _write_means(result: Result, names: Sequence[str], folder: Path) -> list[str
 
     names = names[:_MAX_RESULTS]
     table = summarise_result(result, names)
-    text = format_latex_table(result, table, names) + "\n"
-    (folder / "tables" / "means.tex").write_text(text, encoding="utf-8", newline="\n")
+    latex = format_latex_table(result, table, names) + "\n"
+    (folder / "tables" / "means.tex").write_text(latex, encoding="utf-8", newline="\n")
 
-    brackets = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
+    brackets_note = (
+        "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
+    )
     if "padding" in table.attrs:
-        brackets += f" {table.attrs['padding']}"
+        brackets_note += f" {table.attrs['padding']}"
+    if describe_single_replicate(result):
+        brackets_note = ""
     table = label_summary(result, table, names)
     omission = escaped(f"{describe_excerpt(table)} ".lstrip())
-    items = _explain_results(result, names)
+    explanations = _explain_results(result, names)
     return [
         Heading("Means"),
         "",
-        f"The values are those at the end of each run. {'' if describe_single_replicate(result) else brackets}".strip(),
+        f"The values are those at the end of each run. {brackets_note}".strip(),
         "",
         *markdown(table, equal=True),
         "",
-        *([*items, ""] if items else []),
+        *([*explanations, ""] if explanations else []),
         f"{omission}For papers, this table is also in [tables/means.tex](tables/means.tex). "
         "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts.",
         "",
@@ -254,26 +273,29 @@ def _explain_results(result: Result, names: Sequence[str]) -> list[str]:
 
 def _draw_outcomes(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator[SavedFigure]:
     """Draw outcomes against the factors, and over time if they were recorded in each step. Save each figure."""
-    files: list[str] = []
-    means = f"Means with 95 % intervals, from {describe_replicates(result)}."
-    marks = "Each setting has only one run." if describe_single_replicate(result) else means
+    file_stems: list[str] = []
+    means_note = f"Means with 95 % intervals, from {describe_replicates(result)}."
+    replicates_note = "Each setting has only one run." if describe_single_replicate(result) else means_note
     for outcome, is_over_time in product(outcomes, (False, True)):
         if is_over_time and outcome not in result.columns.get("steps", ()):
             continue
         x = "step" if is_over_time else ""
-        some, levels = without_pooling(result, x)
+        # factors that the figure cannot show separately are fixed at their first level
+        drawn_runs, fixed_levels = without_pooling(result, x)
         try:
-            grid: Any = draw(some, outcome, x=x, shows_cautions=False)
+            grid: Any = draw(drawn_runs, outcome, x=x, shows_cautions=False)
         except InputError:  # for example, a column that has only missing values
             continue
 
         suffix = " over time" if is_over_time else ""
         words = outcome + suffix
-        files.append(file_name(words.lower().replace(" ", "-").replace("_", "-"), files))
+        file_stems.append(file_name(words.lower().replace(" ", "-").replace("_", "-"), file_stems))
         title = f"{find_result_title(outcome, result.runs)}{suffix}".strip()
         column = result.columns["steps" if is_over_time else "runs"].get(outcome)
         meaning = f"Meaning: {escaped(column.meaning)}. " if column and column.meaning != outcome else ""
-        caption = f"{meaning}{marks} Shown for {code(levels)}." if levels else meaning + marks
-        saved = save_figure(grid.figure, title, caption, folder / "figures" / f"{files[-1]}.png")
+        caption = meaning + replicates_note
+        if fixed_levels:
+            caption += f" Shown for {code(fixed_levels)}."
+        saved = save_figure(grid.figure, title, caption, folder / "figures" / f"{file_stems[-1]}.png")
         plt.close(grid.figure)
         yield saved

@@ -31,7 +31,7 @@ _ENTITIES = {"<": "&lt;", "&": "&amp;"}
 
 
 def escaped(text: str) -> str:
-    r"""Return a text in Markdown, without line breaks. Code between backquotes stays code, which has no effects.
+    r"""Return a text in Markdown, without line breaks. Markup is escaped, except in code between backquotes.
 
     >>> print(escaped("5 * 3 <b>, [a](b), _c_, d_e and `<f>`"))
     5 \* 3 &lt;b>, [a]\(b), \_c\_, d_e and `<f>`
@@ -104,7 +104,7 @@ def csv_text(table: "pd.DataFrame") -> str:
 def for_spreadsheets(table: "pd.DataFrame") -> "pd.DataFrame":
     """Return a table with an apostrophe before each text that a spreadsheet would read as a formula.
 
-    This includes the names of the columns. A name that an earlier column has gets a number.
+    This includes the names of the columns. A repeated name gets a number.
 
     >>> import pandas as pd
     >>> for_spreadsheets(pd.DataFrame({"party": ["=1+1", "-2", "Ann"]}))["party"].tolist()
@@ -124,7 +124,11 @@ def for_spreadsheets(table: "pd.DataFrame") -> "pd.DataFrame":
 
 
 def _number_duplicates(names: list[Any]) -> list[Any]:
-    """Return the names, with the next free number after each repeated one."""
+    """Return the names, with the next free number after each repeated one.
+
+    >>> _number_duplicates(["a", "a", "a (2)"])
+    ['a', 'a (3)', 'a (2)']
+    """
     given = set(names)
     distinct = {}
     numbers = dict.fromkeys(names, 1)

@@ -31,8 +31,8 @@ from .summary_labels import apply_labels, build_factor_attrs, find_changed_label
 
 __all__ = ["build_printed_summary"]
 
-_WIDTH = 110
-_EXPLAINED_LABELS = 3
+_WIDTH = 110  # characters in a line below the table
+_MAX_EXPLAINED_LABELS = 3
 _NO_DISPLAY_LIMITS = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
 
 
@@ -70,39 +70,41 @@ class _Summary(pd.DataFrame):
         return html and html + "".join(f"<p>{escape(line)}</p>" for line in lines)
 
     def _explain_labels(self) -> list[str]:
-        """Return a line for each column that prints other labels than it contains."""
+        """Return a line for each column whose stored levels differ from their printed labels."""
         lines = []
         for column, labels in self.attrs.get("labels", {}).items():
             present = set(map(str, self.loc[:, self.columns == column].to_numpy().ravel()))
             changed = [f"{level!r} for {labels[level]}" for level in labels if level in present]
             if changed:
-                more = ", and so on" if len(changed) > _EXPLAINED_LABELS else ""
-                lines.append(f"The column {column} contains {', '.join(changed[:_EXPLAINED_LABELS])}{more}.")
+                more = ", and so on" if len(changed) > _MAX_EXPLAINED_LABELS else ""
+                lines.append(
+                    f"The column {column} contains {', '.join(changed[:_MAX_EXPLAINED_LABELS])}{more}."
+                )
         return lines
 
     def _choose_rows_and_notes(self) -> tuple[pd.DataFrame, list[str]]:
         """Return the rows that are printed, and the lines below them."""
         table = apply_labels(pd.DataFrame(self), self.attrs.get("labels", {}))
-        most = pd.get_option("display.max_rows") or len(table)
+        max_rows = pd.get_option("display.max_rows") or len(table)
 
         # users can move factors to the index, and give several columns the same name
-        named = table.index.to_frame(index=False).filter([name for name in table.index.names if name])
-        levels = pd.concat([named, table.reset_index(drop=True)], axis=1)
-        levels = levels.loc[:, ~levels.columns.duplicated()]
-        levels.attrs = self.attrs
+        index_columns = table.index.to_frame(index=False).filter([name for name in table.index.names if name])
+        flat_table = pd.concat([index_columns, table.reset_index(drop=True)], axis=1)
+        flat_table = flat_table.loc[:, ~flat_table.columns.duplicated()]
+        flat_table.attrs = self.attrs
 
         # the circumstances describe the whole sweep, and not a selection of its rows
         is_whole = len(table) == self.attrs.get("settings")
-        described = self.attrs.get("circumstances", ()) if is_whole else ()
+        circumstances = self.attrs.get("circumstances", ()) if is_whole else ()
         cautions = self.attrs.get("cautions", ())
         lines = [
-            describe_excerpt(levels, most),
+            describe_excerpt(flat_table, max_rows),
             *cautions,
-            *described,
+            *circumstances,
             self.attrs.get("note"),
             *self._explain_labels(),
         ]
-        return table.iloc[select_excerpt(levels, most).index], [*filter(None, lines)]
+        return table.iloc[select_excerpt(flat_table, max_rows).index], [*filter(None, lines)]
 
 
 def build_printed_summary(
@@ -116,20 +118,22 @@ def build_printed_summary(
     columns = [find_meant_column(result, name) for name in list_column_names(columns)]
     with use_interval(interval):
         table = summarise_result(result, columns, against, versus)
-    names = list_column_names(columns) or find_headlines(result).names
-    table = name_factors(result, table, names)
-    labels = find_changed_labels(result, table, names)
-    lines = [line.replace("`", "") for line in describe_circumstances(result.without_absolute_paths())]
+    result_names = list_column_names(columns) or find_headlines(result).names
+    table = name_factors(result, table, result_names)
+    labels = find_changed_labels(result, table, result_names)
+    circumstances = [
+        line.replace("`", "") for line in describe_circumstances(result.without_absolute_paths())
+    ]
 
     # all that is printed below the table goes into `attrs`, which pandas keeps when users select rows
     summary = _Summary(table)
-    summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": lines}
+    summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": circumstances}
     summary.attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     summary.attrs["settings"] = len(table)
 
-    factors = summary_names(list_varied_factors(result), names).factors
-    summary.attrs.update(build_factor_attrs(result, factors).items())
+    column_by_factor = summary_names(list_varied_factors(result), result_names).factors
+    summary.attrs.update(build_factor_attrs(result, column_by_factor).items())
     summary.attrs["plain_factors"] = {
-        column: describe_plain_factor(result, factor, column) for factor, column in factors.items()
+        column: describe_plain_factor(result, factor, column) for factor, column in column_by_factor.items()
     }
     return summary

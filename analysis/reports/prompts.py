@@ -37,12 +37,12 @@ class _Topic(NamedTuple):
 
 
 def prompts(result: "Result") -> Iterator[str]:
-    """Yield the lines with the templates that the recorded answers used, each with its shortest question."""
+    """Yield the lines with the templates that the recorded answers used, each with its shortest request."""
     examples = _find_shortest_requests(result)
     if not examples:
         return
 
-    # `role` is the user's own instruction to a speaker; in a request, it comes after the rules of the game
+    # "A `role` follows the rules": in a request, the user's own instruction comes after the rules of the game
     yield from (
         Heading("Prompts"),
         "",
@@ -61,10 +61,10 @@ def _find_shortest_requests(result: "Result") -> dict[_Topic, list[dict[str, Any
     """Return the messages of the shortest recorded request on each topic."""
     shortest: dict[_Topic, list[dict[str, Any]]] = {}
     for _, line in AnswerFiles(result.folder).intact():
-        answer = json.loads(line.split(b" ", 2)[2])  # the third field of the line
-        request = answer.get("request", {})
+        record = json.loads(line.split(b" ", 2)[2])  # the third field of the line
+        request = record.get("request", {})
         if messages := request.get("messages"):
-            topic = _Topic(str(answer.get(PROMPT_SET) or _DEFAULT_SET), _find_decision_kind(request))
+            topic = _Topic(str(record.get(PROMPT_SET) or _DEFAULT_SET), _find_decision_kind(request))
             shortest[topic] = min(shortest.get(topic, messages), messages, key=_rank_by_length)
     return shortest
 
@@ -78,12 +78,12 @@ def _find_decision_kind(request: dict[str, Any]) -> str:
 
 def _format_templates(topic: _Topic, files: StoredFiles) -> Iterator[str]:
     """Yield the heading of a topic, and its templates."""
-    name, kind = topic
-    path = _find_path_with_checksum(name, files)  # empty for a built-in set
-    label = files.names.get(path, path) or name
+    name_or_checksum, kind = topic
+    path = _find_path_with_checksum(name_or_checksum, files)  # empty for a built-in set
+    label = files.names.get(path, path) or name_or_checksum
     yield from (Heading(f"Set {code(label)}: {kind or 'a question of your own code'}", level=3), "")
 
-    prompt_set = _load_prompt_set(name, path, files)
+    prompt_set = _load_prompt_set(name_or_checksum, path, files)
     if prompt_set is None:
         yield from ("The file with these templates is missing.", "")
         return

@@ -34,8 +34,8 @@ class References:
     """
 
     def __init__(self) -> None:
-        self._texts: dict[str, str] = {}
-        self._entries: dict[str, str] = {}
+        self._text_by_key: dict[str, str] = {}
+        self._given_bibtex_by_key: dict[str, str] = {}
 
     def number(self, reference: str, entry: str = "") -> int:
         """Return the number of a reference, from 1. A new reference gets the next number.
@@ -43,19 +43,19 @@ class References:
         `entry` is its BibTeX entry. By default, this entry is in references.bib, or is made from the reference.
         """
         key = make_bibtex_key(reference)
-        self._texts.setdefault(key, reference)
-        self._entries[key] = entry
-        return list(self._texts).index(key) + 1
+        self._text_by_key.setdefault(key, reference)
+        self._given_bibtex_by_key[key] = entry
+        return list(self._text_by_key).index(key) + 1
 
     def listed(self) -> list[str]:
         """Return the references as lines of a numbered list in Markdown."""
-        return [f"{number}. {text}" for number, text in enumerate(self._texts.values(), start=1)]
+        return [f"{number}. {text}" for number, text in enumerate(self._text_by_key.values(), start=1)]
 
     def bibtex(self) -> str:
         """Return the references in BibTeX."""
         return "\n\n".join(
-            self._entries[name] or read_bibtex_entries().get(name) or _build_entry(name, text)
-            for name, text in self._texts.items()
+            self._given_bibtex_by_key[key] or read_bibtex_entries().get(key) or _build_entry(key, text)
+            for key, text in self._text_by_key.items()
         )
 
 
@@ -67,7 +67,7 @@ def list_cited_works(doc: str | None) -> list[str]:
     ['A. Turing, "Computing machinery and intelligence".']
     """
     _, *section = re.split(r"^References\n-+\n", cleandoc(doc or ""), maxsplit=1, flags=re.MULTILINE)
-    text = re.split(r"\n\n[A-Z][\w ]*\n---", "".join(section))[0]
+    text = re.split(r"\n\n[A-Z][\w ]*\n---", "".join(section))[0]  # up to the next underlined heading
     _, *references = re.split(r"^\.\. \[\d+\] ", text, flags=re.MULTILINE)
     return [" ".join(reference.split()) for reference in references]
 
@@ -106,16 +106,16 @@ def _find_year(text: str) -> str:
     return year[1] if year else ""
 
 
-def _build_entry(name: str, reference: str) -> str:
-    """Return an entry that is made from the text of a reference: "authors, "title", the rest"."""
+def _build_entry(key: str, reference: str) -> str:
+    """Return a BibTeX entry for a text like ``A. Author, "Title", Journal (1950)``. Other forms become a note."""
     parts = re.fullmatch(r'([^"]+), "([^"]+)",? ?(.*)', reference)
     fields = {"note": tex(reference)}
     if parts:
         authors, title, rest = parts.groups()
         authors = authors.replace(" et al.", ", others").replace(", ", " and ")
-        place = _YEAR.sub("", rest, count=1).rstrip(" .,")
-        fields = {"author": tex(authors), "title": f"{{{tex(title)}}}", "howpublished": tex(place)}
+        publication = _YEAR.sub("", rest, count=1).rstrip(" .,")
+        fields = {"author": tex(authors), "title": f"{{{tex(title)}}}", "howpublished": tex(publication)}
         fields["year"] = _find_year(rest)
 
     lines = [f"  {field} = {{{text}}}" for field, text in fields.items() if text]
-    return f"@misc{{{name},\n" + ",\n".join(lines) + "\n}"
+    return f"@misc{{{key},\n" + ",\n".join(lines) + "\n}"

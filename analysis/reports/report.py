@@ -107,14 +107,17 @@ def write_report(
     if is_comparison or not study.measures:
         overview = build_overview(selected, folder, columns, against)
     else:
-        headline = None if study.figures else draw_headline_figure(selected, folder, columns)
-        overview = Overview(_choose_main_table(sections.measures), figures=[headline] if headline else [])
+        headline_figure = None if study.figures else draw_headline_figure(selected, folder, columns)
+        overview = Overview(
+            _build_screen_with_main_table(sections.measures),
+            figures=[headline_figure] if headline_figure else [],
+        )
 
     # fill the first screen
     answer = _StudyAnswer() if is_comparison else _answer_study(study, selected, sections.measures)
     study_figures = [section.figure for section in sections.figures if section.figure]
     main_figure = next(iter(study_figures or overview.figures), None)
-    first = replace(
+    first_screen = replace(
         _add_answers(overview.first_screen, answer, sections.measures, is_comparison=is_comparison),
         question=_format_question(study, result),
         figure=main_figure.to_markdown() if main_figure else (),
@@ -122,12 +125,14 @@ def write_report(
         circumstances=describe_circumstances(selected),
     )
     if not allows_padding():
-        first = replace(first, notes=[*first.notes, "Means have plain t intervals, without padding."])
+        first_screen = replace(
+            first_screen, notes=[*first_screen.notes, "Means have plain t intervals, without padding."]
+        )
 
     # write the Markdown
     further_figures = choose_further_figures(sections.figures, overview, main_figure, folder)
     figure_notes = explain_figures(selected, sections.figures)
-    tables, checks = _split_off_passed_checks(sections.measures)
+    tables, passed_checks = _split_off_passed_checks(sections.measures)
     lines: list[str] = [Heading("What was run"), "", *design(result), ""]
     lines += _describe_study(study, selected, answer)
     lines += _write_factor_table(result, folder)
@@ -141,16 +146,16 @@ def write_report(
     lines += prompts(result)
     lines += [Heading("How to reproduce"), "", *provenance(result), *_describe_changed_code(result), ""]
     lines += _write_citations(result, folder)
-    lines += _format_checks(checks)
+    lines += _format_checks(passed_checks)
 
-    report = write_document(first, lines, folder / "report.md")
+    report = write_document(first_screen, lines, folder / "report.md")
     failures = sections.list_failures()
     report.refusals = [(name, failure.reason) for name, failure in failures if not failure.is_bug]
     report.has_bug = any(failure.is_bug for _, failure in failures)
     return report
 
 
-def _choose_main_table(sections: list[MeasureSection]) -> FirstScreen:
+def _build_screen_with_main_table(sections: list[MeasureSection]) -> FirstScreen:
     """Return a first screen with the table of the first measure that could be computed."""
     for section in sections:
         if section.digest is not None:
@@ -174,17 +179,22 @@ def _answer_study(study: Study, result: Result, sections: list[MeasureSection]) 
 
 
 def _add_answers(
-    first: FirstScreen, answer: _StudyAnswer, sections: list[MeasureSection], *, is_comparison: bool
+    first_screen: FirstScreen, answer: _StudyAnswer, sections: list[MeasureSection], *, is_comparison: bool
 ) -> FirstScreen:
-    """Add the answers of the study and its measures. They replace the general answer, except in a comparison."""
-    own_words = [section.answer for section in sections if section.answer]
-    if is_comparison or not (answer.text or own_words):
-        return replace(first, own_words=own_words)
+    """Add the answers of the study and its measures.
+
+    They replace the answer that the screen has so far, unless the user has asked for a comparison.
+    """
+    measure_answers = [section.answer for section in sections if section.answer]
+    if is_comparison or not (answer.text or measure_answers):
+        return replace(first_screen, own_words=measure_answers)
 
     has_main_table = bool(sections) and sections[0].digest is not None
     must_print_table = has_main_table and measures[sections[0].name].is_printed
     paragraphs = [answer.text] if answer.text else []
-    return replace(first, answer=paragraphs, own_words=own_words, is_complete=not must_print_table)
+    return replace(
+        first_screen, answer=paragraphs, own_words=measure_answers, is_complete=not must_print_table
+    )
 
 
 def _format_question(study: Study, result: Result) -> str:
@@ -207,6 +217,7 @@ def _split_off_passed_checks(
     sections: list[MeasureSection],
 ) -> tuple[list[MeasureSection], list[MeasureSection]]:
     """Return the tables, and the checks that agree with theory. The main table stays, even if it is such a check."""
+    # `contradictions` is None for a measure that is not a check, so it stays among the tables
     tables = [section for section in sections[1:] if section.contradictions != 0]
     checks = [section for section in sections[1:] if section.contradictions == 0]
     return sections[:1] + tables, checks
@@ -253,19 +264,19 @@ def fitting(result: Result) -> dict[str, tuple[str, ...]]:
             working["measure"] += (name,)
     for name in list(figures):
         with suppress(Exception):
-            figures[name].cases(result)
+            figures[name].cases(result)  # raises an error if the figure does not fit the runs
             working["figure"] += (name,)
     return working
 
 
 def _suggest_measures_and_figures(result: Result) -> Iterator[str]:
     """Yield a sentence with the measures and figures that the user can select."""
-    fit = fitting(result)
+    names_by_kind = fitting(result)
     available = " ".join(
-        f"Available {kind}s: {', '.join(map(code, names))}." for kind, names in fit.items() if names
+        f"Available {kind}s: {', '.join(map(code, names))}." for kind, names in names_by_kind.items() if names
     )
     if available:
-        example = " ".join(f"--{kind} {names[0]}" for kind, names in fit.items() if names)
+        example = " ".join(f"--{kind} {names[0]}" for kind, names in names_by_kind.items() if names)
         yield f"{available} To select some of them, use `accord plot FOLDER {example}`."
         yield ""
 

@@ -38,8 +38,8 @@ __all__ = ["BUG", "Failure", "FigureSection", "MeasureSection", "Sections", "com
 BUG = "because of a bug"
 """A report contains these words where a measure or figure raised an unexpected error."""
 
-_DOTS = "Each grey dot is a point of the sample, and blue dots are the means of the table."
-_MAX_ANSWER_LENGTH = 1_000  # length of an answer that lists the points of a sample, and is therefore left out
+_SAMPLE_FIGURE_CAPTION = "Each grey dot is a point of the sample, and blue dots are the means of the table."
+_MAX_ANSWER_LENGTH = 1_000  # for a sample, an answer this long probably lists all points, so it is left out
 
 
 class Failure(NamedTuple):
@@ -62,7 +62,7 @@ class MeasureSection(NamedTuple):
     table: pd.DataFrame | None = None  # with all rows and columns
     digest: SavedTable | None = None  # the table that readers see
     figure: SavedFigure | None = None  # the effects of the factors of a sample
-    answer: str = ""  # the own words of a user's measure
+    answer: str = ""  # the conclusion in words, if a user's measure gives one
     contradictions: int | None = None  # rows that contradict theory; None if the measure is no check
     padding_note: str = ""  # empty unless the table has padded intervals
     failure: Failure | None = None
@@ -132,27 +132,31 @@ def _write_measure(
     """Compute a measure, and write its table."""
     try:
         measure = measures[name]
-        names = list_names(result)
+        level_names = list_names(result)
         with watch_padding() as padding:
             table = measure.of(result, named=False)
-        shown = table if complete_texts is None else complete_texts(table)
-        answer = measure.answer(_escape_texts(name_text_columns(result, shown))) if measure.has_words else ""
+        spelled_table = table if complete_texts is None else complete_texts(table)
+        answer = (
+            measure.answer(_escape_texts(name_text_columns(result, spelled_table)))
+            if measure.has_words
+            else ""
+        )
         contradictions = None if measure.check is None else int(measure.check(table).sum())
         caption = padding.extend_caption(measure.caption)
 
         figure = None
-        if by_factor.is_summary_of_sample(result, shown):
+        if by_factor.is_summary_of_sample(result, spelled_table):
             # the report of a sample shows what each factor changes, and not each point
             control = {factor: result.factors[factor][-1] for factor in result.design.control}
-            digest = by_factor.summarise_by_factor(shown, control)
+            digest = by_factor.summarise_by_factor(spelled_table, control)
             caption = f"{caption} {by_factor.CAPTION}"
-            page = main_effects.draw(shown, control)
+            page = main_effects.draw(spelled_table, control)
             file = folder / "figures" / f"{name}-by-factor"
-            figure = save_figure(page, f"{heading(name)} by factor", _DOTS, file)
+            figure = save_figure(page, f"{heading(name)} by factor", _SAMPLE_FIGURE_CAPTION, file)
             answer = answer if len(answer) < _MAX_ANSWER_LENGTH else ""
         else:
-            with show_names(names):
-                digest = name_columns(measure.digest(shown), names)
+            with show_names(level_names):
+                digest = name_columns(measure.digest(spelled_table), level_names)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
@@ -178,19 +182,21 @@ def _build_text_completer(result: Result) -> Callable[[pd.DataFrame], pd.DataFra
     """
     runs = described(result.runs)
     model_class = recorded_model(runs)
-    complete: dict[str, dict[Any, Any]] = {}
+    replacements_by_column: dict[str, dict[Any, Any]] = {}
     for field in list_settings(model_class, runs.columns):
         texts = spell_out_texts(model_class, field, runs[field].unique())
-        complete[field] = {text: spelled for text, spelled in texts.items() if spelled != text}
-    if not any(complete.values()):
+        replacements_by_column[field] = {text: spelled for text, spelled in texts.items() if spelled != text}
+    if not any(replacements_by_column.values()):
         return None
-    everywhere = {text: spelled for texts in complete.values() for text, spelled in texts.items()}
+    all_replacements = {
+        text: spelled for texts in replacements_by_column.values() for text, spelled in texts.items()
+    }
 
     def complete_texts(table: pd.DataFrame) -> pd.DataFrame:
         table = table.copy()
         for column in table.columns:
             if not pd.api.types.is_numeric_dtype(table[column]):
-                replacements = complete.get(column, everywhere)
+                replacements = replacements_by_column.get(column, all_replacements)
                 table[column] = [replacements.get(text, text) for text in table[column]]
         return table
 

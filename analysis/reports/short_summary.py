@@ -26,8 +26,8 @@ _MAX_RESULTS = 4
 
 def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     """Return the excerpt of the summary as texts, and the sentences that explain them."""
-    shown = find_headlines(result)
-    names = _choose_results(shown)
+    headlines = find_headlines(result)
+    names = _choose_results(headlines)
     table = label_summary(result, summarise_result(result, names), names)
     columns = cells(table, equal=True)
     texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))
@@ -37,18 +37,20 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         table.attrs.get("padding"),
         describe_excerpt(table, noun="settings"),
         *describe_symbols(table, equal=True),
-        shown.note,
+        headlines.note,
     ]
     return texts, " ".join(filter(None, notes))
 
 
-def _choose_results(shown: Headlines) -> Sequence[str]:
+def _choose_results(headlines: Headlines) -> Sequence[str]:
     """Return the headline results that fit in the width of a terminal."""
-    names = shown.names[:_MAX_RESULTS]
-    if "realised_efficiency" in names and "total_gain" in shown.names:  # this pair counts as one result
-        names = shown.names[: _MAX_RESULTS + 1]
+    names = headlines.names[:_MAX_RESULTS]
+    if "realised_efficiency" in names and "total_gain" in headlines.names:
+        # these two count as one result, so there is room for another
+        names = headlines.names[: _MAX_RESULTS + 1]
         if any(name.startswith("issue_") for name in names) and not find_price_column(names):
-            names = shown.names[: _MAX_RESULTS + 2]  # a negotiation's only issue displaces no other result
-    if shown.names[-2:] == ("revenue", "buyer_surplus"):  # an auction shows the results of both sides
-        names = shown.names
+            # the column of a negotiated issue is an extra too, so that it displaces no other result
+            names = headlines.names[: _MAX_RESULTS + 2]
+    if headlines.names[-2:] == ("revenue", "buyer_surplus"):  # an auction shows the results of both sides
+        names = headlines.names
     return names

@@ -38,17 +38,17 @@ def study_of(result: Result) -> Study:
 
 def _read_study_fields(result: Result) -> dict[str, Any]:
     """Return the recorded fields of the study. Without a usable name, it is named after the folder."""
-    name = _name_folder(result) if result.is_temporary else result.folder.resolve().name
-    fields: dict[str, Any] = result.manifest.get("study") or {"name": name, "question": ""}
+    folder_name = _name_report_folder(result) if result.is_temporary else result.folder.resolve().name
+    fields: dict[str, Any] = result.manifest.get("study") or {"name": folder_name, "question": ""}
     if not is_folder_name(fields["name"]):  # earlier versions accepted such names
-        return {**fields, "name": name}
+        return {**fields, "name": folder_name}
     return fields
 
 
 def _find_built_in_study(fields: Mapping[str, Any], model: str) -> Study | None:
     """Return the built-in study with the recorded name, model and measures, if there is one.
 
-    Folders of earlier versions need it: they have no answer, and can have a wider question than their runs answer.
+    Folders of earlier versions need it: they store no template for the answer, and their question can be too broad.
     """
     if fields["name"] not in studies:
         return None
@@ -65,7 +65,7 @@ def report_of(
 ) -> Report:
     """Write the report that `Result.report` documents, and return its path."""
     if folder is None and result.is_temporary:
-        folder = _find_unused_folder(_name_folder(result))
+        folder = _find_unused_folder(_name_report_folder(result))
     with use_interval(interval):
         return write_report(
             result, study_of(result), result.folder if folder is None else folder, against=against
@@ -82,6 +82,6 @@ def _find_unused_folder(name: str) -> Path:
     return folder
 
 
-def _name_folder(result: Result) -> str:
+def _name_report_folder(result: Result) -> str:
     """Return a name for the folder of a report, which has only letters, digits and hyphens."""
     return re.sub(r"[^A-Za-z0-9]+", "-", result.manifest["identity"]["model"]).strip("-") + "-report"

@@ -16,7 +16,7 @@ __all__ = ["side_by_side"]
 
 T = TypeVar("T")
 
-_tasks: Sequence[Callable[[], object]] = ()  # in the processes that `side_by_side` starts
+_tasks: Sequence[Callable[[], object]] = ()  # set only in the worker processes that `side_by_side` starts
 
 
 def side_by_side(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
@@ -44,8 +44,8 @@ def side_by_side(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
 def _start_worker(tasks: Sequence[Callable[[], object]]) -> None:
     global _tasks
     _tasks = tasks
-    signal(SIGINT, SIG_IGN)  # the first process handles Ctrl-C
+    signal(SIGINT, SIG_IGN)  # the parent process handles Ctrl-C
 
 
-def _run_task(place: int) -> object:
-    return _tasks[place]()
+def _run_task(index: int) -> object:
+    return _tasks[index]()

@@ -2,7 +2,8 @@
 
 Runs with ``rule="w-msr"`` should cite the paper on this rule. `collect_settings` rebuilds the values of the parameters
 from the runs, `find_used_entries` finds their classes, and `describe_class` reads the docstrings of these. An object
-can consist of several *parts* that are joined with "+".
+can consist of several *parts* that are joined with "+". An *entry* is a class that users choose by name from a
+*catalogue*, such as that of the rules.
 """
 
 import re
@@ -39,7 +40,7 @@ Settings = Mapping[str, Mapping[str, Any]]
 """The values of each parameter, by their texts. The value of an unknown object is `UNKNOWN`."""
 
 _OBJECT_TYPES = (OwnTactics, Table | None)
-"""The types of the parameters that hold objects, although they list no catalogue."""
+"""The types of the parameters that hold objects, although these are not entries of a catalogue."""
 
 _IDLE_WITHOUT = {
     "conduct": "traitors",
@@ -47,7 +48,7 @@ _IDLE_WITHOUT = {
     "client_conduct": "liars",
     "opponent": "trade_off",
 }
-"""Parameters that have no effect if another parameter is 0."""
+"""Each key is a parameter that has no effect if the parameter after it is 0."""
 
 
 class Description(NamedTuple):
@@ -64,9 +65,9 @@ def collect_references(runs: pd.DataFrame) -> References:
     """
     references = References()
     references.number(format_citation(), format_bibtex())
-    kind = recorded_model(runs)
-    if kind is not None:
-        for entry in (kind, *find_used_entries(collect_settings(kind, runs))):
+    model_class = recorded_model(runs)
+    if model_class is not None:
+        for entry in (model_class, *find_used_entries(collect_settings(model_class, runs))):
             describe_class(entry, references)  # adds the works that it cites
     return references
 
@@ -92,7 +93,8 @@ def _format_exact_value(text: Any, value: Any) -> str:
     if isinstance(value, Parameters):
         all_fields = {get_public_name(type(part)): type(part).model_fields for part in value.joined}
         return spelled(value, all_fields)
-    return number(str(text)) if number(text) else "none"
+    is_missing = not number(text)
+    return "none" if is_missing else number(str(text))  # `number` would round a float
 
 
 def has_effect(name: str, parameters: Settings) -> bool:
@@ -105,7 +107,7 @@ def has_effect(name: str, parameters: Settings) -> bool:
 
 def find_used_entries(parameters: Settings) -> dict[type[Parameters], dict[str, None]]:
     """Return the classes of all rules, networks and other objects, each with the parameters that name it."""
-    used: dict[type[Parameters], dict[str, None]] = {}
+    used: dict[type[Parameters], dict[str, None]] = {}  # the inner dictionaries are ordered sets
     for name, levels in parameters.items():
         if has_effect(name, parameters):
             for value in levels.values():
@@ -144,11 +146,11 @@ def describe_class(kind: type, references: References) -> Description:
     return Description(text.strip(), citations)
 
 
-def _list_docstrings(kind: type) -> list[str]:
+def _list_docstrings(cls: type) -> list[str]:
     """Return the docstring of a class, after that of its file if the file exports nothing else."""
-    module = sys.modules.get(kind.__module__)
-    docstrings = [kind.__doc__]
-    if getattr(module, "__all__", None) == [kind.__name__]:
+    module = sys.modules.get(cls.__module__)
+    docstrings = [cls.__doc__]
+    if getattr(module, "__all__", None) == [cls.__name__]:
         docstrings.insert(0, module.__doc__)
     return [cleandoc(docstring) for docstring in docstrings if docstring]
 

@@ -30,7 +30,10 @@ __all__ = ["fill_in_answer", "list_cited_columns"]
 
 
 class _Bounds(NamedTuple):
-    """The value of a cell and its upper end. They differ if runs were inconclusive or unfinished."""
+    """The value of a cell, and the most that it could be if runs were inconclusive or unfinished.
+
+    If 6 of 10 runs agreed and 1 was inconclusive, the bounds are 0.6 and 0.7. This is not a confidence interval.
+    """
 
     value: Any
     upper: Any
@@ -41,25 +44,27 @@ def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataF
 
     Raises InputError if a cell is missing, or the cells do not meet the answer's condition.
     """
-    found = {
+    bounds_by_cell = {
         name: _read_cell(name, cell, _find_table(cell, result, tables)) for name, cell in answer.cells.items()
     }
-    values = pd.DataFrame([{name: bounds.value for name, bounds in found.items()}])
+    values = pd.DataFrame([{name: bounds.value for name, bounds in bounds_by_cell.items()}])
     if not _match_rows(answer.holds, values).all():
         raise InputError(f"these runs do not meet its condition {answer.holds}")
 
     pieces = []
-    for text, name, form, conversion in Formatter().parse(answer.text):
+    for text, name, format_spec, conversion in Formatter().parse(answer.text):
         pieces.append(text)
         if name:
-            pieces.append(_format_bounds(*found[name], form or ""))
-            if conversion == "i":  # as in "{gain!i}"
+            pieces.append(_format_bounds(*bounds_by_cell[name], format_spec or ""))
+            if conversion == "i":  # "{gain!i}" adds the confidence interval
                 cell = answer.cells[name]
-                pieces.append(_format_interval(name, cell, _find_table(cell, result, tables), form or ""))
+                pieces.append(
+                    _format_interval(name, cell, _find_table(cell, result, tables), format_spec or "")
+                )
     return "".join(pieces)
 
 
-def _format_interval(name: str, cell: Cell, table: pd.DataFrame, form: str) -> str:
+def _format_interval(name: str, cell: Cell, table: pd.DataFrame, format_spec: str) -> str:
     """Return the interval of a cell in brackets. There is none if all replicates are equal, for example."""
     try:
         low, high = (
@@ -67,7 +72,7 @@ def _format_interval(name: str, cell: Cell, table: pd.DataFrame, form: str) -> s
         )
     except InputError:
         return " (no interval)"
-    return f" ({span(_format_value(low, form), _format_value(high, form))})"
+    return f" ({span(_format_value(low, format_spec), _format_value(high, format_spec))})"
 
 
 def list_cited_columns(answer: Answer, result: Result) -> list[str]:
@@ -87,8 +92,9 @@ def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) 
             return table
     if cell.table not in (None, "summary"):
         raise InputError(f"the table {cell.table} has no column {quote_value(cell.column)}")
-    is_end = cell.column.endswith(ENDS) and cell.column not in result.runs.columns
-    return summarise_result(result, [cell.column.rpartition("_")[0] if is_end else cell.column])
+    # a derived column, such as `gain_low`, is in the summary of `gain`
+    is_derived = cell.column.endswith(ENDS) and cell.column not in result.runs.columns
+    return summarise_result(result, [cell.column.rpartition("_")[0] if is_derived else cell.column])
 
 
 def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
@@ -126,13 +132,13 @@ def _select_cell_rows(name: str, cell: Cell, table: pd.DataFrame) -> Any:
     return fits
 
 
-def _format_bounds(value: Any, upper: Any, form: str) -> str:
-    low = _format_value(value, form)
-    return f"≥ {low}" if upper == np.inf and value != np.inf else span(low, _format_value(upper, form))
+def _format_bounds(value: Any, upper: Any, format_spec: str) -> str:
+    low = _format_value(value, format_spec)
+    return f"≥ {low}" if upper == np.inf and value != np.inf else span(low, _format_value(upper, format_spec))
 
 
 def _match_rows(condition: str, table: pd.DataFrame) -> Any:
-    """Return whether each row meets a condition. A folder of unknown origin can contain it, so no Python code runs."""
+    """Return whether each row meets a condition. The condition may be untrusted, so it is not run as Python code."""
     columns = {str(name): table[name].reset_index(drop=True) for name in table.columns}
     try:
         found = evaluate_condition(condition, columns, dict.fromkeys(columns, np.arange(len(table))))
@@ -141,21 +147,21 @@ def _match_rows(condition: str, table: pd.DataFrame) -> Any:
         raise InputError(f"its condition {condition} cannot be evaluated: {error}") from None
 
 
-def _format_value(value: Any, form: str) -> str:
-    """Return a value in a format. A share that is not 0 or 1 gets the digits that show this.
+def _format_value(value: Any, format_spec: str) -> str:
+    """Return a value in a format. A share gets more digits if it would be rounded to 0 % or 100 %.
 
     >>> _format_value(0.9996, ".0%"), _format_value(-0.5, ".0%"), _format_value(12345, "")
     ('99.96 %', '-50 %', '12,345')
     """
-    if isinstance(value, str) or not form:
+    if isinstance(value, str) or not format_spec:
         return f"{value:,}" if type(value) is int else number(value)
     try:
-        text = format(value, form)
+        text = format(value, format_spec)
     except ValueError as error:
-        raise InputError(f"its format {form} is invalid: {error}") from None
+        raise InputError(f"its format {format_spec} is invalid: {error}") from None
 
     for digits in range(1, 7):
-        if form.endswith("%") and 1e-9 < value < 1 - 1e-9 and float(text[:-1]) in (0, 100):
+        if format_spec.endswith("%") and 1e-9 < value < 1 - 1e-9 and float(text[:-1]) in (0, 100):
             text = f"{value:.{digits}%}"
     if not text.strip("-0.%"):  # a value that rounds to zero has no sign
         text = text.lstrip("-")

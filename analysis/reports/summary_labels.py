@@ -38,7 +38,7 @@ def name_factors(result: Result, table: pd.DataFrame, names: Sequence[str]) -> p
 def find_changed_labels(
     result: Result, table: pd.DataFrame, names: Sequence[str]
 ) -> dict[str, dict[str, str]]:
-    """Return for the columns of a summary the levels that have other labels in figures, with these labels."""
+    """Return ``{column: {level: label}}`` for the levels whose label differs from the level itself."""
     labels = {
         column: {level: label for level, label in factor_labels(result, factor).items() if label != level}
         for factor, column in summary_names(list_varied_factors(result), names).factors.items()
@@ -65,9 +65,9 @@ def apply_labels(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -
 
 
 def label_summary(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
-    """Return a summary with titles and complete levels, and without counts that are all 0.
+    """Return a summary with titles, names and labels. The column `failed` is dropped if no run failed.
 
-    All columns get different headings. Only the intervals and gaps of results keep endings such as `_low`.
+    All columns get different headings. Only the companions of results keep endings such as `_low`.
     """
     table = name_factors(result, table, names)
     table = apply_labels(table, find_changed_labels(result, table, names))
@@ -82,16 +82,16 @@ def label_summary(result: Result, table: pd.DataFrame, names: Sequence[str]) -> 
 def _give_titles(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
     """Rename the columns. If headings collide, counts have the first claim, then factors, then results."""
     columns = summary_names(list_varied_factors(result) or ["model"], names)
-    counts = ("runs", "failed", columns.cut)
-    present = [column for column in counts if column in table.columns]
-    used = {*map(heading, present), *headings(present)}
+    count_columns = ("runs", "failed", columns.cut)
+    present_counts = [column for column in count_columns if column in table.columns]
+    used_headings = {*map(heading, present_counts), *headings(present_counts)}
 
     def claim_title(title: str, role: str) -> str:
         """Return a title with a new heading. Two names can have the same heading, such as "Gini" and "gini"."""
         title = heading(title) if title.endswith(ENDS) else title
         options = chain([title, f"{title} ({role})"], (f"{title} ({role} {suffix})" for suffix in count(2)))
-        title = next(option for option in options if heading(option) not in used)
-        used.add(heading(title))
+        title = next(option for option in options if heading(option) not in used_headings)
+        used_headings.add(heading(title))
         return title
 
     titles = {
@@ -100,8 +100,10 @@ def _give_titles(result: Result, table: pd.DataFrame, names: Sequence[str]) -> p
         if column in table.columns
     }
     for name, column in columns.results.items():
-        # a result with the name of a count keeps its ending, so that readers do not take it for the count
-        title = claim_title(find_result_title(column if name in counts else name, result.runs), "result")
+        # a result named "runs" is titled after its column "runs_mean", so that nobody takes it for the count
+        title = claim_title(
+            find_result_title(column if name in count_columns else name, result.runs), "result"
+        )
         titles |= {
             f"{column}{end}": f"{title}{end}" for end in ("", *ENDS) if f"{column}{end}" in table.columns
         }

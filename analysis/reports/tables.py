@@ -32,7 +32,7 @@ __all__ = [
     "write_latex",
 ]
 
-_SPECIAL = str.maketrans(
+_LATEX_ESCAPES = str.maketrans(
     {
         **{character: f"\\{character}" for character in "&%$#_{}"},
         **{"\\": r"\textbackslash{}", "~": r"\textasciitilde{}", "^": r"\textasciicircum{}"},
@@ -81,7 +81,7 @@ def write_latex(table: pd.DataFrame, caption: str, path: Path) -> None:
 
 
 def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
-    """Return the excerpt of a table as lines of Markdown. With `equal`, a column has equally many decimals.
+    """Return the excerpt of a table as lines of Markdown. With `equal`, numbers in a column have equal precision.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> for line in markdown(table):
@@ -172,10 +172,11 @@ def tex(text: str) -> str:
     >>> print(tex('`traitor_gain` is "5 %" of the total'))
     \texttt{traitor\_gain} is ``5 \%'' of the total
     """
-    text = re.sub("-(?=-)", "-{}", " ".join(text.splitlines()).translate(_SPECIAL))  # -- would become a dash
-    text = re.sub(r"^(\s*)\*", r"\1{*}", text)  # the line break before a row would take a star, too
-    code = re.sub(r"``?([^`]+)``?", r"\\texttt{\1}", text)
-    return re.sub(r'"([^"]*)"', r"``\1''", code)
+    text = " ".join(text.splitlines()).translate(_LATEX_ESCAPES)
+    text = re.sub("-(?=-)", "-{}", text)  # -- would become a dash
+    text = re.sub(r"^(\s*)\*", r"\1{*}", text)  # LaTeX would read \\ and a leading * as one command
+    with_code = re.sub(r"``?([^`]+)``?", r"\\texttt{\1}", text)
+    return re.sub(r'"([^"]*)"', r"``\1''", with_code)
 
 
 def _is_numeric(column: "pd.Series[Any]") -> bool:
