@@ -5,9 +5,8 @@ example 100 random pairs of a noise and a tolerance. A table with one row for ea
 `summarise_by_factor` therefore averages the points with similar noise, and then those with similar tolerance. These
 means are called main effects.
 
-Two tests answer different questions. `is_sample` asks about the design: can two points be compared to isolate one
-factor, or not? `is_summary_of_sample` asks about a table: is it long enough to be shown by factor? For this, one factor
-with many numbers suffices. A design is `side_by_side` if its levels are paired and form no grid.
+`is_sample` recognises such a sweep, and `is_summary_of_sample` decides whether a table is shown by factor. Both use
+`design.side_by_side`, which means that the levels of the factors are paired, as by `zip`, and form no grid.
 """
 
 import re
@@ -48,7 +47,7 @@ CAPTION = (
 MOST = 12
 """Largest number of levels of a factor that a table or a list shows one by one."""
 
-_RANGE_COUNT = 4  # number of ranges that replace the levels of a factor with more numbers
+_RANGE_COUNT = 4  # number of ranges that replace the levels of a numeric factor with more than `MOST`
 
 
 class Factor(NamedTuple):
@@ -201,12 +200,12 @@ def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
         by_level = levels.groupby(levels, sort=False, dropna=False)
         return [Group(str(level), table.loc[part.index]) for level, part in by_level]
 
-    ranges = levels
+    group_keys = levels
     if levels.nunique() > MOST:
-        ranges = pd.qcut(levels.rank(method="min"), _RANGE_COUNT, labels=False, duplicates="drop")
+        group_keys = pd.qcut(levels.rank(method="min"), _RANGE_COUNT, labels=False, duplicates="drop")
 
     groups = []
-    for _, points in table.groupby(ranges):
+    for _, points in table.groupby(group_keys):
         low = number(levels[points.index].min())
         high = number(levels[points.index].max())
         groups.append(Group(low if low == high else f"{low} to {high}", points))

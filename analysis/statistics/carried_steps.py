@@ -18,7 +18,7 @@ from .endings import read_values_at_steps
 __all__ = ["carry_steps"]
 
 _BYTES_PER_CELL = 8
-_COPIES = 3  # of a cell, while the frame is built
+_COPIES = 3  # number of copies of each cell that exist while the frame is built
 
 
 def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
@@ -28,16 +28,19 @@ def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
     all_steps = np.sort(recorded["step"].unique())
 
     # If a limit stopped runs of a setting, its curve ends there. Later steps would show only its fastest runs.
-    last = runs["run"].map(recorded.groupby("run")["step"].max())
-    settings = runs["run"] // result.replicates
-    has_limit = is_stopped(runs).groupby(settings).transform("any")
-    ends = last.groupby(settings).transform("max").where(has_limit, np.inf).to_numpy()
+    last_steps = runs["run"].map(recorded.groupby("run")["step"].max())
+    setting_of_run = runs["run"] // result.replicates
+    setting_hit_limit = is_stopped(runs).groupby(setting_of_run).transform("any")
+    curve_ends = (
+        last_steps.groupby(setting_of_run).transform("max").where(setting_hit_limit, np.inf).to_numpy()
+    )
 
     # count the rows before building them: a run that has ended gets one for each step of its curve
     row_count = len(recorded)
     if carry:
         has_ended = (is_ok(runs) & ~is_stopped(runs)).to_numpy(dtype=bool)
-        row_count += int(np.searchsorted(all_steps, ends[has_ended], side="right").sum())
+        row_count += int(np.searchsorted(all_steps, curve_ends[has_ended], side="right").sum())
+        # the recorded rows of these runs have now been counted twice
         row_count -= int(recorded["run"].isin(runs["run"][has_ended]).sum())
     _check_memory(row_count, len(result.columns["steps"]) + len(result.factors), carry=carry)
 
@@ -49,10 +52,10 @@ def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
     numbered = recorded.assign(row=np.arange(len(recorded)))
     sources = read_values_at_steps(numbered, runs, "row", all_steps).to_numpy()
 
-    is_known = ~np.isnan(sources) & (all_steps <= ends[:, np.newaxis])
+    is_known = ~np.isnan(sources) & (all_steps <= curve_ends[:, np.newaxis])
     rows: pd.DataFrame = steps.iloc[sources[is_known].astype(np.intp)].reset_index(drop=True)
-    times = all_steps[is_known.nonzero()[1]]
-    return rows.assign(step=times, carried=rows["step"] != times)
+    step_of_row = all_steps[is_known.nonzero()[1]]
+    return rows.assign(step=step_of_row, carried=rows["step"] != step_of_row)
 
 
 def _check_memory(rows: int, columns: int, *, carry: bool) -> None:
@@ -62,8 +65,8 @@ def _check_memory(rows: int, columns: int, *, carry: bool) -> None:
     if carry:
         fix += ", or leave out the rows of ended runs with carry=False"
 
-    least = rows * columns * _BYTES_PER_CELL
-    require_memory(least, subject, fix)
-    if least * _COPIES > LARGE_MEMORY:
-        message = f"{subject} may need about {least * _COPIES / 1e9:,.1f} GB of memory; {fix}"
+    frame_bytes = rows * columns * _BYTES_PER_CELL
+    require_memory(frame_bytes, subject, fix)
+    if frame_bytes * _COPIES > LARGE_MEMORY:
+        message = f"{subject} may need about {frame_bytes * _COPIES / 1e9:,.1f} GB of memory; {fix}"
         warn_at_user_line(message, SettingWarning)

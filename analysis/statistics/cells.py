@@ -27,7 +27,7 @@ class _Cell(NamedTuple):
 
 
 def plain(table: pd.DataFrame) -> str:
-    """Return the excerpt of a table as a text with aligned columns.
+    """Return a table as a text with aligned columns. `select_excerpt` shortens a long one.
 
     >>> print(plain(pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})))
     Rule    Share
@@ -48,8 +48,8 @@ def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
     """
     # an empty column stays if its cells will say why the runs have no value
     reasons = tuple(gap for gap in GAPS if gap != "missing")
-    counted = {str(column).rpartition("_")[0] for column in table.columns if str(column).endswith(reasons)}
-    filled = [column for column in table.columns if column in counted or any(map(number, table[column]))]
+    explained = {str(column).rpartition("_")[0] for column in table.columns if str(column).endswith(reasons)}
+    filled = [column for column in table.columns if column in explained or any(map(number, table[column]))]
     return table[filled] if filled else table
 
 
@@ -90,8 +90,8 @@ def find_symbols(table: pd.DataFrame, *, equal: bool = False) -> set[str]:
 
 
 def _build_cells(table: pd.DataFrame, equal: bool) -> dict[Any, list[_Cell]]:
-    ends = {f"{column}{end}" for column in table.columns for end in ENDS}
-    value_columns = [column for column in table.columns if column not in ends]
+    detail_columns = {f"{column}{end}" for column in table.columns for end in ENDS}
+    value_columns = [column for column in table.columns if column not in detail_columns]
     is_change = "against" in table.attrs
     shown = select_excerpt(table)
     rows = shown.to_dict("records")
@@ -117,11 +117,13 @@ def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], s
     narrowest = float(widths[widths > 0].min(initial=np.inf))
 
     # show two digits of the narrowest margin of error, within the limits for the greatest mean
-    first = -math.floor(math.log10(greatest))  # the decimal of the first digit
-    needed = first + 2 if math.isinf(narrowest) else -math.floor(math.log10(narrowest / 2)) + 1
-    fewest = max(first + 1, 0)
-    most = first + (2 if greatest < 1 else 3)
-    decimals = max(min(needed, most), fewest)
+    leading_place = -math.floor(math.log10(greatest))  # of the first digit: 2 for 0.03, and -1 for 30
+    needed_decimals = (
+        leading_place + 2 if math.isinf(narrowest) else -math.floor(math.log10(narrowest / 2)) + 1
+    )
+    min_decimals = max(leading_place + 1, 0)
+    max_decimals = leading_place + (2 if greatest < 1 else 3)
+    decimals = max(min(needed_decimals, max_decimals), min_decimals)
     return lambda value: f"{value:z.{decimals}f}" if pd.notna(value) else ""
 
 

@@ -22,8 +22,9 @@ _ROUNDING = 1e-9
 
 
 def compute_sign_test(moves: ArrayLike, reversals: ArrayLike = 0) -> NDArray[np.float64]:
-    """Return the two-sided p-value of `moves` differences other than 0, of which `reversals` oppose their mean.
+    """Return the two-sided p-value of the sign test for some paired differences.
 
+    `moves` counts the differences other than 0, and `reversals` those whose sign is opposite to that of the mean.
     Equal differences need this test, because they can be equal by chance, and a t test would take them for certain.
 
     >>> compute_sign_test([3, 6]).tolist()
@@ -71,8 +72,9 @@ def mark_significant_rows(
 def contradicts(table: DataFrame, name: str, theory: str) -> "Series[bool]":
     """Return for each row of a table whether a value is too far from theory for a chance deviation.
 
-    The column `within` is false in 5 % of all correct tables. The value must therefore also differ from the column
-    `theory` by more than the whole width of its interval, which is about four standard errors.
+    The column `within` says whether the value's interval agrees with theory. By chance, it is false in 5 % of the cases
+    in which the theory is right. The value must therefore also differ from the column `theory` by more than the whole
+    width of its interval, which is about four standard errors.
 
     >>> table = DataFrame({"x": 0.0, "x_low": -2.0, "x_high": 2.0, "theory": [3, 5], "within": False})
     >>> contradicts(table, "x", "theory").tolist()

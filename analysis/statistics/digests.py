@@ -2,7 +2,7 @@
 
 A summary has the settings, then `runs`, and then the values. A value `x` can come with an interval (`x_low`, `x_high`),
 an *upper end* that counts inconclusive runs as successes (`x_upper`), and *gaps*, which count the runs that lack it
-(such as `x_missing`). A *level* is one value of a setting.
+(such as `x_missing`). A *setting* is a column such as `rule`, and a *level* is one of its entries, such as "linear".
 """
 
 import numpy as np
@@ -25,9 +25,9 @@ __all__ = [
 ]
 
 LONG = 40
-"""A digest selects among the settings of a summary that has more rows than this."""
+"""`select_settings` shortens a summary that has more rows than this."""
 
-_FEW = 12  # rows on the first screen of a report
+_SCREEN_ROWS = 12  # rows on the first screen of a report
 
 
 def build_digest(
@@ -54,7 +54,7 @@ def build_digest(
 
     if across is not None:
         return spread_levels(table, across, values[0]).drop(columns=shared)
-    columns = [f"{value}{end}" for value in values for end in ("", *ENDS)]
+    columns = [f"{value}{suffix}" for value in values for suffix in ("", *ENDS)]
     return table.filter([*settings, *columns]).drop(columns=shared).reset_index(drop=True)
 
 
@@ -72,9 +72,9 @@ def split_into_parameters(table: DataFrame, setting: str) -> DataFrame:
     except InputError:  # a level can be a path or a free text
         return table
 
-    names, positional, named = zip(*forms, strict=True)
-    parameters = DataFrame([*named], index=table.index).add_prefix(f"{setting}.")
-    if len(set(names)) > 1 or any(positional) or parameters.isna().any(axis=None):
+    names, positional_arguments, keyword_arguments = zip(*forms, strict=True)
+    parameters = DataFrame([*keyword_arguments], index=table.index).add_prefix(f"{setting}.")
+    if len(set(names)) > 1 or any(positional_arguments) or parameters.isna().any(axis=None):
         return table
 
     texts = parameters.astype(str)
@@ -101,17 +101,38 @@ def select_levels(table: DataFrame, setting: str, most: int) -> DataFrame:
 
 
 def select_settings(table: DataFrame) -> DataFrame:
-    """Return about twelve rows of a long summary with evenly spread levels, and then a row for each other level."""
-    counts = {name: table[name].nunique(dropna=False) for name in list_key_columns(table)}
-    order = sorted(counts, key=counts.__getitem__)  # settings with many levels keep most of them
+    """Return a few representative rows of a summary, or all rows if it has at most `LONG`.
 
-    # take one level at a time from the setting that has the most, until few rows remain
-    some = table
-    while len(table) > LONG and len(some) > _FEW and max(counts.values()) > 2:
-        largest = max(order, key=counts.__getitem__)
-        counts[largest] -= 1
-        fewer = table
-        for name, count in counts.items():
-            fewer = fewer.loc[fewer[name].isin(select_levels(table, name, count)[name])]
-        some = fewer if len(fewer) else some  # the design need not be a complete grid
-    return add_missing_levels(table, some)
+    For example, 3 rules with 20 sizes give 60 rows. The selection starts with 12 rows: all rules at 4 evenly spread
+    sizes. One row follows for each of the other 16 sizes, so that every level appears.
+    """
+    all_counts = {setting: table[setting].nunique(dropna=False) for setting in list_key_columns(table)}
+    chosen = _thin_out_levels(table, all_counts) if len(table) > LONG else table
+    return add_missing_levels(table, chosen)
+
+
+def _thin_out_levels(table: DataFrame, all_counts: dict[str, int]) -> DataFrame:
+    """Drop one level at a time, until the rows fit on a screen or no setting has more than two levels.
+
+    `all_counts` has the number of levels of each setting in the table.
+    """
+    kept_counts = dict(all_counts)
+    chosen = table
+    while len(chosen) > _SCREEN_ROWS and max(kept_counts.values()) > 2:
+        # the setting with the most levels left loses one; in a tie, it is the one that began with the fewest
+        setting = max(kept_counts, key=lambda name: (kept_counts[name], -all_counts[name]))
+        kept_counts[setting] -= 1
+
+        rows = _select_grid(table, kept_counts)
+        if not rows.empty:  # the sweep may have no combination of the kept levels
+            chosen = rows
+    return chosen
+
+
+def _select_grid(table: DataFrame, level_counts: dict[str, int]) -> DataFrame:
+    """Return the rows that remain if each setting keeps the given number of evenly spread levels."""
+    rows = table
+    for setting, count in level_counts.items():
+        kept_levels = select_levels(table, setting, count)[setting]
+        rows = rows.loc[rows[setting].isin(kept_levels)]
+    return rows

@@ -1,6 +1,6 @@
 """Directions: whether a result is higher or lower at each setting than at its baseline, and whether this is clear.
 
-No mean covers two settings. A change compares runs with the same random numbers. If runs are inconclusive or
+Each setting has its own mean. A change compares runs with the same random numbers. If runs are inconclusive or
 unfinished, the change is a range, and it has a direction only if the whole range has.
 
 For example, a change between 0.1 and 0.3 is "higher", and one between -0.1 and 0.3 is "open". It is *clear* if it is
@@ -64,14 +64,17 @@ def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) ->
     runs = result.runs
     settings = group_numbers(runs, list_varied_factors(result) or ["model"])
     table = _summarise_outcome(runs, settings, "mean", outcome)
-    counts = outcome.ends()[0].groupby(settings).agg(["count", "size"])
+    lower_values, _ = outcome.ends()
+    counts = lower_values.groupby(settings).agg(["count", "size"])  # only "size" includes NaN
     table["counted"] = counts["count"].where(counts["count"] < counts["size"], 0)
 
     if pairs is not None:
         change = pairs.difference(outcome)
-        own = settings.iloc[pairs.treated]
-        table = table.join(_summarise_outcome(runs.iloc[pairs.treated], own, "change", change))
-        table = table.join(_test_changes(outcome, change, pairs, own, table["change_low"].notna()))
+        setting_of_pair = settings.iloc[pairs.treated]
+        table = table.join(_summarise_outcome(runs.iloc[pairs.treated], setting_of_pair, "change", change))
+        table = table.join(
+            _test_changes(outcome, change, pairs, setting_of_pair, table["change_low"].notna())
+        )
         table["is_clear"] = table["is_clear"].eq(True)
         if has_shared_seeds(result):
             table["is_clear"] = False
@@ -82,6 +85,7 @@ def _summarise_outcome(
     runs: pd.DataFrame, settings: "pd.Series[int]", name: str, outcome: Outcome
 ) -> pd.DataFrame:
     """Return the summary of one result. It has the same columns, however the runs ended."""
+    # the column of the settings has an empty name, which cannot clash with a column of the runs
     table = summarise(runs.assign(**{"": settings}), [""], outcomes={name: outcome}).set_index("")
     table = table.reindex(columns=[name + end for end in ("", "_upper", "_low", "_high", "_unfinished")])
     return table.fillna({f"{name}_upper": table[name]})
@@ -102,13 +106,14 @@ def _test_changes(
     ends = pd.DataFrame({"least": least, "most": most})
     table = ends.groupby(settings).mean()
     table = table.mask(table.abs().le(rounding.groupby(settings).mean(), axis=0), 0)
+    has_values = table.notna().any(axis=1)
 
     # the first condition that holds gives the direction
     ways = {
         "higher": table["least"] > 0,
         "lower": table["most"] < 0,
         "same": (table == 0).all(axis=1),
-        "open": table.notna().any(axis=1),
+        "open": has_values,
     }
     table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
 
@@ -117,7 +122,7 @@ def _test_changes(
     p_values = _compute_p_values(rises, settings, change.padding, has_interval, is_yes_or_no=outcome.is_share)
     p_values = p_values.where(ways["higher"] | ways["lower"], 1)
 
-    is_tested = ways["open"] & ~ways["same"]
+    is_tested = has_values & ~ways["same"]
     table["is_clear"] = _apply_holm_correction(p_values[is_tested]) < 0.05
     return table
 
@@ -165,10 +170,10 @@ def _compute_p_values(
     groups = rises.groupby(settings)
     is_equal = groups.std() <= _ROUNDING * groups.mean().abs()
     falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
-    by_signs = np.where(is_equal | is_yes_or_no, compute_sign_test(moves, falls), 0)
+    sign_test_p = np.where(is_equal | is_yes_or_no, compute_sign_test(moves, falls), 0)
 
     samples = describe_samples(rises, settings, None)
     if padding and allows_padding():  # a deterministic change has neither an interval nor padding
         samples = describe_samples(rises, settings, padding).where(has_interval, samples, axis=0)
-    by_sizes = 2 * stdtr(samples["count"] - 1, -samples["mean"] / samples["sem"])
-    return pd.Series(np.maximum(by_signs, by_sizes), moves.index).fillna(1)
+    t_test_p = 2 * stdtr(samples["count"] - 1, -samples["mean"] / samples["sem"])
+    return pd.Series(np.maximum(sign_test_p, t_test_p), moves.index).fillna(1)

@@ -19,7 +19,7 @@ from .by_factor import MOST
 
 __all__ = ["compute_effects", "group_levels"]
 
-_GROUPS = 4  # number of ranges that replace the levels of a factor with more numbers
+_RANGE_COUNT = 4  # number of ranges that replace the levels of a numeric factor with more than `MOST`
 
 
 def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, Any]) -> pd.DataFrame:
@@ -48,15 +48,15 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
             levels = group_levels(runs.loc[values.index, factor])
             groups = values.groupby(levels, sort=False, observed=True)
             means = groups.mean()
-            count = groups.size()
+            run_counts = groups.size()
 
             # the sum of squares between the levels, minus the part that chance alone would give
-            between = float((count * (means - values.mean()) ** 2).sum())
+            squares_between = float((run_counts * (means - values.mean()) ** 2).sum())
             degrees_of_freedom = len(values) - len(means)
             variance_within = (
-                (total_squares - between) / degrees_of_freedom if degrees_of_freedom > 0 else 0.0
+                (total_squares - squares_between) / degrees_of_freedom if degrees_of_freedom > 0 else 0.0
             )
-            explained = between - (len(means) - 1) * variance_within
+            explained = squares_between - (len(means) - 1) * variance_within
 
             rows.append(
                 {
@@ -83,7 +83,7 @@ def group_levels(levels: "pd.Series[Any]") -> "pd.Series[Any]":
     """
     if not pd.api.types.is_numeric_dtype(levels) or levels.nunique() <= MOST:
         return levels
-    places = pd.qcut(levels, _GROUPS, duplicates="drop")
-    ends = levels.groupby(places, observed=False).agg(["min", "max"]).to_numpy()
+    ranges = pd.qcut(levels, _RANGE_COUNT, duplicates="drop")
+    ends = levels.groupby(ranges, observed=False).agg(["min", "max"]).to_numpy()
     names = [f"{low:.4g} to {high:.4g}" for low, high in ends]
-    return places.cat.rename_categories(names) if len(set(names)) == len(names) else places
+    return ranges.cat.rename_categories(names) if len(set(names)) == len(names) else ranges

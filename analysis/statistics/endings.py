@@ -68,7 +68,7 @@ __all__ = [
     "read_values_at_steps",
 ]
 
-Marks = pd.Series
+Marks = pd.Series  # true or false for each run
 
 CONVERGED = 1e-6
 """The greatest error of a run that has converged, in a model with a tolerance."""
@@ -93,7 +93,8 @@ class Outcome(NamedTuple):
     possible
         The smallest and the greatest value that each inconclusive run could have. The default is `bounds`.
     padding
-        For declared shares and their differences, the values that an interval adds to allow for a rare collapse.
+        Two extreme values that join the sample when its interval is computed, to allow for rare extreme runs. They are
+        0 and 1 for a fraction such as the efficiency, and -1 and 1 for a difference of shares.
     """
 
     values: "pd.Series[float]"
@@ -104,7 +105,7 @@ class Outcome(NamedTuple):
     padding: Padding | None = None
 
     def declare_share(self) -> "Outcome":
-        """Return the outcome with the padding of a share, which its intervals then use."""
+        """Return the outcome with the padding 0 and 1, as for a fraction. This does not change `is_share`."""
         return self._replace(padding=SHARE)
 
     def ends(self) -> "tuple[pd.Series[float], pd.Series[float]]":
@@ -132,7 +133,7 @@ def judge_properties(runs: pd.DataFrame, *properties: str, fails: Marks | None =
 
 
 def read_outcome(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Outcome:
-    """Return a property, a column with numbers, one of `quantities` or an issue, under the rule of this module.
+    """Return a property, a column with numbers, one of `quantities` or a negotiated issue as an `Outcome`.
 
     With `as_stored`, the agreement of a negotiation without a deal stays inconclusive. Raises InputError if the runs
     have no such result, or if it has texts.
@@ -202,8 +203,12 @@ def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:
 
 def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
     """Return whether a result is 0 in all runs, apart from errors that only show where the runs stopped."""
-    kind = recorded_model(runs.iloc[:1])
-    has_tolerance = kind is not None and is_of_accord(kind) and "tolerance" in kind.Scenario.model_fields
+    model_class = recorded_model(runs.iloc[:1])
+    has_tolerance = (
+        model_class is not None
+        and is_of_accord(model_class)
+        and "tolerance" in model_class.Scenario.model_fields
+    )
     return has_tolerance and bool(0 < outcome.values.abs().max() < CONVERGED)
 
 
@@ -238,7 +243,7 @@ def read_values_at_steps(
     A run that ended keeps its last value. A run that was cut has NaN at later steps, and a failed run at all steps.
 
     The frame `steps` must be sorted by run and step. A step that it lacks has the value of the step before. `runs` has
-    some rows of the frame of runs, and `wanted` has the numbers of the steps, (k,).
+    some rows of the frame of runs, and `wanted` has the numbers of the steps.
 
     Examples
     --------
@@ -247,24 +252,24 @@ def read_values_at_steps(
     >>> read_values_at_steps(steps, runs, "range", [1, 2]).to_numpy().tolist()
     [[0.0, 0.0], [0.5, nan]]
     """
-    asked = np.atleast_1d(np.asarray(wanted))
-    numbers = runs["run"].to_numpy()
-    table = np.full((len(runs), len(asked)), np.nan)
-    owners = steps["run"].to_numpy()
-    times = steps["step"].to_numpy()
+    wanted_steps = np.atleast_1d(np.asarray(wanted))
+    run_numbers = runs["run"].to_numpy()
+    table = np.full((len(runs), len(wanted_steps)), np.nan)
+    run_of_row = steps["run"].to_numpy()
+    step_of_row = steps["step"].to_numpy()
     values = steps[column].to_numpy(dtype=float, na_value=np.nan)
 
     # the steps of each run are one slice of the frame
-    starts, ends = (np.searchsorted(owners, numbers, side=side) for side in ("left", "right"))
+    starts, ends = (np.searchsorted(run_of_row, run_numbers, side=side) for side in ("left", "right"))
     is_shown = is_ok(runs).to_numpy() & (ends > starts)
     cut = is_stopped(runs).to_numpy()
 
     for row in np.flatnonzero(is_shown).tolist():
-        own = times[starts[row] : ends[row]]
-        latest = own.searchsorted(asked, side="right") - 1
-        is_known = (latest >= 0) & ((asked <= own[-1]) | ~cut[row])
+        recorded_steps = step_of_row[starts[row] : ends[row]]
+        latest = recorded_steps.searchsorted(wanted_steps, side="right") - 1
+        is_known = (latest >= 0) & ((wanted_steps <= recorded_steps[-1]) | ~cut[row])
         table[row, is_known] = values[starts[row] + latest[is_known]]
-    return pd.DataFrame(table, index=runs.index, columns=asked)
+    return pd.DataFrame(table, index=runs.index, columns=wanted_steps)
 
 
 def describe_endings(table: pd.DataFrame, name: str = "") -> str:
@@ -278,10 +283,14 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     Means with unfinished durations (22 runs) are lower bounds.'
     """
     total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
-    later = table.loc[:, "runs":].columns.tolist()  # a setting can also have the name `cut`
-    columns = {"failed": "failed", "cut": "cut_runs" if "cut_runs" in later else "cut"}
-    columns |= {gap: f"{name}_{gap}" for gap in GAPS}
-    counts = {ending: int(table[column].sum()) for ending, column in columns.items() if column in later}
+    result_columns = table.loc[:, "runs":].columns.tolist()  # a setting can also have the name `cut`
+    column_of_ending = {"failed": "failed", "cut": "cut_runs" if "cut_runs" in result_columns else "cut"}
+    column_of_ending |= {gap: f"{name}_{gap}" for gap in GAPS}
+    counts = {
+        ending: int(table[column].sum())
+        for ending, column in column_of_ending.items()
+        if column in result_columns
+    }
 
     verbs = {
         "failed": "failed",
@@ -294,7 +303,7 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
     sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
 
-    if counts.get("inconclusive") and f"{name}_upper" in later:
+    if counts.get("inconclusive") and f"{name}_upper" in result_columns:
         sentences.append(RANGES)
     elif counts.get("untested") or counts.get("inconclusive"):
         sentences.append("Only the runs that decided it count.")
@@ -340,8 +349,10 @@ def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:
 
 def _list_result_names(runs: pd.DataFrame) -> list[str]:
     """Return the names of the results that have a share or a mean."""
-    later = runs.columns[[*runs.columns].index("status") + 1 :] if "status" in runs.columns else runs.columns
-    stored = [str(name) for name in later if is_property(runs, name) or _is_numeric_result(runs, name)]
+    candidates = (
+        runs.columns[[*runs.columns].index("status") + 1 :] if "status" in runs.columns else runs.columns
+    )
+    stored = [str(name) for name in candidates if is_property(runs, name) or _is_numeric_result(runs, name)]
     derived = [name for name, quantity in quantities.items() if quantity.fits_columns(set(runs.columns))]
     return stored + derived
 

@@ -15,7 +15,8 @@ __all__ = ["ROWS", "add_missing_levels", "describe_excerpt", "select_excerpt"]
 ROWS = 40
 """Number of rows to which a long table is shortened, unless its levels need more. The CSV files have all rows."""
 
-_LEVELS = 250  # a factor with more levels is a fine grid or a sample, whose points nobody reads one by one
+# a factor with more levels is a fine grid or a sample, whose points nobody reads one by one
+_MAX_LEVELS = 250
 
 
 def select_excerpt(table: pd.DataFrame, most: int = ROWS) -> pd.DataFrame:
@@ -78,7 +79,7 @@ def _mark_missing_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> ND
     for factor in _list_factors(table):
         levels = group_numbers(table, [factor]).to_numpy()
         first_rows = np.unique(levels, return_index=True)[1]
-        if len(first_rows) <= _LEVELS:
+        if len(first_rows) <= _MAX_LEVELS:
             rows_of_missing_levels = np.delete(first_rows, levels[is_shown])
             is_shown[rows_of_missing_levels] = True
     return is_shown

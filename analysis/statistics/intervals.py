@@ -99,18 +99,18 @@ def compute_padded_intervals(
     A small sample of shares can miss a rare extreme run. To allow for it, the two values of `padding` join the sample.
     The first three arguments describe the observations, as in `mean_intervals`.
     """
-    size = len(weights)
-    observations = np.bincount(groups, minlength=size)
-    padded = np.flatnonzero((weights > 0) & (observations > 1))
-    added_groups = padded.repeat(2)
-    # an added replicate has as many runs as an average one
-    added_counts = np.bincount(groups, counts, size)[added_groups] / observations[added_groups]
+    group_count = len(weights)
+    observation_counts = np.bincount(groups, minlength=group_count)
+    padded_groups = np.flatnonzero((weights > 0) & (observation_counts > 1))
+    added_groups = padded_groups.repeat(2)
+    # an added observation has as many runs as an average one
+    added_counts = np.bincount(groups, counts, group_count)[added_groups] / observation_counts[added_groups]
 
     _, low, high = mean_intervals(
         np.append(groups, added_groups),
-        np.append(totals, np.tile(padding, len(padded)) * added_counts),
+        np.append(totals, np.tile(padding, len(padded_groups)) * added_counts),
         np.append(counts, added_counts),
-        size,
+        group_count,
         confidence,
         weights=np.append(np.ones(len(groups)), weights[added_groups]),
     )
@@ -140,9 +140,9 @@ def mean_intervals(
 
     # `np.bincount(groups, values, size)` sums the values of each group
     n = np.bincount(groups, weights, size)
-    whole = np.bincount(groups, weights * counts, size)
+    value_counts = np.bincount(groups, weights * counts, size)
     with np.errstate(all="ignore"):
-        means = np.bincount(groups, weights * totals, size) / whole
+        means = np.bincount(groups, weights * totals, size) / value_counts
 
         observed_means = totals / counts
         least = np.full(size, np.inf)
@@ -154,10 +154,12 @@ def mean_intervals(
         # in units of the greatest value, because the squares can be too large or too small for floats
         residuals = (totals - means[groups] * counts) / scale[groups]
         squares = np.bincount(groups, weights * residuals**2, size)
-        half = stdtrit(n - 1, (1 + confidence) / 2) * scale * np.sqrt(squares * n / (n - 1)) / whole
+        half_width = (
+            stdtrit(n - 1, (1 + confidence) / 2) * scale * np.sqrt(squares * n / (n - 1)) / value_counts
+        )
         has_interval = (n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale)
-        half = np.where(has_interval, half, np.nan)
-        return Estimates(means, means - half, means + half)
+        half_width = np.where(has_interval, half_width, np.nan)
+        return Estimates(means, means - half_width, means + half_width)
 
 
 def share_interval(

@@ -98,7 +98,7 @@ class Observations:
         successes = np.bincount(sums.groups, sums.totals, size)
         share = np.divide(successes, runs, out=np.full(size, np.nan), where=runs > 0)
 
-        # an observation with many runs counts more, so the others together are worth fewer observations
+        # the effective number of trials: observations with 2 and 2 runs are worth 2, but with 1 and 3 runs only 1.6
         squared_counts = np.bincount(sums.groups, sums.counts**2, size)
         trials = np.divide(runs**2, squared_counts, out=np.zeros(size), where=runs > 0)
         low, high = share_interval(np.nan_to_num(share) * trials, trials, self._confidence)

@@ -2,10 +2,12 @@
 
 For example, with ``against={"traitors": 0}``, the runs without traitors are the *baseline*. Every other run is
 *treated*, and its *partner* is the baseline run with the same random numbers. The table has their mean difference.
-`versus` names a second baseline, and compares these differences in turn.
+`versus` names a second baseline: with ``versus={"network": "ring"}``, the table has the effect of the traitors in each
+network, minus their effect in the ring.
 
-An `Outcome` has the value of one result in each run, and its *gaps* mark the runs without a final value. *Padding*
-widens an interval to allow for rare extreme runs; the table has a note if it was used.
+An `Outcome` has the value of one result in each run. Its *gaps* map a reason, such as "inconclusive", to the mask of
+the runs that lack a final value for this reason. Its *padding* is two extreme values that join the sample when an
+interval is computed, to allow for rare extreme runs.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -43,11 +45,24 @@ __all__ = [
 
 
 class Pairs(NamedTuple):
-    """The runs of a sweep that are compared with a baseline. Partners have the same random numbers.
+    """The treated runs of a sweep, each with its partner in the baseline.
 
-    Partners can differ in the `factors`: those that define the baseline, and those of which it has one level. They have
-    the same levels of the factors in `shared`. `is_baseline` has an entry for each run. `treated` has the positions of
-    all other runs, and `partners` has those of their partners, or -1 if a run has none.
+    For example, take four runs with 0, 0, 1 and 1 traitors, and the replicates 0, 1, 0 and 1. If the baseline has no
+    traitors, `treated` is [2, 3], and `partners` is [0, 1].
+
+    Parameters
+    ----------
+    factors
+        The factors in which a run can differ from its partner. First come those that define the baseline, such as
+        `traitors`. Then come those that vary only outside the baseline, such as the conduct of the traitors.
+    shared
+        The factors in which a run and its partner must have the same level, such as `network`.
+    is_baseline
+        For each run, whether it belongs to the baseline.
+    treated
+        The positions of the treated runs in the frame of runs.
+    partners
+        For each treated run, the position of its partner, or -1 if it has none.
     """
 
     factors: list[str]
@@ -62,7 +77,7 @@ class Pairs(NamedTuple):
         return self._replace(treated=self.treated[has_partner], partners=self.partners[has_partner])
 
     def restrict_to(self, places: NDArray[np.intp]) -> "Pairs":
-        """Return the pairs among the runs at some places. Their positions then refer to these runs."""
+        """Return the pairs within ``runs.iloc[places]``, with positions that refer to this smaller frame."""
         treated = pd.Index(places).get_indexer(pd.Index(self.treated))
         partners = pd.Index(places).get_indexer(pd.Index(self.partners))
         is_kept = treated >= 0
@@ -71,40 +86,57 @@ class Pairs(NamedTuple):
         )
 
     def difference(self, outcome: Outcome) -> Outcome:
-        """Return the value of each run minus that of its partner. A pair has the gaps of both runs."""
-        index = outcome.values.index[self.treated]
-        has_partner = self.partners >= 0
+        """Return the value of each treated run minus that of its partner.
 
-        def subtract_partners(own: "pd.Series[float]", other: "pd.Series[float]") -> "pd.Series[float]":
-            changes = own.to_numpy()[self.treated] - other.to_numpy()[self.partners]
-            return pd.Series(np.where(has_partner, changes, np.nan), index=index)
+        An inconclusive run has a range of possible values, and so has its difference. For example, a run between 0 and
+        1 whose partner has 1 gives a difference between -1 and 0.
+        """
+        least_value, greatest_value = outcome.ends()
+        least_change = self._subtract(least_value, greatest_value)
+        greatest_change = self._subtract(greatest_value, least_value)
 
-        lower, upper = outcome.ends()
-        least = subtract_partners(lower, upper)
-        most = subtract_partners(upper, lower)
-
-        # a pair with several gaps counts only under the first one
-        gaps: dict[str, Any] = {}
-        counted = pd.Series(False, index=index)
-        for name, marks in outcome.gaps.items():
-            flags = marks.to_numpy()
-            gaps[name] = (flags[self.treated] | (flags[self.partners] & has_partner)) & ~counted
-            if name == "inconclusive":  # the pair has no range if the other run has no value
-                gaps[name] &= least.notna()
-            counted |= gaps[name]
-        gaps["missing"] = gaps.get("missing", False) | (least.isna() & ~counted)
-
-        low, high = outcome.bounds
-        bounds = (None, None) if low is None or high is None else (low - high, high - low)
-        padding = CHANGE if outcome.is_share or outcome.padding else None
         return Outcome(
-            subtract_partners(outcome.values, outcome.values),
+            self._subtract(outcome.values, outcome.values),
             is_share=False,
-            gaps=gaps,
-            bounds=bounds,
-            possible=(least, most),
-            padding=padding,
+            gaps=self._combine_gaps(outcome.gaps, is_known=least_change.notna()),
+            bounds=_bound_difference(*outcome.bounds),
+            possible=(least_change, greatest_change),
+            # the extreme values of a difference of shares are -1 and 1
+            padding=CHANGE if outcome.is_share or outcome.padding else None,
         )
+
+    def _subtract(self, left: "pd.Series[float]", right: "pd.Series[float]") -> "pd.Series[float]":
+        """Return `left` at each treated run minus `right` at its partner; NaN if it has no partner."""
+        changes = left.to_numpy()[self.treated] - right.to_numpy()[self.partners]
+        return pd.Series(np.where(self.partners >= 0, changes, np.nan), index=left.index[self.treated])
+
+    def _combine_gaps(self, run_gaps: Mapping[str, pd.Series], is_known: "pd.Series[bool]") -> dict[str, Any]:
+        """Return the gaps of the pairs. Each pair counts under the first reason that applies to either of its runs.
+
+        `is_known` marks the pairs whose difference is known, at least as a range. The other pairs count as "missing"
+        if no other reason applies.
+        """
+        has_partner = self.partners >= 0
+        pair_gaps: dict[str, Any] = {}
+        is_counted = pd.Series(False, index=is_known.index)
+        for reason, mask in run_gaps.items():
+            in_treated = mask.to_numpy()[self.treated]
+            in_partner = mask.to_numpy()[self.partners] & has_partner
+            pair_gaps[reason] = (in_treated | in_partner) & ~is_counted
+            if reason == "inconclusive":  # such a pair enters the mean as a range, so it must have one
+                pair_gaps[reason] &= is_known
+            is_counted |= pair_gaps[reason]
+
+        is_unexplained = ~is_known & ~is_counted
+        pair_gaps["missing"] = pair_gaps.get("missing", False) | is_unexplained
+        return pair_gaps
+
+
+def _bound_difference(low: float | None, high: float | None) -> tuple[float | None, float | None]:
+    """Return the bounds of the difference of two values between `low` and `high`. None means no bound."""
+    if low is None or high is None:
+        return None, None
+    return low - high, high - low
 
 
 def list_varied_factors(result: Result) -> list[str]:
@@ -141,10 +173,10 @@ def summarise_result(
             "versus compares the changes from a baseline; name one, as in against={'traitors': 0}"
         )
 
-    given = list_column_names(columns)
-    runs = add_reporter_means(result, given).runs
-    names, note = (given, "") if given else find_headlines(result)
-    notes = [note]
+    requested = list_column_names(columns)
+    runs = add_reporter_means(result, requested).runs
+    names, headline_note = (requested, "") if requested else find_headlines(result)
+    notes = [headline_note]
     for name in names:
         if name in list_varied_factors(result):
             raise InputError(
@@ -157,21 +189,22 @@ def summarise_result(
         raise add_reporter_advice(error, result, *names) from None
 
     if against is None:
-        with watch_padding() as padding:
-            table = summarise(runs, list_varied_factors(result) or ["model"], outcomes=outcomes)
-        _add_coverage(table, runs, list_varied_factors(result) or ["model"])
+        by = list_varied_factors(result) or ["model"]  # without factors, all runs form one row
+        with watch_padding() as watch:
+            table = summarise(runs, by, outcomes=outcomes)
+        _add_coverage(table, runs, by)
     else:
         pairs = pair_with_baseline(result, against)
         second = None if versus is None else pair_with_baseline(result, versus, "versus")
-        with watch_padding() as padding:
+        with watch_padding() as watch:
             table = summarise_changes(result, outcomes, pairs, second)
 
         notes += _record_baselines(table, result, pairs, against, second=second, versus=versus)
 
     notes += [describe_violation_steps(runs, name) for name in names]
-    notes += [describe_single_replicate(result), padding.note]
-    if padding.note:
-        table.attrs["padding"] = padding.note
+    notes += [describe_single_replicate(result), watch.note]
+    if watch.note:  # the sentence that tells readers that an interval was padded
+        table.attrs["padding"] = watch.note
     if any(notes):
         table.attrs["note"] = " ".join(filter(None, notes))
     return table
@@ -190,17 +223,17 @@ def _record_baselines(
     notes = []
     table.attrs["against"] = _list_baseline_levels(result, pairs, against)
     # `pairs.factors` begins with the factors that the user has named
-    further = pairs.factors[len(against) :]
+    unnamed_factors = pairs.factors[len(against) :]
     if versus is not None and second is not None:
         table.attrs["versus"] = _list_baseline_levels(result, second, versus)
-        further += second.factors[len(versus) :]
+        unnamed_factors += second.factors[len(versus) :]
         notes.append(describe_versus(table))
     else:
         baseline = ", ".join(f"{factor} = {number(level)}" for factor, level in against.items())
         notes.append(f"Each value is the change from {baseline}.")
-    if further:
+    if unnamed_factors:
         notes.append(
-            f"The baseline has only one level of {' and '.join(further)}, so pairs can differ in it."
+            f"The baseline has only one level of {' and '.join(unnamed_factors)}, so pairs can differ in it."
         )
     return notes
 
@@ -212,10 +245,13 @@ def summarise_changes(
 
     A difference of differences combines four runs of one replicate. Raises InputError if there are no such runs.
     """
+    # each stage subtracts one baseline, and passes only its treated runs on to the next
     stages = [pairs]
     if second is not None:
-        stages.append(second.restrict_to(pairs.treated))
-        if {*pairs.factors} & {*second.factors} or (stages[-1].partners < 0).all():
+        remaining_pairs = second.restrict_to(pairs.treated)
+        stages.append(remaining_pairs)
+        has_common_factor = not set(pairs.factors).isdisjoint(second.factors)
+        if has_common_factor or (remaining_pairs.partners < 0).all():
             raise InputError(
                 "against and versus need different factors, and runs with all combinations of their levels; for "
                 "example, sweep traitors and network, and name one of them in each"
@@ -249,9 +285,9 @@ def _add_coverage(table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str]) ->
     """Add the share of each row's runs that are within a protocol's proven bounds, unless all runs are."""
     if "covered" not in runs.columns or "covered" in table.columns:
         return
-    kind = recorded_model(runs)
-    if kind is None or not any(
-        is_of_accord(base) and "covered" in getattr(base, "outcomes", ()) for base in kind.__mro__
+    model_class = recorded_model(runs)
+    if model_class is None or not any(
+        is_of_accord(base) and "covered" in getattr(base, "outcomes", ()) for base in model_class.__mro__
     ):
         return  # a user's column with this name can mean something else
 
@@ -289,7 +325,7 @@ def pair_with_baseline(result: Result, against: Mapping[str, Any], option: str =
 
 
 def pair_runs(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]) -> Pairs:
-    """Return the pairs for the runs with one level of each of some factors.
+    """Return the pairs for the baseline that `is_baseline` marks. `factors` are the factors that define it.
 
     Partners have the same levels of the other factors. A factor does not count if all runs of the baseline have the
     same level of it, as with the conduct of runs without traitors.
@@ -300,11 +336,11 @@ def pair_runs(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]
 
     # partners have the same key, so a table from keys to baseline runs finds them
     keys = group_numbers(runs, [*shared, "seed", "replicate"]).to_numpy()
-    partner = np.full(keys.max() + 1, -1)
-    partner[keys[is_baseline]] = np.flatnonzero(is_baseline)
+    baseline_run_of_key = np.full(keys.max() + 1, -1)
+    baseline_run_of_key[keys[is_baseline]] = np.flatnonzero(is_baseline)
     treated = np.flatnonzero(~is_baseline)
 
     differing = [
         factor for factor in others if factor not in shared and runs[factor].nunique(dropna=False) > 1
     ]
-    return Pairs([*factors, *differing], shared, is_baseline, treated, partner[keys[treated]])
+    return Pairs([*factors, *differing], shared, is_baseline, treated, baseline_run_of_key[keys[treated]])

@@ -150,7 +150,7 @@ def _estimate_columns(
     if not lower_values.equals(upper_values):
         upper = observations.estimate_means(upper_values, outcome)
         columns[f"{name}_upper"] = upper.mean
-        # if the values of only one end are all equal, that end is its own limit
+        # equal values have no interval; if only one end of the range lacks an interval, use its mean instead
         has_interval = ~(np.isnan(low) & np.isnan(upper.high))
         low = np.where(has_interval & np.isnan(low), mean, low)
         high = np.where(has_interval & np.isnan(upper.high), upper.mean, upper.high)
@@ -193,7 +193,7 @@ def _evaluate_outcome(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given:
     if given in ended.columns:
         return ended[given]
     # pandas prepares every column of the frame for an expression, so give it only those that the text can name
-    named = ended[[name for name in ended.columns if str(name) in given]]
+    named = ended[[column for column in ended.columns if str(column) in given]]
     try:
         values = named.eval(given)
     except pd.errors.UndefinedVariableError as error:
@@ -215,12 +215,12 @@ def compute_ratio_terms(
     >>> compute_ratio_terms(pd.Series([1.0, 2.0]), pd.Series([2.0, 4.0]), group).tolist()
     [0.5, 0.5]
     """
-    top, bottom = (
+    mean_part, mean_whole = (
         values.groupby(list(by), dropna=False).transform("mean").astype(float) for values in (part, whole)
     )
     # the delta method: the ratio of the means, plus each run's effect on it to first order
-    terms: pd.Series[float] = (top + part - top / bottom * whole) / bottom
-    return terms.where(bottom != 0)
+    terms: pd.Series[float] = (mean_part + part - mean_part / mean_whole * whole) / mean_whole
+    return terms.where(mean_whole != 0)
 
 
 def factors(
@@ -244,16 +244,16 @@ def factors(
     """
     if "traitors" in pooled:
         pooled = [*pooled, "traitor_share"]
-    several = [
+    varied = [
         name
         for name in _list_setting_columns(runs)
         if str(name).partition(".")[0] not in pooled and runs[name].nunique(dropna=False) > 1
     ]
 
-    # the texts of objects contain the values of columns such as "network.n"
-    implied = [name for name in several if name in (*named, *_LIMITS) or "." in str(name)]
-    by = list(dict.fromkeys([*always, *(name for name in several if name not in implied)]))
-    for name in implied:
+    # a parameter such as "network.n" is usually redundant, because "network" has levels such as "ring(n=8)"
+    maybe_redundant = [name for name in varied if name in (*named, *_LIMITS) or "." in str(name)]
+    by = list(dict.fromkeys([*always, *(name for name in varied if name not in maybe_redundant)]))
+    for name in maybe_redundant:
         # add the setting only if it splits a group
         if not by or runs.duplicated(by).sum() > runs.duplicated([*by, name]).sum():
             by.append(name)

@@ -27,7 +27,7 @@ def name_row(
 ) -> str:
     """Return a name for a row of a summary: the settings that differ between the rows of the table.
 
-    If the name starts with `start`, the settings follow in brackets. Columns in `but` are left out.
+    If `start` is given, the settings follow it in brackets. Columns in `but` are left out.
 
     >>> table = pd.DataFrame({"rule": ["linear", "w-msr"], "traitors": [1, 2], "f": [1, 1], "pace": [1, 2], "runs": 9})
     >>> name_row(table, table.iloc[1]), name_row(table, table.iloc[0], "Linear averaging", but=["rule"])
@@ -84,5 +84,7 @@ def drop_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
     >>> [*drop_intervals(table, "solved")]
     ['runs', 'solved']
     """
-    ends = [name for name in table.columns if name.endswith(("_low", "_high"))]
-    return table.drop(columns=[name for name in ends if not names or name.rpartition("_")[0] in names])
+    interval_columns = [name for name in table.columns if name.endswith(("_low", "_high"))]
+    return table.drop(
+        columns=[name for name in interval_columns if not names or name.rpartition("_")[0] in names]
+    )

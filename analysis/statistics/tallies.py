@@ -88,6 +88,6 @@ def tabulate_steps(steps: pd.DataFrame, column: str) -> pd.DataFrame:
     steps = steps.sort_values(["run", "step"])
     last = steps.drop_duplicates("run", keep="last")
     runs = last.filter(["run", "max_steps"]).assign(steps=last["step"]).set_index(last["run"].to_numpy())
-    return read_values_at_steps(
-        steps, runs if "max_steps" in runs else runs[["run"]], column, np.unique(steps["step"])
-    ).T
+    if "max_steps" not in runs:  # without a known limit, no run counts as cut
+        runs = runs[["run"]]
+    return read_values_at_steps(steps, runs, column, np.unique(steps["step"])).T
