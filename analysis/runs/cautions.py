@@ -1,7 +1,7 @@
 """The cautions of a result. The sweep, summaries, plots, notebooks, commands, the browser and reports use this list.
 
-The folder keeps the cautions that arose in the plan and during the runs. All others follow from the frame of runs, so
-the folders of earlier versions have them, too.
+A results folder stores the cautions that arose before and during the runs. All others follow from the frame of runs,
+so the folders of earlier versions have them, too.
 
 A *caution* is a sentence about something that can make a conclusion false, with a fix. Examples are an *idle* setting,
 which has no effect, and *cut* runs, which a limit of steps or events stopped before they ended.
@@ -37,31 +37,32 @@ __all__ = [
     "list_frame_cautions",
 ]
 
-_OF_ALL_RESULTS = (CautionKind.NO_LIES, CautionKind.SHARED_SEEDS)
+_KINDS_IN_EVERY_CAPTION = (CautionKind.NO_LIES, CautionKind.SHARED_SEEDS)
 
 
 def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution]:
     """Return the cautions of a result or a selection, each once: those about its settings, and then about its runs.
 
-    With `saves_memory`, the frame of runs is read only if some have failed, and the other cautions that need it are
+    With `saves_memory`, the frame of runs is read only if a run has failed, and the other cautions that need it are
     left out.
     """
     if saves_memory:
         folder = result._require_folder()
-        numbers, statuses = read_run_numbers_and_statuses(folder, result._layout)
+        run_numbers, statuses = read_run_numbers_and_statuses(folder, result._layout)
         is_finished = np.array([status == "ok" for status in statuses], dtype=bool)
-        table = read_table(folder, "runs", result._layout, None, SEED_COLUMNS)
-        seeds = table.to_pydict() if table.num_columns > 1 else {}
+        seed_table = read_table(folder, "runs", result._layout, None, SEED_COLUMNS)
+        # the column `run` alone has no seeds
+        seeds = seed_table.to_pydict() if seed_table.num_columns > 1 else {}
     else:
-        numbers = result.runs["run"].to_numpy()
+        run_numbers = result.runs["run"].to_numpy()
         is_finished = is_ok(result.runs).to_numpy()
         seeds = result.runs.filter(SEED_COLUMNS).to_dict("list")
 
     design = result._layout.design
     cautions = [
-        *_list_plan_cautions(result, numbers),
-        *_generate_folder_cautions(result, numbers),
-        *merge_run_cautions(result._run_cautions, numbers[is_finished], design, result.replicates),
+        *_list_plan_cautions(result, run_numbers),
+        *_generate_folder_cautions(result, run_numbers),
+        *merge_run_cautions(result._run_cautions, run_numbers[is_finished], design, result.replicates),
         *list_seed_cautions(seeds, result.replicates, design),
     ]
     if not is_finished.all():
@@ -83,11 +84,11 @@ def format_caution(caution: str) -> str:
 
 
 def describe_cautions_of(result: Result, names: Collection[str]) -> list[str]:
-    """Return the sentences that belong in the caption of a figure or table with these results."""
+    """Return the sentences that belong in the caption of a figure or table that shows the columns `names`."""
     return [
         format_caution(escape_control_characters(caution.caption) or caution)
         for caution in result.cautions
-        if caution.kind in _OF_ALL_RESULTS or set(caution.results) & set(names)
+        if caution.kind in _KINDS_IN_EVERY_CAPTION or set(caution.results) & set(names)
     ]
 
 
@@ -99,16 +100,20 @@ def list_frame_cautions(
 ) -> list[Caution]:
     """Return the model's cautions about the outcomes, and one if a limit has stopped runs.
 
-    A parameter that an `earlier` caution calls idle gets no second one. The `explained` runs have already said why they
-    reached the limit.
+    A parameter that an `earlier` caution calls idle gets no second one. `explained` has the numbers of the cut runs
+    for which the model has already given a reason. If it covers all cut runs, they get no further caution.
     """
     cautions = []
     finished = runs[is_ok(runs)]
     if model is not None and len(finished):
-        known = [Caution.of(sentence, CautionKind.RUN) for sentence in earlier]
-        idle = {caution.subject for caution in known if caution.kind == CautionKind.IDLE_SETTING} - {""}
+        earlier_cautions = [Caution.of(sentence, CautionKind.RUN) for sentence in earlier]
+        idle_settings = {
+            caution.subject for caution in earlier_cautions if caution.kind == CautionKind.IDLE_SETTING
+        } - {""}
         cautions = [
-            caution for caution in model.list_outcome_cautions(finished) if caution.subject not in idle
+            caution
+            for caution in model.list_outcome_cautions(finished)
+            if caution.subject not in idle_settings
         ]
 
     cut = runs[is_cut(runs)]
@@ -118,7 +123,8 @@ def list_frame_cautions(
 
 
 def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, total: int) -> Caution:
-    at_event_limit = cut.reindex(columns=["ended"])["ended"].isin(["event-limit"])
+    endings = cut.reindex(columns=["ended"])["ended"]  # all NaN if the column is missing
+    at_event_limit = endings.isin(["event-limit"])
     units = [] if at_event_limit.all() else ["steps"]
     if at_event_limit.any():
         units.append("events")
@@ -128,6 +134,7 @@ def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, to
     if model is None or Feature.STORE not in (model.has or ()):
         return Caution(f"{finding}; {fix}", CautionKind.CUT_RUNS, subject=limits[0])
 
+    # a replicated store serves the commands of clients, so a cut also lowers its `served_share`
     caption = f"unfinished commands count as not served; {fix}"  # a figure counts the runs itself
     return Caution(
         f"{finding}, and their {caption}",
@@ -138,20 +145,21 @@ def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, to
     )
 
 
-def _list_plan_cautions(result: Result, runs: NDArray[np.int64]) -> list[Caution]:
+def _list_plan_cautions(result: Result, run_numbers: NDArray[np.int64]) -> list[Caution]:
     if "cautions" not in result.manifest:  # before version 0.7
         return list_setting_cautions(result.runs)
     is_selection = result._whole is not None
-    return read_plan_cautions(result.manifest, runs // result.replicates if is_selection else None)
+    design_points = run_numbers // result.replicates if is_selection else None
+    return read_plan_cautions(result.manifest, design_points)
 
 
-def _generate_folder_cautions(result: Result, runs: NDArray[np.int64]) -> Iterator[Caution]:
-    """Yield the cautions about the calls and the versions that computed the runs."""
+def _generate_folder_cautions(result: Result, run_numbers: NDArray[np.int64]) -> Iterator[Caution]:
+    """Yield the cautions about the calls of `sweep` and the versions of accord that computed the runs."""
     if finding := describe_missing_corrections(result.folder, result.manifest, result._layout):
         yield Caution(f"this folder {finding}", CautionKind.OUTDATED_RUNS)
     if finding := describe_differing_repeat(result.manifest):
         yield Caution(finding, CautionKind.DIFFERING_REPEAT)
-    yield from read_session_cautions(result.manifest, runs)
+    yield from read_session_cautions(result.manifest, run_numbers)
 
 
 def find_explained_cuts(runs_by_caution: Mapping[Caution, set[int]]) -> set[int]:

@@ -1,10 +1,10 @@
 """The results of a run with deals, as tiles and in words, compared with the same run without lies.
 
-A *tile* shows one result, such as the efficiency. `repeat_without_lies` computes its usual value, `build_tiles` puts
-both values side by side, and `describe_tiles` turns them into sentences.
+A *tile* shows one result, such as the efficiency. `repeat_without_lies` computes its *usual* value, the one
+without lies. `build_tiles` puts both values side by side, and `describe_tiles` turns them into sentences.
 
 For example, the tile ("Deals kept", "7", "9") says that 7 deals were kept, and 9 in the run without lies. A *side* is a
-role or a single party whose gain has its own tile.
+role or a single party whose gain has its own tile. A *session* is one of the separate talks of a negotiation.
 """
 
 from collections.abc import Mapping
@@ -32,10 +32,24 @@ __all__ = ["Tile", "build_tiles", "describe_tiles", "find_honest_settings", "rep
 
 _MAX_SECONDS = 10.0  # longest computing time for a comparison, in seconds
 _MAX_SIDES = 4  # largest number of parties or roles that have their own tiles
-_SHARES = dict.fromkeys(("efficiency", "realised_efficiency", "welfare"), "Efficiency")
-_SHARES |= {"excess_cost": "Excess cost", "due": "Share of predicted gains"}
-_TITLES = {"kept": "Deals kept", "broken": "Deals broken", **_SHARES, "stolen": "Stolen"}
-_TITLES |= {"honest": "Gain per honest party", "traitors": "Gain per liar"}
+_MAX_SHORTAGE = 0.05  # largest unmet demand for power, in MW, at which the excess cost is shown
+
+# the title of each result's tile, in the order of display
+_SHARE_TITLES = {
+    "efficiency": "Efficiency",
+    "realised_efficiency": "Efficiency",
+    "welfare": "Efficiency",
+    "excess_cost": "Excess cost",
+    "due": "Share of predicted gains",
+}
+_TITLES = {
+    "kept": "Deals kept",
+    "broken": "Deals broken",
+    **_SHARE_TITLES,
+    "stolen": "Stolen",
+    "honest": "Gain per honest party",
+    "traitors": "Gain per liar",
+}
 
 
 class Tile(NamedTuple):
@@ -59,13 +73,17 @@ def _has_servers(scenario: object) -> TypeGuard["SettlementScenario"]:
 
 
 def find_honest_settings(model: AgreementModel) -> dict[str, Any]:
-    """Return the settings that make all liars honest; none if a speaker, a player or a schedule decides."""
+    """Return the settings that make all liars honest.
+
+    The result is empty if nobody lies, or if an outside player, a schedule or a language model steers the run.
+    """
     scenario = model.scenario
     changes = dict[str, Any]()
     if _has_gains(model) and len(model.traitors) and model.scenario.conduct.lies:
-        # the traitors remain, because their number also sets the defences
+        # `seats` keeps the same parties as traitors, because their number also sets the defences
         changes = {"conduct": "honest", **model.scenario.seats()}
-        if model.scenario.placement.tried > 1:  # without lies, another candidate could be the worst
+        if model.scenario.placement.tried > 1:
+            # the run chose the worst of several placements; keep it, as another could be the worst without lies
             changes["placement"] = Given.at(map(int, model.traitors), model.network)
     if _has_servers(scenario) and scenario.voting.traitors and scenario.server_conduct.lies:
         changes["server_conduct"] = "honest"
@@ -81,7 +99,11 @@ def find_honest_settings(model: AgreementModel) -> dict[str, Any]:
 def repeat_without_lies(
     model: AgreementModel, cancelled: Event | None = None, *, runs_own_code: bool = True
 ) -> dict[str, float]:
-    """Return the results without lies at the same step, or at the end if the run has ended; none if unknown."""
+    """Return the results without lies at the same step, or at the end if the run has ended.
+
+    The result is empty if the repeat fails, takes too long or is cancelled. It is also empty if there are no lies to
+    remove, or if the repeat needs the user's code and `runs_own_code` is false.
+    """
     step = model.clock
     has_ended = not model.running
     deadline = thread_time() + _MAX_SECONDS
@@ -98,7 +120,8 @@ def repeat_without_lies(
                     if thread_time() > deadline or (cancelled and cancelled.is_set()):
                         return {}
                     assert has_network(honest_model)
-                    DEALING_STEPS.require((honest_model.clock + 1) * honest_model.network.n)
+                    party_steps = (honest_model.clock + 1) * honest_model.network.n
+                    DEALING_STEPS.require(party_steps)  # raises an error above the limit
                     honest_model.step()
             return _collect_results(honest_model)
     return {}
@@ -109,28 +132,33 @@ def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) ->
     results = _collect_results(model) if model.count_deals() else {}
     usual = usual or {}
 
-    sides = {title: title for title in _find_sides(model)}
-    price = {name: heading(name.removeprefix("issue_")) for name in find_price_column(results)}
-    titles = _TITLES | price | sides
+    side_titles = {title: title for title in _find_sides(model)}
+    price_titles = {name: heading(name.removeprefix("issue_")) for name in find_price_column(results)}
+    titles = _TITLES | price_titles | side_titles
     if "traitors" not in results:
+        # everybody is honest, so show the gains of the sides, or else one gain for all
         del titles["honest"]
-        titles |= sides or {"honest": "Gain per party"}
+        titles |= side_titles or {"honest": "Gain per party"}
 
-    shown = []
+    tiles = []
     for name, title in titles.items():
         if name not in results or (name == "stolen" and not results[name]):
             continue
-        write = share if name in _SHARES else number
-        shown.append(Tile(title, write(results[name], short=True), write(usual.get(name, nan), short=True)))
-    return shown
+        format_value = share if name in _SHARE_TITLES else number
+        tiles.append(
+            Tile(
+                title, format_value(results[name], short=True), format_value(usual.get(name, nan), short=True)
+            )
+        )
+    return tiles
 
 
 def describe_tiles(model: AgreementModel, shown: list[Tile]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
-    results = ", ".join(_describe_tile(tile) for tile in shown if not tile.title.startswith("Deals"))
+    other_tiles = ", ".join(_describe_tile(tile) for tile in shown if not tile.title.startswith("Deals"))
     first = shown[0]
-    if first.title != _TITLES["kept"]:
-        return f"If the schedule of step {model.clock} were delivered: {results}."
+    if first.title != _TITLES["kept"]:  # a running dispatch of power has a schedule, but no deal yet
+        return f"If the schedule of step {model.clock} were delivered: {other_tiles}."
 
     deals = str(model.count_deals())
     if model.running:
@@ -139,8 +167,8 @@ def describe_tiles(model: AgreementModel, shown: list[Tile]) -> str:
         deals += f" (without lies: {first.usual} kept)"
 
     text = f"By step {model.clock}, {deals}."
-    if results:
-        text += f" {results[0].upper()}{results[1:]}."
+    if other_tiles:
+        text += f" {other_tiles[0].upper()}{other_tiles[1:]}."
     return text
 
 
@@ -150,15 +178,19 @@ def _describe_tile(tile: Tile) -> str:
 
 
 def _introduce_value(title: str) -> str:
-    """Return the words before the value of a tile. Names keep their capitals, and a verb separates two numbers."""
-    party = title.removeprefix("Gain of ")
-    return title[0].lower() + title[1:] if party == title else f"{party} gains"
+    """Return the words before the value of a tile.
+
+    "Excess cost" becomes "excess cost", and "Gain of Ann" becomes "Ann gains".
+    """
+    if title.startswith("Gain of "):
+        return f"{title.removeprefix('Gain of ')} gains"
+    return title[0].lower() + title[1:]
 
 
 def _find_sides(model: AgreementModel) -> dict[str, list[int]]:
     """Return the nodes of each role of a negotiation, or else each party, by the title of their gain.
 
-    The result is empty if there are too many, or if the gains of honest parties and liars already show the split.
+    The result is empty if there are too many, or just one honest party and one liar, who already have tiles.
     """
     if not _has_sides(model) or (model.network.n, len(model.traitors)) == (2, 1):
         return {}
@@ -172,10 +204,11 @@ def _find_sides(model: AgreementModel) -> dict[str, list[int]]:
 
 def _select_meaningful_results(row: Mapping[str, Any], *, has_sessions: bool) -> dict[str, Any]:
     """Return the results that have a tile, except those that would mislead in this run."""
+    has_shortage = "excess_cost" in row and row.get("mismatch", 0) < -_MAX_SHORTAGE
     hidden = {
         "efficiency": has_sessions,  # it would leave out sessions without a deal
-        "welfare": "proposer_share" not in row,  # it would be no share of one dollar
-        "excess_cost": "excess_cost" in row and row.get("mismatch", 0) < -0.05,  # a shortage is no saving
+        "welfare": "proposer_share" not in row,  # it is a share only where a legislature divides one dollar
+        "excess_cost": has_shortage,  # producing too little power would look like a saving
     }
     return {
         name: row[name]
@@ -190,14 +223,16 @@ def _collect_results(model: AgreementModel) -> dict[str, float]:
     assert counts is not None
     row = {} if counts.sessions and model.running else model.outcome()  # open sessions have no efficiency
 
-    found = _select_meaningful_results(row, has_sessions=bool(counts.sessions))
-    if not (model.running and "excess_cost" in row):  # the only deal of a dispatch is its final schedule
-        found |= counts._asdict()
+    results = _select_meaningful_results(row, has_sessions=bool(counts.sessions))
+    is_running_dispatch = model.running and "excess_cost" in row
+    if not is_running_dispatch:  # the only deal of a dispatch is its final schedule
+        results |= counts._asdict()
 
     if _has_gains(model):
         gains = model.gains()
-        sides = {"honest": [*model.honest], "traitors": [*model.traitors]} | _find_sides(model)
-        found |= {name: gains[nodes].mean() for name, nodes in sides.items() if len(nodes)}
-        if not _SHARES.keys() & model.outcomes.keys() and (predicted := model.dues().sum()) > 1e-9:
-            found["due"] = round(gains.sum() / predicted, 3)
-    return {key: round(value, 6) for key, value in found.items() if value is not None and isfinite(value)}
+        nodes_by_group = {"honest": [*model.honest], "traitors": [*model.traitors]} | _find_sides(model)
+        results |= {name: gains[nodes].mean() for name, nodes in nodes_by_group.items() if len(nodes)}
+        records_share = bool(_SHARE_TITLES.keys() & model.outcomes.keys())
+        if not records_share and (predicted_gains := model.dues().sum()) > 1e-9:
+            results["due"] = round(gains.sum() / predicted_gains, 3)
+    return {key: round(value, 6) for key, value in results.items() if value is not None and isfinite(value)}

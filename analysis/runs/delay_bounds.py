@@ -38,6 +38,6 @@ def stability(channel: Channel) -> Stability:
     >>> stability(channels.choose("exponential + loss(p=0.1)")).since
     inf
     """
-    row = Row.of(channel)
-    kept = row.reliable() and row.with_network(_ONE_LINK).worst() < inf
-    return Stability(row.stable_from(), row.worst()) if kept else Stability()
+    stages = Row.of(channel)  # channels that apply one after the other; `worst` is their greatest delay
+    has_bound = stages.reliable() and stages.with_network(_ONE_LINK).worst() < inf
+    return Stability(stages.stable_from(), stages.worst()) if has_bound else Stability()

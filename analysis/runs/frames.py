@@ -38,16 +38,17 @@ def require(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
     if not isinstance(frame, pd.DataFrame):
         raise InputError(
             f"{asker} needs a result, a model or a frame such as result.runs, but it got {quote_value(frame)}; "
-            "pass the "
-            "result that accord.sweep() returned"
+            "pass the result that accord.sweep() returned"
         )
     if frame.empty:
         raise InputError(f"{asker} needs rows, but the frame is empty; include runs that have finished")
     missing = next((column for column in columns if column not in frame.columns), None)
     if missing is not None:
         # frames of steps and parties are recorded without the column `model`, so they get no hint
-        kept = {"model", "step"} & set(frame.columns)
-        hint = "" if kept else "; keep the column `model`, which accord needs to add missing settings"
+        needs_no_hint = "model" in frame.columns or "step" in frame.columns
+        hint = (
+            "" if needs_no_hint else "; keep the column `model`, which accord needs to add missing settings"
+        )
         raise InputError(
             f"{asker} needs the column {quote_value(missing)}, "
             f"but the frame has {', '.join(map(str, frame.columns))}{hint}"
@@ -100,7 +101,8 @@ def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
     numbers = np.zeros(len(frame), dtype=np.int64)
     for column in by:
         codes, levels = pd.factorize(cast("NDArray[Any]", frame[column].values))  # missing ones get -1
-        numbers = pd.factorize(numbers * (len(levels) + 1) + codes)[0]
+        pair_codes = numbers * (len(levels) + 1) + codes  # one for each pair of a group so far and a level
+        numbers = pd.factorize(pair_codes)[0]
     return pd.Series(numbers, index=frame.index)
 
 

@@ -55,15 +55,15 @@ def find_headlines(result: Result) -> Headlines:
     if not names:
         names = _choose_default_names(result)
 
-    # drop only stored columns that are empty; a computed share has bounds even if no run decided it
-    filled = [
+    # drop only stored columns that are empty; a computed share without values can still be shown as a range
+    nonempty = [
         name for name in names if name not in stored or name not in runs.columns or runs[name].notna().any()
     ]
     note = ""
     if lacking:
         listed = ", ".join(f"`{name}`" for name in lacking)
         note = f"These runs lack the result {listed}, so the next one is shown."
-    return Headlines(tuple(filled or names), note)
+    return Headlines(tuple(nonempty or names), note)
 
 
 def _is_available(result: Result, name: str) -> bool:
@@ -78,23 +78,25 @@ def _choose_default_names(result: Result) -> list[str]:
     """Return the results with numbers, then the properties, and then the number of steps."""
     stored = result.columns["runs"]
     numeric = list_numeric_outcomes(result)
-    if "model_seed" in stored and "traitor_nodes" in stored:
+    is_society = "model_seed" in stored and "traitor_nodes" in stored  # a Mesa model with traitors
+    if is_society:
         numeric = _order_society_results(result, numeric)
     numeric.remove("steps")
 
     names = [*numeric, *list_properties(result)]
     # the steps of a model that never ends by itself only repeat its limit
-    is_limit = bool(numeric) and result.runs["steps"].nunique() <= 1
-    return names if is_limit else [*names, "steps"]
+    omits_steps = bool(numeric) and result.runs["steps"].nunique() <= 1
+    return names if omits_steps else [*names, "steps"]
 
 
 def _is_taken_by_reporter(result: Result, name: str) -> bool:
     """Return whether a user's reporter has the name of a quantity that the runs would otherwise have."""
     stored = result.columns["runs"]
+    # only the quantities in `UNRESERVED` give up their names to reporters
     if name not in UNRESERVED or not quantities[name].fits_columns(stored):
         return False
     column = stored.get(name) or result.columns.get("parties", {}).get(name)
-    return column is not None and column.meaning == name
+    return column is not None and column.meaning == name  # a user's column is described only by its name
 
 
 def _order_society_results(result: Result, names: list[str]) -> list[str]:

@@ -24,10 +24,10 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
         return column
 
     # a cell can hold a level or its text, and the level None appears as a missing value
-    by_cell: dict[Any, str] = {}
+    name_by_cell: dict[Any, str] = {}
     for level in map(level_to_label, result.factors[factor]):
-        by_cell[level] = by_cell[str(level)] = names.get(str(level), str(level))
-    texts = [by_cell.get(None if pd.isna(cell) else cell, str(cell)) for cell in column]
+        name_by_cell[level] = name_by_cell[str(level)] = names.get(str(level), str(level))
+    texts = [name_by_cell.get(None if pd.isna(cell) else cell, str(cell)) for cell in column]
     return pd.Series(texts, index=column.index)
 
 
@@ -60,8 +60,8 @@ def name_columns(table: pd.DataFrame, by_factor: Mapping[str, Mapping[Any, str]]
 
 
 def name_text_columns(result: Result, table: pd.DataFrame) -> pd.DataFrame:
-    """Return the table of a measure with names. Columns of numbers stay, because digests compute with them."""
-    texts = table.select_dtypes(exclude=["number", "bool"]).columns
+    """Return a table with the names of levels in its text columns. Numbers stay, as summaries compute with them."""
+    text_columns = table.select_dtypes(exclude=["number", "bool"]).columns
     return name_columns(
-        table, {factor: names for factor, names in list_names(result).items() if factor in texts}
+        table, {factor: names for factor, names in list_names(result).items() if factor in text_columns}
     )

@@ -29,49 +29,49 @@ __all__ = ["merge_object_texts", "spell_out_objects", "spell_out_texts", "value_
 def merge_object_texts(frame: pd.DataFrame, fields: Collection[str] | None = None) -> pd.DataFrame:
     """Return a frame of runs in which the texts of objects contain the values of columns such as "network.n".
 
-    Other fields of the scenario do not get a column, unlike in `described`. With `fields`, only the texts of these
-    fields change. If accord cannot read an object, its text does not change, and a missing column stays missing.
+    Other fields of the scenario do not get a column, unlike in `scenarios.described`. With `fields`, only the texts of
+    these fields change. If accord cannot read an object, its text stays, and a missing column stays missing.
 
     >>> runs = pd.DataFrame({"model": "averaging", "network": "ring", "network.n": [8, 9]})
     >>> merge_object_texts(runs)["network"].tolist()
     ['ring(n=8)', 'ring(n=9)']
     """
-    kind = recorded_model(frame)
-    if kind is None:
+    model_class = recorded_model(frame)
+    if model_class is None:
         return frame
 
-    columns = list_settings(kind, frame.columns)
-    parts = dict.fromkeys(str(name).partition(".")[0] for name in columns if "." in str(name))
-    for part in parts:
-        if fields is not None and part not in fields:
+    columns = list_settings(model_class, frame.columns)
+    fields_to_merge = dict.fromkeys(str(name).partition(".")[0] for name in columns if "." in str(name))
+    for field in fields_to_merge:
+        if fields is not None and field not in fields:
             continue
-        own = [name for name in columns if str(name).partition(".")[0] == part]
-        points, rows = find_design_points(frame, own)
-        texts = [_merge_text(kind, part, row) for row in rows]
-        if part in own or None not in texts:
+        field_columns = [name for name in columns if str(name).partition(".")[0] == field]
+        points, rows = find_design_points(frame, field_columns)
+        texts = [_merge_text(model_class, field, row) for row in rows]
+        if field in field_columns or None not in texts:
             column = pd.Series(texts, dtype=object).take(points).set_axis(frame.index)
-            frame = frame.assign(**{part: column})
+            frame = frame.assign(**{field: column})
     return frame
 
 
-def _merge_text(kind: type[AgreementModel], part: str, row: Row) -> Any:
+def _merge_text(model_class: type[AgreementModel], field: str, row: Row) -> Any:
     """Return the text of an object, from a row with the column of the object and the columns of its parameters."""
-    info = kind.Scenario.model_fields[part]
+    info = model_class.Scenario.model_fields[field]
     files = find_stored_files(row)
 
     def build_from_levels(levels: dict[str, Any]) -> Parameters:
         levels = files.replace_changed_files_by_copies(levels, exact=False)
-        fields = kind.Scenario.merge_dotted_parameters(levels)
-        found = build_part(info, fields[part])
-        if not isinstance(found, Parameters):
-            raise InputError(f"the levels describe no {part}")
-        return found
+        fields = model_class.Scenario.merge_dotted_parameters(levels)
+        built = build_part(info, fields[field])
+        if not isinstance(built, Parameters):
+            raise InputError(f"the levels describe no {field}")
+        return built
 
     try:
-        made = build_from_cells(build_from_levels, row, [name for name in row if name != "results_folder"])
+        merged = build_from_cells(build_from_levels, row, [name for name in row if name != "results_folder"])
     except InputError:
-        return row.get(part)
-    return _match_paths_to_row(str(made), row, files)
+        return row.get(field)
+    return _match_paths_to_row(str(merged), row, files)
 
 
 def value_to_cell(info: FieldInfo, field: str, value: Any, row: Row) -> Any:
@@ -96,35 +96,38 @@ def spell_out_texts(kind: type[AgreementModel] | None, field: str, texts: Iterab
     >>> spell_out_texts(Averaging, "network", ["harary(k=2, n=12)", "harary(n=12)"])
     {'harary(k=2, n=12)': 'harary(k=2, n=12)', 'harary(n=12)': 'harary(k=3, n=12)'}
     """
-    given = dict.fromkeys(texts)
+    distinct_texts = dict.fromkeys(texts)
     info = None if kind is None else kind.Scenario.model_fields.get(field)
-    if info is None or not list_entry_names(info):
-        return {text: text for text in given}
+    if info is None or not list_entry_names(info):  # the field has no catalogue of objects
+        return {text: text for text in distinct_texts}
 
-    objects = {text: read_field(info, field, {field: text}) for text in given}
-    varied: dict[str, set[str]] = {}
+    objects = {text: read_field(info, field, {field: text}) for text in distinct_texts}
+    parameters_to_show: dict[str, set[str]] = {}
     for value in objects.values():
         if not isinstance(value, Parameters):
             continue
-        for part in value.joined:
-            varied.setdefault(get_public_name(type(part)), set()).update(list_changed_parameters(part))
+        for part in value.joined:  # "exponential + loss" has two parts
+            parameters_to_show.setdefault(get_public_name(type(part)), set()).update(
+                list_changed_parameters(part)
+            )
     return {
-        text: spelled(value, varied) if isinstance(value, Parameters) else text
+        text: spelled(value, parameters_to_show) if isinstance(value, Parameters) else text
         for text, value in objects.items()
     }
 
 
 def spell_out_objects(frame: pd.DataFrame) -> pd.DataFrame:
     """Return a frame in which the texts of objects show every parameter that varies among the objects of a column."""
-    kind = recorded_model(frame)
-    if kind is None:
+    model_class = recorded_model(frame)
+    if model_class is None:
         return frame
 
     changed_columns = {}
-    for name, info in kind.Scenario.model_fields.items():
+    for name, info in model_class.Scenario.model_fields.items():
         if name not in frame.columns or not list_entry_names(info):
             continue
-        texts = spell_out_texts(kind, name, frame[name].unique())
-        if frame[name].dtype.name != "str" or [*texts] != [*texts.values()]:
-            changed_columns[name] = frame[name].map(texts)
+        full_texts = spell_out_texts(model_class, name, frame[name].unique())
+        # write the column only if its dtype or a text can change
+        if frame[name].dtype.name != "str" or list(full_texts.keys()) != list(full_texts.values()):
+            changed_columns[name] = frame[name].map(full_texts)
     return frame.assign(**changed_columns)

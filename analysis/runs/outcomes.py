@@ -23,27 +23,29 @@ _BOOKKEEPING_COLUMNS = {*NO_OUTCOMES, "seconds"}
 def list_properties(result: Result) -> list[str]:
     """Return the names of the properties in the verdicts of the runs."""
     columns = result.columns["runs"]
-    # reporters can have names such as `peak` and `peak_step`, too
+    # a property has two columns, such as `agreement` and `agreement_step`, but a user's columns can look the same
     return [name for name in columns if f"{name}_step" in columns and is_property(result.runs, name)]
 
 
 def list_numeric_outcomes(result: Result) -> list[str]:
     """Return the outcomes that are numbers or truth values. The number of steps is the last one."""
     runs = result.runs
-    steps = {f"{name}_step" for name in list_properties(result)}
-    found = [
+    verdict_steps = {f"{name}_step" for name in list_properties(result)}
+    numeric = [
         name
         for name in runs.columns
         if name in result.columns["runs"]
-        and runs[name].dtype.kind in "biuf"
-        and name not in {*_BOOKKEEPING_COLUMNS, *result.factors, *steps, "steps"}
+        and runs[name].dtype.kind in "biuf"  # bool, int, unsigned or float
+        and name not in {*_BOOKKEEPING_COLUMNS, *result.factors, *verdict_steps, "steps"}
     ]
-    return [*found, "steps"]
+    return [*numeric, "steps"]
 
 
 def describe_single_replicate(result: Result) -> str:
     """Return a note if each setting has only one run, and otherwise an empty text."""
-    if result.replicates > 1 or len(result.design) > result.design.block > 1:  # blocks repeat their settings
+    # a block is a group of `design.block` consecutive points that share their random numbers
+    has_several_blocks = 1 < result.design.block < len(result.design)
+    if result.replicates > 1 or has_several_blocks:  # blocks repeat their settings
         return ""
     if "model_seed" in result.factors or "listed_seeds" in result.manifest["plan"]:
         instead = " in place of the factor `model_seed`" if "model_seed" in result.factors else ""

@@ -83,8 +83,10 @@ class Prediction(Generic[T]):
         _, first_rows = np.unique(group_of_run, return_index=True)
         distinct_runs = runs.iloc[first_rows]
 
-        columns = [self._read_argument(distinct_runs, name, fields) for name in self._parameter_names]
-        by_group = [self._predict_run(arguments) for arguments in zip(*columns, strict=True)]
+        values_by_parameter = [
+            self._read_argument(distinct_runs, name, fields) for name in self._parameter_names
+        ]
+        by_group = [self._predict_run(arguments) for arguments in zip(*values_by_parameter, strict=True)]
         return _build_series([by_group[group] for group in group_of_run], runs)
 
     def _read_argument(self, runs: DataFrame, name: str, fields: Collection[str]) -> Iterable[Any]:
@@ -107,8 +109,8 @@ class Prediction(Generic[T]):
 
 def _build_series(predicted: list[Any], runs: DataFrame) -> "Series[Any]":
     series = Series([None] * len(runs), index=runs.index, dtype=object)
-    for place, value in enumerate(predicted):  # one at a time, because pandas would unpack tuples
-        series.iat[place] = value
+    for position, value in enumerate(predicted):  # one at a time, because pandas would unpack tuples
+        series.iat[position] = value
     return series
 
 

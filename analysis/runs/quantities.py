@@ -13,9 +13,11 @@ __all__ = ["Quantity", "quantities"]
 
 
 def _compute_time_after_stabilisation(runs: DataFrame) -> "Series[float]":
-    since = Series([channel.since for channel in stability.of(runs)], index=runs.index, dtype=float)
-    last = runs["last_decision"].where(runs["termination"] == "held")
-    return (last - since).where(np.isfinite(since))
+    stable_since = Series(
+        [delay_bound.since for delay_bound in stability.of(runs)], index=runs.index, dtype=float
+    )
+    last_decision = runs["last_decision"].where(runs["termination"] == "held")
+    return (last_decision - stable_since).where(np.isfinite(stable_since))
 
 
 quantities: dict[str, Quantity] = {

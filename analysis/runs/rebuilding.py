@@ -4,7 +4,7 @@ A figure can need something that a sweep did not record, such as the network of 
 settings and seed, which are enough to build it again. `rebuild` does so for one row, and `rebuild_models` for many.
 `repeat_run` also guards against side effects while the caller steps the model.
 
-The last two yield `Any`, because only the frame says which class a model has.
+`rebuild_models` and `repeat_run` yield `Any`, because only the frame says which class a model has.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -75,16 +75,16 @@ def rebuild_models(
     model_class = _require_model_class(runs.iloc[0].to_dict())
 
     # runs with the same settings (a design point) share one scenario, and differ only in their seeds
-    points, rows = find_design_points(runs, list_settings(model_class, runs.columns))
-    scenarios = [read_scenario(model_class, row) for row in rows]
+    point_of_run, point_rows = find_design_points(runs, list_settings(model_class, runs.columns))
+    scenarios = [read_scenario(model_class, row) for row in point_rows]
     seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
 
-    for point, seed in zip(points, map(read_seed_of_row, seed_rows), strict=True):
+    for point, seed in zip(point_of_run, map(read_seed_of_row, seed_rows), strict=True):
         scenario = scenarios[point]
         with guard_repeat(model_class, scenario):
             substitute = None if instead is None else instead(model_class, scenario, seed)
             model = (
-                _start_model(model_class, scenario, seed, (), rows[point])
+                _start_model(model_class, scenario, seed, (), point_rows[point])
                 if substitute is None
                 else substitute
             )

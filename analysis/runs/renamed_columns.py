@@ -21,9 +21,10 @@ _IDENTIFIERS = {"run", "control", "replicate", "seed", "model_seed"}
 def find_meant_column(result: Result, name: str, *, by_step: bool = False) -> str:
     """Return the column that a user means by the name of a result.
 
-    A name such as `error` leads to the renamed column, because accord's own has no mean. A factor or a result such as
-    `steps` keeps its meaning, and the logger "accord" points to the renamed column. With `by_step`, a column of the
-    steps comes first.
+    A name such as `error` leads to the renamed column, because accord's column `error` has no mean. A factor or a
+    result such as `steps` keeps its meaning, and the logger "accord" points to the renamed column.
+
+    With `by_step`, the name of a result in the frame of steps is returned unchanged.
     """
     if by_step and name not in ("run", "step") and name in result.columns.get("steps", ()):
         return name
@@ -34,9 +35,10 @@ def find_meant_column(result: Result, name: str, *, by_step: bool = False) -> st
         return name
 
     declared = result.columns["runs"].get(name)
-    if name not in result.factors and declared is not None and declared.meaning == name:
+    is_user_column = declared is not None and declared.meaning == name  # described only by its name
+    if is_user_column and name not in result.factors:
         return name  # both are the user's, such as `income` and `income_reported`
-    while f"{renamed}_reported" in columns:
+    while f"{renamed}_reported" in columns:  # the suffix was repeated until the name was free
         renamed += "_reported"
 
     if not _has_own_meaning(result, name):

@@ -62,9 +62,11 @@ def _find_possible_means(result: Result, reporters: list[str]) -> set[str]:
     possibly_renamed = user_columns.difference(reporters)
     means = {name for name in user_columns if f"{name}_reported" not in possibly_renamed}
 
-    if _read_mesa_version(result) and "contracts" not in columns and not has_means(result.manifest):
-        # In this older folder, only runs that were added later have means. A full column is a reporter of the model.
-        has_grown = len(result.manifest["sessions"]) > 1
+    is_mesa_without_deals = bool(_read_mesa_version(result)) and "contracts" not in columns
+    if is_mesa_without_deals and not has_means(result.manifest):
+        # In this older folder, only runs that were added later have means. A column without gaps therefore
+        # holds a value of the whole model, and not a mean over agents.
+        has_grown = len(result.manifest["sessions"]) > 1  # a session is one call of `sweep`
         return {name for name in means if has_grown and result.runs[name].hasnans}
     return means
 
@@ -82,11 +84,12 @@ def add_reporter_advice(error: Exception, result: Result, *names: str) -> Except
     parties = result.columns.get("parties", {})
     numeric = find_reporters(result).values()
     non_numeric = [name for name in names if name in parties and name not in numeric]
-    has_own_code = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
+    # a user's model has a name such as "module:Class", or an entry for its code in the manifest
+    is_user_model = ":" in result.model or result.manifest["identity"].get("code", {}).get("model")
     if non_numeric and parties[non_numeric[0]].meaning == non_numeric[0]:
         return InputError(f"the reporter {non_numeric[0]} is not a number; give each number its own reporter")
     if (
-        has_own_code
+        is_user_model
         and not has_means(result.manifest)
         and not {"parties", "trajectories"} & {*result.manifest["plan"]["record"]}
     ):
@@ -99,7 +102,8 @@ def average_reporters(result: Result) -> pd.DataFrame:
     parties = result.parties
     means = {}
     is_honest = parties.get("role", pd.Series("", parties.index)) != "traitor"
-    if "honest_due" in result.columns["runs"] and "traitor" in parties:
+    has_deals = "honest_due" in result.columns["runs"]  # these models mark traitors in a separate column
+    if has_deals and "traitor" in parties:
         is_honest &= ~parties["traitor"]
 
     for name, column in find_reporters(result).items():
@@ -111,7 +115,7 @@ def average_reporters(result: Result) -> pd.DataFrame:
 
 
 def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
-    """Return a result whose runs all have the last mean of each reporter, if some of the names need them.
+    """Return a result whose runs all have the last mean of each reporter, if `names` includes one that can lack it.
 
     The means come from the frame of parties. Runs of earlier versions can lack them.
     """
@@ -122,9 +126,10 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
         return result
 
     by_step = average_reporters(result).set_index(["run", "step"])
-    last = runs[["run", "steps"]].join(by_step, on=["run", "steps"])
+    at_last_step = runs[["run", "steps"]].join(by_step, on=["run", "steps"])
     means = {
-        name: runs[name].fillna(last[name]) if name in runs else last[name] for name in find_reporters(result)
+        name: runs[name].fillna(at_last_step[name]) if name in runs else at_last_step[name]
+        for name in find_reporters(result)
     }
     extended = copy(result)
     vars(extended)["runs"] = runs.assign(**means)  # replace the cached frame in the copy only

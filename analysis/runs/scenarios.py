@@ -40,30 +40,31 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     if model_class is None:
         return frame
     factors = list_settings(model_class, frame.columns)
-    points, rows = find_design_points(frame, factors)
-    scenarios = [read_valid_scenario(model_class, row) for row in rows]
+    point_of_run, point_rows = find_design_points(frame, factors)
+    scenarios = [read_valid_scenario(model_class, row) for row in point_rows]
 
-    recorded_fields = {name for name in frame.columns if name not in factors}
+    non_factors = {name for name in frame.columns if name not in factors}
     if SHARE in factors and None not in scenarios:
-        recorded_fields.discard("traitors")  # the scenarios compute the number of traitors from their share
+        non_factors.discard("traitors")  # the scenarios compute the number of traitors from their share
 
     recorded_columns = {}
     levels_by_field = {}
     for field, info in model_class.Scenario.model_fields.items():
-        if field in recorded_fields:  # the runs report the value that they used, as for `f`
-            recorded_columns[field] = _fill_failed_runs(frame[field], points)
+        if field in non_factors:  # the runs report the value that they used, such as the fault bound `f`
+            recorded_columns[field] = _fill_failed_runs(frame[field], point_of_run)
         else:
             levels_by_field[field] = [
-                _read_level(info, field, row, scenario) for row, scenario in zip(rows, scenarios, strict=True)
+                _read_level(info, field, row, scenario)
+                for row, scenario in zip(point_rows, scenarios, strict=True)
             ]
 
     # pandas is slow at writing columns, so skip those that would not change
     levels_to_write = {
         field: levels
         for field, levels in levels_by_field.items()
-        if not _is_column_current(frame, rows, field, levels)
+        if not _is_column_current(frame, point_rows, field, levels)
     }
-    return _write_columns(frame, recorded_columns, levels_to_write, points)
+    return _write_columns(frame, recorded_columns, levels_to_write, point_of_run)
 
 
 def _fill_failed_runs(column: "pd.Series[Any]", points: NDArray[Any]) -> "pd.Series[Any]":
@@ -121,7 +122,7 @@ def require_finished_runs(result: Result, needs: Iterable[str] = (), asker: str 
 
 
 def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.DataFrame:
-    """Return a frame of runs with those of the given columns that are missing, if they are settings of the model.
+    """Return a frame of runs in which missing `columns` are added, if they are settings of the model.
 
     These settings were not factors, so all runs have the default.
 
@@ -130,8 +131,8 @@ def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.Da
     0  averaging         1  linear
     """
     model_class = recorded_model(frame)
-    known = () if model_class is None else model_class.Scenario.model_fields
-    missing = [name for name in columns if name not in frame.columns and name in known]
+    fields = () if model_class is None else model_class.Scenario.model_fields
+    missing = [name for name in columns if name not in frame.columns and name in fields]
     return frame.join(described(frame)[missing]) if missing else frame
 
 
@@ -149,9 +150,9 @@ def join_run_settings(result: Result, frame: str, runs: pd.DataFrame | None = No
     """
     runs = described(select_finished_runs(result.runs) if runs is None else runs)
     recorded: pd.DataFrame = getattr(result.only(runs["run"]), frame)
-    kept = [
+    columns_to_join = [
         name
         for name in list_origin_columns(runs.columns, recorded_model(runs))
         if name not in recorded.columns or name == "run"
     ]
-    return recorded.merge(runs[kept], on="run", how="left")
+    return recorded.merge(runs[columns_to_join], on="run", how="left")

@@ -16,17 +16,21 @@ def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
     therefore repetitions.
     """
     runs = runs[runs["traitors"] == 0]
-    kind = recorded_model(runs)
-    if kind is None or "replicate" not in runs.columns:
+    model_class = recorded_model(runs)
+    if model_class is None or "replicate" not in runs.columns:
         return runs
-    same = [name for name in list_settings(kind, runs.columns) if name not in ("placement", "conduct")]
-    return runs.drop_duplicates([*same, *(name for name in ("seed", "replicate") if name in runs.columns)])
+    effective_settings = [
+        name for name in list_settings(model_class, runs.columns) if name not in ("placement", "conduct")
+    ]
+    return runs.drop_duplicates(
+        [*effective_settings, *(name for name in ("seed", "replicate") if name in runs.columns)]
+    )
 
 
 def select_typical_runs(runs: pd.DataFrame) -> pd.DataFrame:
-    """Return the first replicate of the runs with at most three numbers of traitors, as examples of a sweep.
+    """Return examples of a sweep: the first replicate of the runs with no, the fewest and the most traitors.
 
-    The numbers of traitors are 0, the smallest number above 0, and the largest number.
+    For example, a sweep over 0, 1, 2 and 3 traitors gives the runs with 0, 1 and 3.
     """
     require(runs, ("replicate",), "picking examples")
     runs = described(select_finished_runs(runs))

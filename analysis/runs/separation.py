@@ -48,20 +48,20 @@ def select_unmixed_runs(
     ['linear', 'median']
     """
     thinned = []
-    kept = np.arange(len(runs))
+    kept_rows = np.arange(len(runs))
     for column in _list_setting_columns(runs):
         if column in places.columns or column in mixed or (column == SHARE and "traitors" in mixed):
             continue
-        # missing levels, such as no deadline, also have a rank
-        rank = pd.factorize(cast("NDArray[Any]", runs[column].values)[kept], use_na_sentinel=False)[0]
-        if rank.any():
+        # number the levels from 0 in order of appearance, including a missing one, such as no deadline
+        rank = pd.factorize(cast("NDArray[Any]", runs[column].values)[kept_rows], use_na_sentinel=False)[0]
+        if rank.any():  # the setting varies
             # at each place of the drawing, keep the rows with the earliest level
-            place = group_numbers(places, places.columns).loc[runs.index].to_numpy()[kept]
-            first = rank == pd.Series(rank).groupby(place).transform("min").to_numpy()
-            if not first.all():
-                kept = kept[first]
+            place = group_numbers(places, places.columns).loc[runs.index].to_numpy()[kept_rows]
+            has_first_level = rank == pd.Series(rank).groupby(place).transform("min").to_numpy()
+            if not has_first_level.all():
+                kept_rows = kept_rows[has_first_level]
                 thinned.append(column)
-    return runs.iloc[kept] if thinned else runs, thinned
+    return runs.iloc[kept_rows] if thinned else runs, thinned
 
 
 def describe_shown_levels(
@@ -89,29 +89,29 @@ def describe_shown_levels(
     'Combined: rule (2 levels).'
     """
     clauses: dict[str, list[str]] = {"Shown": [], "Not shown": [], "Combined": []}
-    explained = set()
+    settled_fields = set()  # these need no clause "only one ... in each mark"
     for column in _list_setting_columns(runs, dotted=True):
         field = column.partition(".")[0]
-        levels = _list_effective_levels(runs, column)
-        kept = _list_effective_levels(shown, column)
-        if len(levels) < 2 or not kept:
-            explained.add(field)
-        elif len(kept) < len(levels):
-            explained.add(field)
-            omitted = [level for level in levels if level not in kept]
-            if len(omitted) < len(kept) and len(kept) > _MAX_LISTED_LEVELS:
-                clauses["Not shown"].append(_describe_levels(column, omitted, len(levels)))
+        all_levels = _list_effective_levels(runs, column)
+        shown_levels = _list_effective_levels(shown, column)
+        if len(all_levels) < 2 or not shown_levels:
+            settled_fields.add(field)
+        elif len(shown_levels) < len(all_levels):
+            settled_fields.add(field)
+            omitted = [level for level in all_levels if level not in shown_levels]
+            if len(omitted) < len(shown_levels) and len(shown_levels) > _MAX_LISTED_LEVELS:
+                clauses["Not shown"].append(_describe_levels(column, omitted, len(all_levels)))
             else:
-                clauses["Shown"].append(_describe_levels(column, kept, len(levels)))
+                clauses["Shown"].append(_describe_levels(column, shown_levels, len(all_levels)))
         elif field in mixed:
-            clauses["Combined"].append(f"{column} ({len(kept)} levels)")
+            clauses["Combined"].append(f"{column} ({len(shown_levels)} levels)")
 
-    clauses["Shown"] += [f"only one {field} in each mark" for field in thinned if field not in explained]
-    return " ".join(f"{start}: {'; '.join(parts)}." for start, parts in clauses.items() if parts)
+    clauses["Shown"] += [f"only one {field} in each mark" for field in thinned if field not in settled_fields]
+    return " ".join(f"{label}: {'; '.join(parts)}." for label, parts in clauses.items() if parts)
 
 
 def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
-    """Return the levels of a setting. Those of an attack count only in runs with traitors."""
+    """Return the levels of a setting. The traitors' conduct and placement count only in runs with traitors."""
     levels = runs[column]
     if column.partition(".")[0] in ATTACK and "traitors" in runs.columns:
         levels = levels[runs["traitors"] > 0]
@@ -130,10 +130,10 @@ def _list_setting_columns(runs: pd.DataFrame, *, dotted: bool = False) -> list[s
 
     If the model is unknown, the result has all columns between `model` and `replicate`, where sweeps write the factors.
     """
-    kind = recorded_model(runs)
+    model_class = recorded_model(runs)
     columns = list(runs.columns)
-    if kind is not None:
-        return [name for name in list_settings(kind, columns) if dotted or "." not in name]
+    if model_class is not None:
+        return [name for name in list_settings(model_class, columns) if dotted or "." not in name]
     if {"model", "replicate"} <= set(columns):
         return columns[columns.index("model") + 1 : columns.index("replicate")]
     return []

@@ -31,7 +31,7 @@ __all__ = [
 Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
 
-_ORIGIN = ("model", "run", "seed", "origin_of_seed", "replicate", "results_folder")
+_IDENTIFYING_COLUMNS = ("model", "run", "seed", "origin_of_seed", "replicate", "results_folder")
 
 
 def recorded_model(frame: pd.DataFrame) -> type[AgreementModel] | None:
@@ -66,14 +66,12 @@ def explain_missing_columns(frame: pd.DataFrame, asker: str) -> Iterator[None]:
         if isinstance(error, InputError) or recorded_model(frame) is not None:
             raise
         name = frame["model"].iloc[0] if "model" in frame.columns else None
-        way_out = (
+        fix = (
             f"import {name} first, so that accord knows the defaults"
             if name
             else "keep the column `model`, which accord needs to add missing settings"
         )
-        raise InputError(
-            f"{asker} needs the column {error}, but the frame does not have it; {way_out}"
-        ) from None
+        raise InputError(f"{asker} needs the column {error}, but the frame does not have it; {fix}") from None
 
 
 def list_settings(
@@ -95,14 +93,14 @@ def list_settings(
             outcomes.add(SHARE)
         elif "traitors" in result_columns:  # the share is the factor, and the number follows from it
             outcomes.add("traitors")
-    of_fields = [name for name in columns if str(name).partition(".")[0] in fields]
-    return [name for name in of_fields if name not in outcomes]
+    candidates = [name for name in columns if str(name).partition(".")[0] in fields]
+    return [name for name in candidates if name not in outcomes]
 
 
 def list_origin_columns(columns: Iterable[Any], kind: type[AgreementModel] | None) -> list[Any]:
     """Return those columns that identify a run or are needed to repeat it."""
     columns = list(columns)
-    return [*list_settings(kind, columns), *(name for name in _ORIGIN if name in columns)]
+    return [*list_settings(kind, columns), *(name for name in _IDENTIFYING_COLUMNS if name in columns)]
 
 
 def find_design_points(
@@ -112,14 +110,18 @@ def find_design_points(
 
     All replicates of a point have the same scenario, which is therefore built only once. The column `results_folder`
     counts as a factor, because levels can name files.
+
+    For example, runs with the rules "b", "a", "b" give the numbers [0, 1, 0] and [{"rule": "b"}, {"rule": "a"}].
     """
     if not factors:
         return np.zeros(len(frame), dtype=np.int64), [{}]
     columns = [*factors, *(name for name in ("results_folder",) if name in frame.columns)]
     points = group_numbers(frame, columns).to_numpy()
-    first = np.unique(points, return_index=True)[1]
-    cells = zip(*(map(_cell_to_python, frame[name].array[first].tolist()) for name in columns), strict=True)
-    return points, [dict(zip(columns, row, strict=True)) for row in cells]
+    first_rows = np.unique(points, return_index=True)[1]
+    cells_by_point = zip(
+        *(map(_cell_to_python, frame[name].array[first_rows].tolist()) for name in columns), strict=True
+    )
+    return points, [dict(zip(columns, row, strict=True)) for row in cells_by_point]
 
 
 def _cell_to_python(cell: Any) -> Any:

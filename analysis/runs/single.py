@@ -25,11 +25,11 @@ def convert_to_result(given: Any) -> Result | None:
         return None
     scenario = given.scenario
     seed = given.seed
-    settings = {field: [getattr(scenario, field)] for field in type(scenario).model_fields}
-    settings = {field: levels for field, levels in settings.items() if field in scenario.model_fields_set}
+    explicit_fields = [field for field in type(scenario).model_fields if field in scenario.model_fields_set]
+    settings = {field: [getattr(scenario, field)] for field in explicit_fields}  # factors with one level
 
     # a sweep counts its replicates from 0, so it must run up to the model's own
-    runs = sweep(
+    result = sweep(
         type(given),
         settings,
         replicates=seed.replicate + 1,
@@ -37,4 +37,4 @@ def convert_to_result(given: Any) -> Result | None:
         record=("steps", "parties"),
         progress=False,
     )
-    return runs.only([seed.replicate])
+    return result.only([seed.replicate])

@@ -28,7 +28,7 @@ __all__ = ["Start", "generate_starts"]
 def generate_starts(runs: pd.DataFrame) -> Iterator["Start"]:
     """Yield the initial state of each run: its model before the first step, or a `_Start` with the same numbers.
 
-    A model also prepares its simulation and its part in Mesa, which takes several times as long as the state alone.
+    A model also prepares its simulation and its Mesa base class, which takes several times as long as the state alone.
     """
     return rebuild_models(runs, _draw_start)
 
@@ -54,6 +54,7 @@ class _Start:
 
     @property
     def disagreement(self) -> float:
+        """The initial disagreement of the honest parties, computed as for a batch of one run with one step."""
         layout = Layout([self.network])
         honest = np.ones((self.network.n, 1), dtype=np.bool_)
         honest[self.traitors] = False
@@ -66,11 +67,13 @@ Start = Averaging | _Start
 """The initial state of a run."""
 
 
-def _draw_start(kind: type[AgreementModel], scenario: Scenario, seed: Seed) -> _Start | None:
+def _draw_start(model_class: type[AgreementModel], scenario: Scenario, seed: Seed) -> _Start | None:
     """Return the initial state of a run; None if only its model can compute it."""
-    if kind is not Averaging or not isinstance(scenario, AveragingScenario):
+    if model_class is not Averaging or not isinstance(scenario, AveragingScenario):
         return None
-    if kind.involves_user_code(scenario) or find_language_model_parts(scenario):
+    if model_class.involves_user_code(scenario) or find_language_model_parts(scenario):
         return None
     first, *others = draw_initial_settings(scenario, seed)
-    return None if others else _Start(scenario, first)  # the model tries all placements, and keeps the worst
+    if others:  # several placements of traitors: only the model can try them and keep the worst
+        return None
+    return _Start(scenario, first)

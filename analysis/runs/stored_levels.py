@@ -1,10 +1,8 @@
 """Stored levels: the values for which the cells of a frame stand. All analysis reads the cells of factors here.
 
-A cell is one level, and is never divided. Most cells are the level itself. Only a cell such as "None" or "[1, 2]" can
-stand for a text or for another value.
-
-A *level* is a value that a sweep gave to a factor. The cell "[1, 2]" has two *readings*: the list and the text. The
-manifest of the results folder can tell which was meant. Otherwise, the readings are tried in turn.
+A *level* is a value that a sweep gave to a factor. Each cell holds exactly one level, usually as it is. But a cell such
+as "None" or "[1, 2]" has two *readings*: the Python value and the text. The manifest of the results folder can tell
+which was meant. Otherwise, the readings are tried in turn.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -23,7 +21,7 @@ __all__ = ["build_from_cells", "list_cell_levels"]
 
 T = TypeVar("T")
 
-_TRIED = 64  # largest number of ways to read a row
+_MAX_READINGS = 64  # largest number of ways to read a row
 
 
 def list_cell_levels(row: Mapping[Any, Any], column: str) -> list[Any]:
@@ -31,21 +29,21 @@ def list_cell_levels(row: Mapping[Any, Any], column: str) -> list[Any]:
 
     If the row names its results folder, the manifest says whether the level was a text.
     """
-    found = list_possible_levels_of_cell(row[column])
+    readings = list_possible_levels_of_cell(row[column])
     folder = row.get("results_folder")
-    if len(found) > 1 and isinstance(folder, str):
+    if len(readings) > 1 and isinstance(folder, str):
         with suppress(OSError):  # the folder can have moved
             modified = (Path(folder) / MANIFEST).stat().st_mtime_ns
             if row[column] in _read_text_levels(folder, modified).get(column, ()):
                 return [row[column]]
-    return found
+    return readings
 
 
 def build_from_cells(
     make: Callable[[dict[str, Any]], T], row: Mapping[Any, Any], columns: Sequence[str]
 ) -> T:
-    """Return what a function makes of the levels in some cells. If it refuses them, try their other readings."""
-    first, *others = islice(product(*(list_cell_levels(row, column) for column in columns)), _TRIED)
+    """Return ``make({column: level, ...})`` for a row. If this raises InputError, try the other readings."""
+    first, *others = islice(product(*(list_cell_levels(row, column) for column in columns)), _MAX_READINGS)
     try:
         return make(dict(zip(columns, first, strict=True)))
     except InputError:
@@ -56,7 +54,7 @@ def build_from_cells(
 
 
 @lru_cache(maxsize=16)
-def _read_text_levels(folder: str, _changed: int) -> dict[str, set[str]]:
+def _read_text_levels(folder: str, _modified: int) -> dict[str, set[str]]:
     """Return the levels of each factor that are texts. The time of the last change only renews the cache."""
     manifest, _ = read_manifest_and_layout(Path(folder))
     factors = manifest["identity"]["factors"]

@@ -58,23 +58,24 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
     files = find_stored_files(row)
 
     def build_from_levels(levels: dict[str, Any]) -> Scenario:
-        given = json.dumps(files.replace_changed_files_by_copies(levels, exact=exact), default=str)
-        # "#" marks an object from Python. It skips the cache, because its label can mean another one in the next folder
-        make: Callable[..., Scenario] = _build_scenario.__wrapped__ if "#" in given else _build_scenario
-        return make(kind, given, tuple(files.checksums.values()))
+        levels_json = json.dumps(files.replace_changed_files_by_copies(levels, exact=exact), default=str)
+        # Labels of Python objects contain "#". They skip the cache (`__wrapped__`), because the same label can
+        # mean another object in another results folder.
+        make: Callable[..., Scenario] = _build_scenario.__wrapped__ if "#" in levels_json else _build_scenario
+        return make(kind, levels_json, tuple(files.checksums.values()))
 
-    # the parameters of rivals that did not play are empty
-    of_rivals = [name for name in row if str(name).startswith("rivals.")]
-    empty = [name for name in of_rivals if np.all(pd.isna(row[name]))]
+    # a column "rivals.x" is empty if the rival strategy with this parameter did not play in the run
+    rival_columns = [name for name in row if str(name).startswith("rivals.")]
+    empty = [name for name in rival_columns if np.all(pd.isna(row[name]))]
     return build_from_cells(
         build_from_levels, row, [name for name in list_settings(kind, row) if name not in empty]
     )
 
 
 @lru_cache(maxsize=4096)  # all replicates of a design point have the same scenario
-def _build_scenario(kind: type[AgreementModel], given: str, _checksums: tuple[str, ...]) -> Scenario:
-    """Return a scenario. It can depend on the content of its files, as the network of a trust matrix does."""
-    return kind.Scenario(**json.loads(given))
+def _build_scenario(kind: type[AgreementModel], levels_json: str, _checksums: tuple[str, ...]) -> Scenario:
+    """Return a scenario. `_checksums` only renews the cache when the content of its files changes."""
+    return kind.Scenario(**json.loads(levels_json))
 
 
 def read_valid_scenario(kind: type[AgreementModel], row: Row) -> Scenario | None:
@@ -122,30 +123,33 @@ def read_field_values(runs: pd.DataFrame, field: str) -> list[Any]:
     info = None if kind is None else kind.Scenario.model_fields.get(field)
     if info is None:
         return [UNKNOWN] * len(runs)
-    given = (
+    cells = (
         runs[field].tolist()
         if field in runs.columns
         else [info.get_default(call_default_factory=True)] * len(runs)
     )
     folders = runs["results_folder"].tolist() if "results_folder" in runs.columns else [None] * len(runs)
-    cases = list(zip(given, folders, strict=True))
-    found = {
-        (text, folder): read_field(info, field, {field: text, "results_folder": folder})
-        for text, folder in dict.fromkeys(cases)
+    keys = list(zip(cells, folders, strict=True))
+    value_by_key = {
+        (cell, folder): read_field(info, field, {field: cell, "results_folder": folder})
+        for cell, folder in dict.fromkeys(keys)
     }
-    return [found[case] for case in cases]
+    return [value_by_key[key] for key in keys]
 
 
 def read_field(info: FieldInfo, field: str, row: Row) -> Any:
     """Return the value of a field in a row; an object if the cell describes one."""
     if isinstance(row[field], Parameters):
         return row[field]
-    levels = find_stored_files(row).replace_changed_files_by_copies(list_cell_levels(row, field), exact=False)
-    level = levels[0]
-    if len(levels) > 1:
-        level = next((reading for reading in levels if accepts_level(info, reading)), level)
-    part = build_part(info, level)
-    return UNKNOWN if isinstance(part, str) and list_entry_names(info) else part
+    readings = find_stored_files(row).replace_changed_files_by_copies(
+        list_cell_levels(row, field), exact=False
+    )
+    level = readings[0]
+    if len(readings) > 1:
+        level = next((reading for reading in readings if accepts_level(info, reading)), level)
+    value = build_part(info, level)
+    # in a field with a catalogue of objects, a text remains only if no object could be built from it
+    return UNKNOWN if isinstance(value, str) and list_entry_names(info) else value
 
 
 def find_stored_files(row: Row) -> StoredFiles:

@@ -7,7 +7,7 @@ from ...experiments.frames.quantities import JUDGED, is_blocked, is_solved
 __all__ = ["ATTACK", "HARM", "JUDGED", "is_blocked", "is_solved", "is_unsafe", "safety_properties"]
 
 _SAFETY = ("agreement", "validity", "integrity")
-_OF_STORES = ("linearizability", "durability")
+_STORE_SAFETY = ("linearizability", "durability")
 
 ATTACK = ("conduct", "placement")
 """The factors that traitors control."""
@@ -17,8 +17,8 @@ HARM = (*ATTACK, "initial", "channel", "scheduler")
 
 
 def safety_properties(runs: DataFrame) -> list[str]:
-    """Return the safety properties that some runs have, agreement first."""
-    return [*_SAFETY, *(name for name in _OF_STORES if name in runs.columns)]
+    """Return agreement, validity and integrity, and then those safety properties of stores that have a column."""
+    return [*_SAFETY, *(name for name in _STORE_SAFETY if name in runs.columns)]
 
 
 def is_unsafe(runs: DataFrame) -> "Series[bool]":
