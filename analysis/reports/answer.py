@@ -31,10 +31,11 @@ from .plain_text import code
 
 __all__ = ["Comparison"]
 
-_NARROW = 3  # largest number of columns with intervals, and of levels that a line names
+_MAX_COLUMNS_WITH_INTERVALS = 3
+_MAX_NAMED_LEVELS = 3  # largest number of compared levels that get their own sentence
 _MAX_COLUMNS = 6  # largest number of columns with means
 _ENOUGH_REPLICATES = 6  # with fewer, a change that is the same in every replicate cannot be significant
-_WAYS = {"higher": "higher", "lower": "lower", "same": "the same", "open": "undecided"}
+_DIRECTION_WORDS = {"higher": "higher", "lower": "lower", "same": "the same", "open": "undecided"}
 
 
 class Comparison:
@@ -46,7 +47,7 @@ class Comparison:
     - `least` and `most`: the range of the change.
     - `mean_low`, `mean_high`, `change_low` and `change_high`: the 95 % intervals.
     - `mean_unfinished`: positive if durations had not ended, so that the mean is a lower bound.
-    - `counted`: the number of runs in the mean, or 0 if it has all.
+    - `counted`: the number of runs in the mean if some were left out, and otherwise 0.
     - `way`: "higher", "lower", "same", or "open" if the range has no direction. It is missing without a pair.
     - `is_clear`: whether the change is significant.
     """
@@ -66,11 +67,11 @@ class Comparison:
         self._has_replicates = result.replicates > 1 and not has_shared_seeds(result)
         with watch_padding() as padding:
             self._cells = compute_directions(result, outcome, pairs)
-        self._padding = padding  # knows whether intervals were padded, which the caption must say
+        self._padding = padding  # knows whether intervals were widened, which the caption must say
 
         factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
         self._levels = run_labels(result, factors, self._cells.index.tolist())
-        self._drawn = list_drawn_factors(result)  # factors whose levels were sampled
+        self._sampled_factors = list_drawn_factors(result)
         self._compared = [factor for factor in factors if pairs is None or factor in pairs.factors]
         self._is_baseline = pd.Series(
             pairs is not None and pairs.is_baseline[self._cells.index], self._cells.index
@@ -78,7 +79,7 @@ class Comparison:
         self.differs = pairs is not None and bool(self._cells["way"].isin(["higher", "lower", "open"]).any())
 
     def line(self) -> str:
-        """Return a line that counts the settings by the direction of their change. Directions never cancel."""
+        """Return a line that counts the settings by the direction of their change, rather than averaging them."""
         cells = self._cells[self._cells["mean"].notna()]
         if cells.empty:
             return f"{self.title}: no run has a value."
@@ -90,28 +91,28 @@ class Comparison:
         lowest = self._format_mean(cells.sort_values(["mean", "mean_upper"]).iloc[0])
         highest = self._format_mean(cells.sort_values(["mean_upper", "mean"]).iloc[-1])
         means = lowest if lowest == highest else f"from {lowest} to {highest}"
-        spread = f"{means} in {plural(len(cells), 'setting')}"
+        range_of_means = f"{means} in {plural(len(cells), 'setting')}"
         if self._pairs is None or (lowest == highest and not self.differs):
-            return f"{self.title}: {spread}."
+            return f"{self.title}: {range_of_means}."
 
-        line = self._describe_changes(spread)
+        line = self._describe_changes(range_of_means)
         unpaired = cells[cells["way"].isna() & ~self._is_baseline[cells.index]]
         if len(unpaired) and self._cells["way"].notna().any():
             line += f" No pair has values in {plural(len(unpaired), 'other setting')}."
         return line
 
-    def _describe_changes(self, spread: str) -> str:
-        """Return the line about the changes. If there are none, it has the `spread` of the means."""
+    def _describe_changes(self, range_of_means: str) -> str:
+        """Return the line about the changes. If there are none, it has the `range_of_means`."""
         cells = self._cells.dropna(subset="way")
         baseline = self._name_baseline()
         if cells.empty:
-            return f"{self.title}: {spread}. No pair with {baseline} has values."
+            return f"{self.title}: {range_of_means}. No pair with {baseline} has values."
         if not self.differs:
-            return f"{self.title}: {spread}. Each paired mean is the same as with {baseline}."
+            return f"{self.title}: {range_of_means}. Each paired mean is the same as with {baseline}."
 
         # a few compared levels get a sentence each, and many are counted together
         levels = list(cells.groupby(self._name_settings(self._compared), sort=False))
-        if len(levels) > _NARROW:
+        if len(levels) > _MAX_NAMED_LEVELS:
             return f"{self.title}, compared with {baseline}: {self._count_directions(cells, is_one_setting=False)}."
         is_one_setting = len(levels) == len(cells)
         parts = [
@@ -126,31 +127,34 @@ class Comparison:
 
     def table(self) -> tuple[pd.DataFrame, str]:
         """Return the means and changes as texts, and a title. A long table keeps the extreme values and all levels."""
-        # each setting gets a row and a column
+        # `rows` and `columns` give the row number and the column name of each setting
         column_factors = self._choose_column_factors()
         row_factors = [factor for factor in self._levels.columns if factor not in column_factors]
         rows = group_numbers(self._levels, row_factors)
         columns = self._name_settings(column_factors) if column_factors else pd.Series(self.title, rows.index)
         row_levels = self._levels[row_factors].set_axis(rows)[~rows.duplicated().to_numpy()]
-        row_levels.attrs = {"factors": [factor for factor in row_factors if factor not in self._drawn]}
-        kept = self._choose_rows(rows, row_levels, columns.nunique())
+        row_levels.attrs = {
+            "factors": [factor for factor in row_factors if factor not in self._sampled_factors]
+        }
+        shown_rows = self._choose_rows(rows, row_levels, columns.nunique())
 
-        has_interval = columns.nunique() <= _NARROW
+        has_interval = columns.nunique() <= _MAX_COLUMNS_WITH_INTERVALS
         cells = {
-            (rows[place], columns[place]): self._cells.loc[place] for place in rows.index[rows.isin(kept)]
+            (rows[setting], columns[setting]): self._cells.loc[setting]
+            for setting in rows.index[rows.isin(shown_rows)]
         }
         texts = {
             position: self._format_cell(cell, has_interval=has_interval) for position, cell in cells.items()
         }
 
-        table = self._arrange_texts(texts, row_levels.loc[kept], columns)
+        table = self._arrange_texts(texts, row_levels.loc[shown_rows], columns)
 
         title = self._describe_table(has_interval=has_interval)
         if any(self._has_star(cell) for cell in cells.values()):
             title += (
                 " A star marks a significant change, which needs more evidence if there are more settings."
             )
-        if len(kept) < len(row_levels):
+        if len(shown_rows) < len(row_levels):
             extreme = "changes" if self.differs else "values"
             title += f" Of {len(row_levels):,} rows, these include the lowest and the highest {extreme}."
         return table.reset_index(drop=True), title
@@ -176,8 +180,9 @@ class Comparison:
             baseline = rows[self._is_baseline].unique().tolist()
 
         # rank the other rows by their most extreme cell, so that a long table can keep both ends
-        sizes = self._cells[["change", "change_upper"] if self.differs else ["mean"]].mean(axis=1)
-        extremes = sizes.fillna(0).groupby(rows).agg(lambda values: max(values, key=abs))
+        range_ends = ["change", "change_upper"] if self.differs else ["mean"]
+        midpoints = self._cells[range_ends].mean(axis=1)
+        extremes = midpoints.fillna(0).groupby(rows).agg(lambda values: max(values, key=abs))
         others = extremes.drop(baseline).sort_values(kind="stable").index.tolist()
         if len(row_levels) > MOST_ROWS:
             baseline = baseline[:1]
@@ -218,7 +223,7 @@ class Comparison:
         shared = self._pairs.shared
         compared_count = self._name_settings(self._compared).nunique()
         shared_count = self._name_settings(shared).nunique()
-        is_compact = compared_count <= _NARROW or compared_count <= shared_count
+        is_compact = compared_count <= _MAX_COLUMNS_WITH_INTERVALS or compared_count <= shared_count
         if is_compact and compared_count <= _MAX_COLUMNS:
             return self._compared
         return shared if shared_count <= _MAX_COLUMNS else []
@@ -236,16 +241,16 @@ class Comparison:
     def _count_directions(self, cells: pd.DataFrame, *, is_one_setting: bool) -> str:
         """Return the number of settings with each direction, with the sizes of their changes."""
         parts: list[str] = []
-        for way, words in _WAYS.items():
-            some = cells[cells["way"] == way]
-            if some.empty:
+        for way, words in _DIRECTION_WORDS.items():
+            matching = cells[cells["way"] == way]
+            if matching.empty:
                 continue
             if not is_one_setting:
-                words += f" in {len(some):,}" if parts else f" in {plural(len(some), 'setting')}"
+                words += f" in {len(matching):,}" if parts else f" in {plural(len(matching), 'setting')}"
             if way in ("higher", "lower"):
-                notes = [self._format_change(some["least"].min(), some["most"].max())]
+                notes = [self._format_change(matching["least"].min(), matching["most"].max())]
                 if self._has_replicates:
-                    notes.append(self._describe_significance(some))
+                    notes.append(self._describe_significance(matching))
                 words += f" ({'; '.join(notes)})"
             parts.append(words)
         return ", ".join(parts)
@@ -297,7 +302,7 @@ class Comparison:
     def _format_change(self, least: float, most: float, *, has_unit: bool = True) -> str:
         """Return a change, or a range of changes. One end is infinite if durations are unfinished."""
         scale = 100 if self._is_share else 1
-        unit = " points" if self._is_share and has_unit else ""
+        unit = " points" if self._is_share and has_unit else ""  # percentage points
         ends = [end for end in (least, most) if np.isfinite(end)] or [least]
         sizes = " to ".join(
             dict.fromkeys(f"{'+' if end > 0 else ''}{number(scale * end, short=True)}" for end in ends)

@@ -30,17 +30,19 @@ from .plain_text import code
 __all__ = ["describe_assumptions"]
 
 _BEHAVIOURS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
+"""The parameters whose value can be a user's class."""
+
 _MAX_POINTS = 1_000
 _MAX_VALUE_LENGTH = 50
 
 
 def describe_assumptions(runs: pd.DataFrame) -> list[str]:
-    """Return a sentence on the main unvaried choices, and one on the parameters that follow a factor."""
+    """Return a sentence on the main unvaried choices, and one on the parameters whose defaults change with a factor."""
     model = recorded_model(runs)
     if model is None or runs.empty:
         return []
 
-    # keep one run of each design point, and number the levels of the varied factors
+    # keep one run of each point, and number the levels of the varied factors
     factors = list_settings(model, runs.columns)
     points = runs[~group_numbers(runs, factors).duplicated().to_numpy()].reset_index(drop=True)
     levels = pd.DataFrame({factor: group_numbers(points, [factor]) for factor in factors}, index=points.index)
@@ -76,21 +78,21 @@ def _list_assumed_choices(
     unvaried = [name for name in names if name not in left_out]
     choices = [*_describe_choices(declared, unvaried, scenarios, unknown)]
 
-    # `worst` only searches among some placements of the traitors, so it is explained even if the placement varies
+    # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
     if "placement" in left_out:
-        searching = {
+        worst_case_scenarios = {
             point: scenario
             for point, scenario in scenarios.items()
             if isinstance(vars(scenario).get("placement"), Worst)
         }
-        choices += _describe_choices(declared, ["placement"], searching, unknown)
+        choices += _describe_choices(declared, ["placement"], worst_case_scenarios, unknown)
     return choices
 
 
 def _read_known_settings(
     model: type[AgreementModel], row: dict[Any, Any]
 ) -> tuple[Scenario | None, list[str]]:
-    """Return the scenario of a row, and the fields that have their defaults because they need a user's class."""
+    """Return the scenario of a row, and its unknown parameters. The scenario has defaults in their place."""
     scenario = read_valid_scenario(model, row)
     if scenario is not None:
         return scenario, []

@@ -82,7 +82,9 @@ KINDS = {
 
 # maps the name of each kind, and the name of its catalogue ("topologies"), to the kind; both names omit a final s
 _KIND_NAMES = {
-    word.removesuffix("s"): kind for kind, place in KINDS.items() for word in (kind, place.partition(":")[2])
+    word.removesuffix("s"): kind
+    for kind, address in KINDS.items()
+    for word in (kind, address.partition(":")[2])
 }
 
 CORE_MODELS = "price-ledger", "negotiation", "market", "averaging", "generals", "servers"
@@ -118,6 +120,8 @@ def list_names(kind: str) -> list[str]:
 
 def is_kind(text: str) -> bool:
     """Return whether a text names a kind. Plurals and capital letters are accepted.
+
+    The name of the kind's catalogue also counts, such as "topologies" for "network". Only a final "s" is optional.
 
     >>> is_kind("Conducts"), is_kind("topology"), is_kind("median")
     (True, False, False)
@@ -225,9 +229,10 @@ def explain_own_class(name: str | type) -> Iterator[str]:
     is_model = adapted(given) is not None
     entry: Any = load_model(given) if is_model else given
     if not is_model and isinstance(name, str):
-        named = import_classes_and_rename_levels(name)  # accord remembers that the user trusts this code
+        # these imports make accord remember that the user trusts this code
+        imported_name = import_classes_and_rename_levels(name)
         if is_guest(given):  # a negotiator of NegMAS
-            import_named_negmas_negotiators("tactic.agent", [named])
+            import_named_negmas_negotiators("tactic.agent", [imported_name])
 
     yield name if isinstance(name, str) else name.__name__
     yield ""
@@ -246,7 +251,7 @@ def _read_description(kind: str, name: str) -> str:
     if kind == "measure":  # the file has only a summary, and the function describes the table
         measure = entries[name]
         text += f"\n\n{cleandoc(measure.__doc__ or '')}"
-        # a measure that counts differently explains both columns
+        # built-in measures share two columns, which are explained here unless the docstring does so
         if measure.__module__.startswith("accord.") and "`failed`" not in text:
             text += (
                 "\n\nThe column `runs` is the number of finished runs, and `failed` the number of all others."
@@ -274,14 +279,14 @@ def _collect_study_fields(study: Any) -> dict[str, Any]:
     if study.design != "paired":
         return fields
 
-    # in a paired design, a factor has a level for each point, and most of them repeat
+    # a paired design zips the lists of levels: a=[1, 1, 2] and b=[3, 4, 4] give three points; show each level once
     varied = {factor: levels for factor, levels in study.factors.items() if isinstance(levels, list)}
     distinct = {factor: list(dict.fromkeys(map(str, levels))) for factor, levels in varied.items()}
     fields["factors"] = study.factors | distinct
     points = max(map(len, varied.values()), default=1)
     fields["design"] = f"{points} chosen combinations of these levels"
     if varied and varied.keys() <= small.keys():
-        any_factor = min(varied)
+        any_factor = min(varied)  # all lists have the same length
         fields["small"] = {"replicates": small["replicates"], "points": len(small[any_factor])}
     return fields
 
@@ -289,7 +294,7 @@ def _collect_study_fields(study: Any) -> dict[str, Any]:
 def _list_measure_inputs(measure: Any) -> Iterator[str]:
     """Yield the lines that name the frames and columns that a measure reads."""
     columns = {"runs": measure.needs, "steps": measure.needs_steps, "parties": measure.needs_parties}
-    frames = ["runs", measure.beside] if measure.beside else ["runs"]
+    frames = ["runs", measure.beside] if measure.beside else ["runs"]  # `beside` names a second frame
     inputs = []
     for frame in frames:
         if columns.get(frame):
@@ -350,16 +355,16 @@ def _list_parameters(entry: Any) -> Iterator[str]:
 
 
 def _list_columns(model: type["AgreementModel"]) -> Iterator[str]:
-    """Yield the lines that list a model's columns with their units. Verdicts are listed as properties."""
+    """Yield the lines that list a model's columns with their units. Skip those that `_list_properties` lists."""
     # this module imports pandas and pyarrow, which other entries do not need
     from ...experiments.frames.columns import listed
 
-    verdicts = {judged.name for judged in model.properties}
+    property_names = {judged.name for judged in model.properties}
     for frame, columns in listed(model).items():
         yield ""
         yield f"Columns of the frame {frame} (texts and plain numbers have no unit)"
         for name, column in columns.items():
-            if name not in verdicts:
+            if name not in property_names:
                 unit = "" if column.unit == "1" else f" ({column.unit})"
                 yield f"  {name}{unit}: {column.meaning}"
 

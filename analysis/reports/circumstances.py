@@ -3,14 +3,14 @@
 Networks of different sizes are easily mistaken for different topologies, and the default conduct of traitors is a lie
 in some models and silence in others. Summaries and reports therefore state both, and the main assumptions.
 
-A *traitor* is a faulty party, and its *conduct* is how it misbehaves. A *point* is one combination of the sweep's
-levels, and its *scenario* holds all parameters of the model there. `describe_circumstances` has an example.
+A *traitor* is a faulty party, and its *conduct* is how it misbehaves. A model can have several *kinds* of traitors,
+such as lying traders and faulty servers. A *factor* is a parameter that the user has set, and its *levels* are the
+values. A *scenario* holds all parameters of a run. `describe_circumstances` has an example of the output.
 """
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from itertools import islice
-from typing import NamedTuple
+from itertools import chain, islice
 
 import pandas as pd
 
@@ -27,7 +27,8 @@ from ..labels import plural
 from ..runs.frames import group_numbers, select_finished_runs
 from ..runs.setting_columns import list_settings, recorded_model
 from ..runs.stored_scenarios import UNKNOWN, read_field_values, read_scenario, sample_scenarios
-from ..statistics.by_factor import MOST, list_drawn_factors
+from ..statistics.by_factor import MOST as MOST_LEVELS
+from ..statistics.by_factor import list_drawn_factors
 from ..statistics.of_result import list_varied_factors
 from ..sweep_plots.factor_labels import run_labels, setting_name
 from .assumptions import describe_assumptions
@@ -36,14 +37,7 @@ from .plain_text import code
 __all__ = ["describe_choices", "describe_circumstances", "describe_conducts", "describe_networks"]
 
 _MAX_DETAILED_CONDUCTS = 4  # more conducts than these are named without their parameters
-_MAX_REBUILT_NETWORKS = 20  # largest number of networks that are built again for one entry of the line
-
-
-class _Kind(NamedTuple):
-    """A kind of traitors. It is implied if its number follows from the number of other traitors."""
-
-    noun: str
-    is_implied: bool
+_MAX_REBUILT_NETWORKS = 20  # largest number of networks that are built again to find one range of sizes
 
 
 def describe_circumstances(result: Result) -> list[str]:
@@ -55,11 +49,18 @@ def describe_circumstances(result: Result) -> list[str]:
     Networks: `ring(n=6)` has 6 nodes and 6 links; `petersen` has 10 nodes and 15 links.
     Conduct of the traitors: `stubborn` (the default). Assumptions: `rule=linear`, `placement=random`.
     """
-    return [*describe_networks(result), *_describe_coverage(result.runs), *describe_choices(result.runs)]
+    return [
+        *describe_networks(result),
+        *_describe_runs_outside_bounds(result.runs),
+        *describe_choices(result.runs),
+    ]
 
 
-def _describe_coverage(runs: pd.DataFrame) -> list[str]:
-    """Return a line that counts the runs outside the proven bounds of their protocol; empty if there are none."""
+def _describe_runs_outside_bounds(runs: pd.DataFrame) -> list[str]:
+    """Return a line that counts the runs outside the proven bounds of their protocol; empty if there are none.
+
+    The column `covered` says whether a run meets the conditions of the proof, such as fewer than a third of traitors.
+    """
     model = recorded_model(runs)
     if (
         model is None
@@ -87,44 +88,65 @@ def describe_conducts(runs: pd.DataFrame) -> list[str]:
     if model is None:
         return []
 
-    # read one scenario for each combination of the factors that can change the traitors
-    factors = {factor: str(factor).partition(".")[0] for factor in list_settings(model, runs.columns)}
-    deciding = [factor for factor, field in factors.items() if field in (*model.Scenario.of_traitors, SHARE)]
-    if SHARE in deciding:  # any factor can change the size, and thus the number of traitors
-        deciding = [*factors]
-    distinct_runs = runs[~group_numbers(runs, deciding).duplicated().to_numpy()]
-    points = [
-        found for scenario in sample_scenarios(model, distinct_runs) if (found := scenario.traitors_by_kind())
-    ]
-    if not points:
+    factors = list_settings(model, runs.columns)
+    given_parameters = {_get_parameter(factor) for factor in factors}
+    # keep the factors that affect the traitors; if these are a share of all parties, any factor may do so
+    if SHARE not in factors:
+        traitor_parameters = (*model.Scenario.of_traitors, SHARE)
+        factors = [factor for factor in factors if _get_parameter(factor) in traitor_parameters]
+
+    # runs that agree in these factors have the same traitors, so one of them is enough
+    distinct_runs = runs[~group_numbers(runs, factors).duplicated().to_numpy()]
+    scenarios = sample_scenarios(model, distinct_runs)
+    traitors_by_scenario = [kinds for scenario in scenarios if (kinds := scenario.traitors_by_kind())]
+    if not traitors_by_scenario:
         return []
-    points += [
-        [Traitors("traitor", conduct, "conduct")] for conduct in _list_conducts_with_own_code(distinct_runs)
+    traitors_by_scenario += [
+        [Traitors(noun="traitor", conduct=conduct, parameter="conduct")]
+        for conduct in _list_conducts_with_own_code(distinct_runs)
     ]
 
-    return [f"Conduct {'; '.join(_describe_kinds_of_traitors(points, set(factors.values())))}."]
+    clauses = _describe_kinds_of_traitors(traitors_by_scenario, given_parameters)
+    return [f"Conduct {'; '.join(clauses)}."]
 
 
-def _describe_kinds_of_traitors(points: list[list[Traitors]], given_fields: set[str]) -> Iterator[str]:
-    """Yield a clause such as "of the traitors: `silent`" for each kind. `points` has the traitors of each setting."""
-    kinds: dict[_Kind, list[Traitors]] = {}
-    for point in points:
-        for traitors in point:
-            kinds.setdefault(_Kind(traitors.noun, is_implied=traitors.implied > 0), []).append(traitors)
+def _get_parameter(factor: str) -> str:
+    """Return the model's parameter to which a factor belongs, such as "network" for "network.n"."""
+    return str(factor).partition(".")[0]
 
-    for kind in sorted(kinds, key=lambda kind: kind.noun != "traitor"):  # plain traitors come first
-        who = f"the {kind.noun}s"
-        if kind.is_implied:
-            counts = [traitors.implied for traitors in kinds[kind]]
-            is_constant = len(counts) == len(points) and len(set(counts)) == 1
-            limit = "" if is_constant else "up to "
-            who = f"{limit}{plural(max(counts), kind.noun)} that became faulty with them"
 
-        clause = f"of {who}: {_name_conducts(kinds[kind])}"
-        parameter = kinds[kind][0].parameter
-        if parameter and parameter not in given_fields:
+def _describe_kinds_of_traitors(
+    traitors_by_scenario: list[list[Traitors]], given_parameters: set[str]
+) -> Iterator[str]:
+    """Yield a clause such as "of the traitors: `silent`" for each kind of traitors."""
+    by_noun: dict[str, list[Traitors]] = {}
+    for traitors in chain.from_iterable(traitors_by_scenario):
+        by_noun.setdefault(traitors.noun, []).append(traitors)
+
+    for noun in sorted(by_noun, key=lambda noun: noun != "traitor"):  # plain traitors come first
+        occurrences = by_noun[noun]
+        who = _name_traitors(occurrences, scenario_count=len(traitors_by_scenario))
+        clause = f"of {who}: {_name_conducts(occurrences)}"
+        parameter = occurrences[0].parameter
+        if parameter and parameter not in given_parameters:
             clause += " (the default)"
         yield clause
+
+
+def _name_traitors(occurrences: Sequence[Traitors], scenario_count: int) -> str:
+    """Return the words for one kind of traitors, such as "the liars". It occurs once in each scenario that has it.
+
+    A model can add faulty parties by itself: if the user sets `traitors` but not `faulty_servers`, some servers become
+    faulty too. The user has never seen their number, so the words include it.
+    """
+    noun = occurrences[0].noun
+    added_counts = [traitors.implied for traitors in occurrences]  # 0 if the user chose the number
+    if not any(added_counts):
+        return f"the {noun}s"
+
+    is_same_everywhere = len(occurrences) == scenario_count and len(set(added_counts)) == 1
+    prefix = "" if is_same_everywhere else "up to "
+    return f"{prefix}{plural(max(added_counts), noun)} that became faulty with them"
 
 
 def _list_conducts_with_own_code(runs: pd.DataFrame) -> list[str]:
@@ -134,45 +156,57 @@ def _list_conducts_with_own_code(runs: pd.DataFrame) -> list[str]:
     runs = select_finished_runs(runs[runs["traitors"] > 0])
     fields = [factor for factor in list_settings(recorded_model(runs), runs.columns) if "." not in factor]
     rows = zip(runs["conduct"], *(read_field_values(runs, field) for field in fields), strict=True)
-    return [str(conduct) for conduct, *parts in rows if any(part is UNKNOWN for part in parts)]
+    return [str(conduct) for conduct, *values in rows if any(value is UNKNOWN for value in values)]
 
 
-def _name_conducts(found: Sequence[Traitors]) -> str:
-    """Return the distinct conducts. A long list loses their parameters, or becomes a count."""
-    texts = dict.fromkeys(without_folders(traitors.conduct) for traitors in found)
-    is_by_party = any(text.startswith("{") for text in texts)
-    if len(texts) > _MAX_DETAILED_CONDUCTS and is_by_party:
-        return f"{len(texts)} assignments to single parties"
-    if not found[0].parameter:
-        return ", ".join(texts)
-    names = dict.fromkeys(text.partition("(")[0] if " + " not in text else text for text in texts)
-    if len(texts) <= _MAX_DETAILED_CONDUCTS or len(names) == len(texts):
-        return ", ".join(map(code, texts))
-    return f"{', '.join(map(code, names))}, with various parameters"
+def _name_conducts(occurrences: Sequence[Traitors]) -> str:
+    """Return the distinct conducts of one kind of traitors, such as "`silent`, `stubborn`". Shorten a long list."""
+    conducts = list(dict.fromkeys(without_folders(traitors.conduct) for traitors in occurrences))
+    is_long = len(conducts) > _MAX_DETAILED_CONDUCTS
+    # an assignment gives each party its own conduct, as in "{0: silent, 3: stubborn}"
+    has_assignments = any(conduct.startswith("{") for conduct in conducts)
+    if is_long and has_assignments:
+        return f"{len(conducts)} assignments to single parties"
+
+    is_prose = not occurrences[0].parameter  # a conduct that no parameter chooses is described in plain words
+    if is_prose:
+        return ", ".join(conducts)
+
+    bare_names = list(dict.fromkeys(map(_strip_parameters, conducts)))
+    if is_long and len(bare_names) < len(conducts):
+        return f"{', '.join(map(code, bare_names))}, with various parameters"
+    return ", ".join(map(code, conducts))
+
+
+def _strip_parameters(conduct: str) -> str:
+    """Return "name" for "name(x=1)". A combination of conducts, such as "first(x=1) + second", stays whole."""
+    return conduct if " + " in conduct else conduct.partition("(")[0]
 
 
 def describe_networks(result: Result) -> list[str]:
     """Return the line with the numbers of nodes and links. Very many networks are combined, with ranges of sizes."""
     runs = select_finished_runs(result.runs.reset_index(drop=True))
-    factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
+    factors = [factor for factor in list_varied_factors(result) if _get_parameter(factor) == "network"]
     if not factors or runs.empty:
         return []
-    if group_numbers(runs, factors).nunique() > MOST:
+    # if there are too many to list, combine the networks that differ only in factors such as "network.n"
+    if group_numbers(runs, factors).nunique() > MOST_LEVELS:
         factors = [
             factor for factor in factors if factor == "network" and factor not in list_drawn_factors(result)
         ]
 
     when = " at the end" if _counts_final_links(result) else ""
     sizes = {}
-    for _, part in runs.groupby(group_numbers(runs, factors)):
-        levels = run_labels(result, factors, part.index[:1].tolist()).iloc[0].to_dict()
+    for _, network_runs in runs.groupby(group_numbers(runs, factors)):
+        levels = run_labels(result, factors, network_runs.index[:1].tolist()).iloc[0].to_dict()
         names = [levels.pop("network", ""), setting_name(levels)]
         label = " with ".join(code(name) for name in names if name)
-        sizes[label] = _describe_size(part) + when
+        sizes[label] = _describe_size(network_runs) + when
 
     if not any(sizes.values()):
         return []
-    if not factors or (len(sizes) > 1 and len({*sizes.values()}) == 1):
+    have_same_size = len(sizes) > 1 and len(set(sizes.values())) == 1
+    if not factors or have_same_size:
         return [f"Networks: each has {next(iter(sizes.values()))}."]
     clauses = [f"{label} has {size}" for label, size in sizes.items() if size]
     return [f"Networks: {'; '.join(clauses)}."]
@@ -183,7 +217,8 @@ def _counts_final_links(result: Result) -> bool:
     plan = result.manifest["plan"]
     if "counts_final_links" in plan:
         return bool(plan["counts_final_links"])
-    # older manifests lack the declaration, and only their societies have all three columns
+    # Older results lack the declaration. Among them, only Mesa models to which accord added a network and traitors
+    # count the final links, and only these have all three columns.
     return {"model_seed", "traitor_nodes", "edges"} <= set(result.runs.columns)
 
 
@@ -198,13 +233,17 @@ def _describe_size(runs: pd.DataFrame) -> str:
         counts = [*recorded[column].dropna().unique(), *(size[column] for size in built)]
         if counts:
             least, most = int(min(counts)), int(max(counts))
-            about = "about " if len(built) > _MAX_REBUILT_NETWORKS and recorded[column].hasnans else ""
+            is_sample = len(built) > _MAX_REBUILT_NETWORKS and recorded[column].hasnans
+            about = "about " if is_sample else ""
             parts.append(plural(most, noun) if least == most else f"{about}{least:,} to {most:,} {noun}s")
     return " and ".join(parts)
 
 
 def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
-    """Yield the nodes and links of the networks of runs that have not recorded them. Their models ignore directions."""
+    """Build the networks of runs again, and yield their numbers of nodes and links.
+
+    The networks are built undirected, because the models that do not record these numbers ignore directions.
+    """
     model = recorded_model(runs)
     if model is None:
         return
@@ -212,15 +251,19 @@ def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
         factor for factor in list_settings(model, runs.columns) if factor.startswith(("network", "parties"))
     ]
     groups = group_numbers(runs, factors)
-    # the networks with the fewest and the most links are often at the ends, and a caller may stop early
+    # the caller may stop early, so begin with the first and last network, which are often the smallest and largest
     for group in dict.fromkeys([*groups[:1], *groups[-1:], *groups.unique()]):
-        part = runs[groups == group]
+        network_runs = runs[groups == group]
         with suppress(InputError):  # such as a file that no longer exists
-            scenario = read_scenario(model, part.iloc[0].to_dict())
+            scenario = read_scenario(model, network_runs.iloc[0].to_dict())
             topology = getattr(scenario, "topology", None) or getattr(scenario, "network", None)
             if not isinstance(topology, Topology):
                 return
-            seeds = part.filter(["seed", "replicate", "origin_of_seed"]).drop_duplicates().to_dict("records")
+            seeds = (
+                network_runs.filter(["seed", "replicate", "origin_of_seed"])
+                .drop_duplicates()
+                .to_dict("records")
+            )
             for row in seeds if topology.is_random else seeds[:1]:
                 network = build_undirected_network(topology, read_seed_of_row(row).stream(Purpose.NETWORK))
                 yield {"nodes": network.n, "edges": network.m}

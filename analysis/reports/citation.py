@@ -23,7 +23,7 @@ def format_bibtex() -> str:
     """Return the reference for accord in BibTeX."""
     fields = _read_fields()
     entry = {
-        "author": f"{{{fields['name']}}}",  # a group, which has no first name
+        "author": f"{{{fields['name']}}}",  # extra braces keep BibTeX from looking for a first name
         "title": f"{{{fields['title']}}}",
         "howpublished": f"version {fields['version']}",
         "year": fields["year"],
@@ -37,5 +37,6 @@ def format_bibtex() -> str:
 def _read_fields() -> dict[str, str]:
     """Return the values in the file by their keys. `name` is that of the authors."""
     text = _FILE.read_text(encoding="utf-8")
-    found = dict(re.findall(r'^(?:  - )?([\w-]+): "?(.+?)"?$', text, re.MULTILINE))
-    return {**found, "year": found["date-released"][:4]}
+    # a line is `key: value`; the value may be quoted, and the line may begin a list item
+    fields = dict(re.findall(r'^(?:  - )?([\w-]+): "?(.+?)"?$', text, re.MULTILINE))
+    return {**fields, "year": fields["date-released"][:4]}

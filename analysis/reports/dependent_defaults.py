@@ -1,8 +1,8 @@
 """Dependent defaults: parameters that change with a factor of a sweep, although the user did not vary them.
 
 By default, `trimmed-mean` drops as many opinions as there are traitors. A sweep over `traitors` therefore also changes
-the defence. Most such parameters stay None until the run begins, so a table lists the quantities that determine them.
-The table covers rules, protocols and other parts. A model declares its own parameters in `reported_assumptions`.
+the defence. Most such parameters stay None until the run begins, so `_SOURCES` lists the quantities that decide them.
+It covers rules, protocols and other parts. A model declares its own parameters in `reported_assumptions`.
 Defaults that a scenario fills in itself need no entry, because their values can be compared.
 
 A *point* is one combination of the sweep's levels, and its *scenario* holds all parameters of the model there. A *part*
@@ -62,7 +62,7 @@ _SOURCES: dict[str, tuple[str, ...]] = {
     "ben-or.decide": ("f",),
     "raft.quorum": ("n",),
 }
-"""What determines a parameter that is None. An entry for one protocol replaces the entry for all protocols."""
+"""What determines a parameter that is None. A specific key, such as "raft.quorum", overrides "protocol.quorum"."""
 
 _ALTERNATIVES = {"susceptibility": ("stubbornness",), "quorum": ("quorums", *_SEPARATE_QUORUMS)}
 """Parameters of the same part that replace a default if they are given."""
@@ -79,11 +79,11 @@ class _Parameter(NamedTuple):
 
 
 class _Default(NamedTuple):
-    """A parameter that the user left open in one scenario."""
+    """A parameter that the user did not set in one scenario."""
 
     parameter: _Parameter
     sources: tuple[str, ...]  # the quantities from which the run computes it
-    state: str  # a text that changes when its value does
+    fingerprint: str  # a text that changes when the parameter's value does
 
 
 def describe_dependent_defaults(
@@ -97,20 +97,20 @@ def describe_dependent_defaults(
     `levels` has a column for each varied factor, with the numbers of its levels. Its index has the keys of `scenarios`.
     `unknown` has the fields of each scenario in which a default stands for a user's class.
     """
-    # collect the state of each open parameter at each design point
-    states: dict[_Parameter, dict[Hashable, str]] = {}
+    # collect the fingerprint of each unset parameter at each point
+    fingerprints: dict[_Parameter, dict[Hashable, str]] = {}
     derived_from_f = set()
     for point, scenario in scenarios.items():
-        for parameter, sources, state in _list_defaults(declared, scenario):
+        for parameter, sources, fingerprint in _list_defaults(declared, scenario):
             if parameter.name.partition(".")[0] not in unknown[point]:
-                states.setdefault(parameter, {})[point] = state
+                fingerprints.setdefault(parameter, {})[point] = fingerprint
             if parameter.name != "f" and "f" in sources:
                 derived_from_f.add(parameter)
 
-    # for each parameter whose state varies, find the factors that change it
+    # for each parameter whose fingerprint varies, find the factors that change it
     deciding = {
         parameter: _find_deciding_factors(pd.Series(by_point), levels)
-        for parameter, by_point in states.items()
+        for parameter, by_point in fingerprints.items()
         if len(set(by_point.values())) > 1
     }
     return _describe_followers(deciding, derived_from_f)
@@ -129,18 +129,18 @@ def _describe_followers(
             continue  # `f` stands for the thresholds that a protocol computes from it
         is_obvious = parameter.name == "traitors" and factors == [SHARE]
         if parameter.name not in factors and not is_obvious:
-            leaders = _join_names(factors) if factors else "the factors"
-            followers.setdefault(leaders, {})[parameter.name] = None
+            factor_names = _join_names(factors) if factors else "the factors"
+            followers.setdefault(factor_names, {})[parameter.name] = None
 
     clauses = []
-    for leaders, names in followers.items():
+    for factor_names, names in followers.items():
         verb = "follows" if len(names) == 1 else "follow"
-        clauses.append(f"{_join_names([*names])} {verb} {leaders}")
+        clauses.append(f"{_join_names([*names])} {verb} {factor_names}")
     return [f"In these runs, {'; '.join(clauses)}."] if clauses else []
 
 
 def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_Default]:
-    """Yield each parameter that the user left open, in the scenario and in its parts."""
+    """Yield each parameter that the user did not set, in the scenario and in its parts."""
     for path, part in [("", scenario), *walk_named_parts(scenario)]:
         for field in type(part).model_fields:
             name = f"{path}.{field}" if path else field
@@ -151,9 +151,9 @@ def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_
             sources = _find_sources(declared, scenario, part, name)
             if sources:
                 values = [_read_source(declared, scenario, source) for source in sources]
-                yield _Default(parameter, sources, state=str(values))
+                yield _Default(parameter, sources, fingerprint=str(values))
             elif vars(part).get(field) is None or field not in part.model_fields_set:
-                yield _Default(parameter, sources, state=str(getattr(part, field)))
+                yield _Default(parameter, sources, fingerprint=str(getattr(part, field)))
 
 
 def _find_sources(
@@ -163,6 +163,7 @@ def _find_sources(
     field = name.rpartition(".")[2]
     given = vars(part)
     if name == "f" and declared.count_tolerated_faults(scenario) is not None:
+        # as a source, "f" is the number that the model computes
         return () if isinstance(given["f"], int) else ("f",)
     if any(given.get(other) is not None for other in (field, *_ALTERNATIVES.get(field, ()))):
         return ()
@@ -179,7 +180,8 @@ def _find_sources(
 
 
 def _read_source(declared: Assumptions[Any], scenario: Scenario, source: str) -> object:
-    if source == "n":
+    """Return the value of a quantity that `_SOURCES` names, or a text that changes with it."""
+    if source == "n":  # in a market, the valuation can determine the number of parties
         return scenario.count_parties() or str(getattr(scenario, "valuation", None))
     if source == "f" and (faults := declared.count_tolerated_faults(scenario)) is not None:
         return faults
@@ -191,22 +193,22 @@ def _read_source(declared: Assumptions[Any], scenario: Scenario, source: str) ->
     return str(getattr(owner, field, None))
 
 
-def _find_deciding_factors(states: "pd.Series[str]", levels: pd.DataFrame) -> list[str]:
-    """Return the factors that change a state while all other factors stay the same."""
-    levels = levels.loc[states.index]
+def _find_deciding_factors(fingerprints: "pd.Series[str]", levels: pd.DataFrame) -> list[str]:
+    """Return the factors that change a fingerprint while all other factors stay the same."""
+    levels = levels.loc[fingerprints.index]
     if len(levels.columns) == 1:
         return [*levels.columns]
 
     deciding = []
     for factor in levels.columns:
         others = [levels[other] for other in levels.columns if other != factor]
-        if states.groupby(others).nunique().max() > 1:
+        if fingerprints.groupby(others).nunique().max() > 1:
             deciding.append(factor)
     if deciding:
         return deciding
 
-    # the points of a sample differ in all factors, but the levels of one factor may match the states
-    groups = states.factorize()[0].tolist()
+    # randomly drawn points differ in all factors at once; look for a factor that groups them as the fingerprints do
+    groups = fingerprints.factorize()[0].tolist()
     return [factor for factor in levels.columns if levels[factor].factorize()[0].tolist() == groups]
 
 

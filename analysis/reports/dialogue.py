@@ -14,37 +14,37 @@ _MAX_LINES = 200
 
 
 def describe_dialogue(usage: Usage, model: object) -> list[str]:
-    """Return the answers of a run. A negotiation has its moves instead of the valid answers.
+    """Return the answers of a run. In a negotiation, valid answers appear as the moves that they made.
 
     `model` is None if the run has failed. Each entry is one line without control characters.
     """
     if isinstance(model, Negotiation):
-        said = _list_spoken_moves(model)
+        lines = _list_spoken_moves(model)
         answers = [answer for answer in usage.dialogue if answer["outcome"] != "valid"]
     else:
-        said = []
+        lines = []
         answers = list(usage.dialogue)
 
     for answer in answers:
         speaker = answer["model"]
         if answer["party"] is not None:
             speaker += f" for node {answer['party']}"
-        said.append(f"Answer of {speaker} ({answer['outcome']}): {answer['answer']}")
+        lines.append(f"Answer of {speaker} ({answer['outcome']}): {answer['answer']}")
 
-    if len(said) > _MAX_LINES:
+    if len(lines) > _MAX_LINES:
         more = (
-            f"and {len(said) - _MAX_LINES:,} more lines; in Python, the frame result.answers has all answers"
+            f"and {len(lines) - _MAX_LINES:,} more lines; in Python, the frame result.answers has all answers"
         )
-        said = [*said[:_MAX_LINES], more]
-    return [make_printable(line) for line in said]
+        lines = [*lines[:_MAX_LINES], more]
+    return [make_printable(line) for line in lines]
 
 
 def _list_spoken_moves(model: Negotiation) -> list[str]:
     """Return the moves of the sessions in which a language model or a person takes part."""
-    said = []
+    lines = []
     for number, table in enumerate(model.tables, start=1):
         if any(table.speaks):
             session = f"Session {number}. " if len(model.tables) > 1 else ""
             moves = describe_moves([*table.transcript], table.space, name_parties(table.transcript))
-            said += [f"{session}{move}" for move in moves]
-    return said
+            lines += [f"{session}{move}" for move in moves]
+    return lines

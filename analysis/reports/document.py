@@ -45,7 +45,7 @@ th, td { padding: 0.1rem 0.6rem; border-bottom: 1px solid #ddd }
 """
 
 
-class Report(type(Path())):  # type: ignore[misc]  # `Path` itself has no subclasses before Python 3.12
+class Report(type(Path())):  # type: ignore[misc]  # `Path` cannot be subclassed before Python 3.12
     """The path of a report in Markdown. A notebook shows the report with its figures."""
 
     first_screen: FirstScreen
@@ -138,7 +138,7 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
 def _replace_repeated_tables(lines: Iterable[str]) -> Iterator[str]:
     """Yield the lines of a report. A table that has appeared before is replaced by a reference to its section."""
     section = ""
-    sections: dict[tuple[str, ...], str] = {}  # the section in which each table first appeared
+    section_of_table: dict[tuple[str, ...], str] = {}  # the section in which each table first appeared
     for is_table, group in groupby(lines, key=lambda line: isinstance(line, TableLine)):
         block = tuple(group)
         if not is_table:
@@ -146,10 +146,10 @@ def _replace_repeated_tables(lines: Iterable[str]) -> Iterator[str]:
                 if isinstance(line, Heading):
                     section = line.section
                 yield line
-        elif block in sections:
-            yield f"See the table under “{sections[block]}” above."
+        elif block in section_of_table:
+            yield f"See the table under “{section_of_table[block]}” above."
         else:
-            sections[block] = section
+            section_of_table[block] = section
             yield from block
 
 
@@ -172,7 +172,7 @@ def figure_lines(page: Figure, title: str, caption: str, file: Path) -> list[str
 
 
 def _convert_to_html(path: Path, image_style: str = "") -> str:
-    """Return a report as HTML that contains its figures. Texts of users stay texts."""
+    """Return a report as HTML that contains its figures. Any HTML in users' texts is escaped."""
     from markdown_it import MarkdownIt
 
     parser = MarkdownIt("commonmark", {"html": False}).enable("table")

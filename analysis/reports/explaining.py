@@ -100,7 +100,7 @@ def show(name: str | type) -> Text:
 
 def _list_models_and_kinds() -> Iterator[str]:
     """Yield the models, the kinds and the way to see more. The lines fit on a screen of 80 columns."""
-    # an underscore keeps a kind and its number in one line
+    # an underscore stands for a space at which `wrap` must not break the line
     kinds = [f"{kind}_({len(load_catalogue(kind))})" for kind in KINDS]
     others = [name for name in load_catalogue("model") if name not in CORE_MODELS]
     sections = {
@@ -150,12 +150,12 @@ def _summarise_entries(kind: str) -> Iterator[str]:
 
 def _is_class_address(name: str) -> bool:
     """Return whether a name has the form "file.py:Class" or "module:Class", and not "kind:entry"."""
-    place, _, class_name = name.rpartition(":")
-    if "." in place:
+    prefix, _, class_name = name.rpartition(":")
+    if "." in prefix:
         return True
-    if is_kind(place) or place in ("parties", "__main__"):
+    if is_kind(prefix) or prefix in ("parties", "__main__"):
         return False
-    return place.isidentifier() and class_name[:1].isupper() and find_spec(place) is not None
+    return prefix.isidentifier() and class_name[:1].isupper() and find_spec(prefix) is not None
 
 
 def _explain_name(name: str) -> str:

@@ -94,6 +94,6 @@ class FirstScreen:
 
 
 def describe_symbols(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
-    """Return a note for each symbol in the `cells` of a table."""
+    """Return a note for each symbol in a table, such as "≥". `equal` means equally many decimals in a column."""
     symbols = find_symbols(table, equal=equal) if len(table) else set()
     return [sentence for symbol, sentence in _SYMBOLS.items() if symbol in symbols]

@@ -55,7 +55,7 @@ def choose_further_figures(
     sections: list[FigureSection], overview: Overview, main: SavedFigure | None, folder: Path
 ) -> FurtherFigures:
     """Return all figures apart from the `main` one, which the first screen shows."""
-    # a figure of the overview can have the same name as one of the catalogue
+    # compare titles too, because different figures of the overview and the study can have the same file name
     shown = {(figure.title, figure.png) for figure in (main, *overview.figures) if figure}
     of_study = [
         section
@@ -69,11 +69,17 @@ def choose_further_figures(
         if name not in current and (folder / "figures" / f"{name}.png").exists()
     ]
 
-    # a figure of the study displaces the overview's first figure, which then ends the overview
+    # If the first screen shows a figure of the study, the overview's first figure still needs a place. It follows
+    # the overview's other figures, or the tables if there are no others.
     displaced = [figure for figure in overview.figures[:1] if figure is not main]
     if len(overview.figures) > 1:
-        return FurtherFigures([], [*overview.figures[1:], *displaced], of_study, earlier)
-    return FurtherFigures(displaced, [], of_study, earlier)
+        return FurtherFigures(
+            after_tables=[],
+            of_overview=[*overview.figures[1:], *displaced],
+            of_study=of_study,
+            earlier=earlier,
+        )
+    return FurtherFigures(after_tables=displaced, of_overview=[], of_study=of_study, earlier=earlier)
 
 
 def explain_figures(result: Result, sections: list[FigureSection]) -> list[str]:

@@ -1,6 +1,6 @@
 """Negotiations in words for people: the moves so far, the next decision, and the result next to theory.
 
-The terminal of ``accord play`` and the browser show the same words. Rounds count from 1, as in the question.
+The terminal of ``accord play`` and the browser show the same words. In these, rounds count from 1.
 
 A `Table` is one session of a negotiation, and a *seat* is the index of a party in it. Parties bargain over *issues*,
 such as price and delivery. An *outcome* has a value for each issue, and is passed as its index in the `Space` of all
@@ -105,14 +105,14 @@ def describe_moves(
     moves: Sequence[Move], space: Space, names: Sequence[str], utilities: Any = None
 ) -> list[Line]:
     """Return moves in words. `utilities` are those of the reader for all outcomes, if the reader is a party."""
-    found = []
+    lines = []
     for number, seat, kind, outcome, text in moves:
         what = "" if outcome is None else f" {format_terms(space, outcome)}"
         who = "the mediator" if seat < 0 else names[seat]
         move = f"Round {number + 1}: {who} {_MOVE_VERBS[kind]}{what}"
-        own = "" if utilities is None or outcome is None else f"{format_points(utilities[outcome])} for you"
-        found.append(Line(make_printable(move), own, make_printable(text)))
-    return found
+        worth = "" if utilities is None or outcome is None else f"{format_points(utilities[outcome])} for you"
+        lines.append(Line(make_printable(move), worth, make_printable(text)))
+    return lines
 
 
 def describe_rules(turn: Turn) -> list[str]:
@@ -148,25 +148,25 @@ def _round_listed_points(rules: str) -> str:
 def describe_decision(turn: Turn) -> str:
     """Return the round, and what the person gets by accepting and by leaving."""
     view, offer = turn.view, turn.question.offer
-    present = view.round
+    shown_round = view.round
     if offer is not None:  # an answer belongs to the round of its offer, as in the transcript and the result
-        present = max((move.round for move in view.transcript or ()), default=present)
-    when = f"Round {present + 1}" + (f" of {view.deadline}" if view.deadline else "")
+        shown_round = max((move.round for move in view.transcript or ()), default=shown_round)
+    when = f"Round {shown_round + 1}" + (f" of {view.deadline}" if view.deadline else "")
 
     sentences = [f"{when}."]
     if offer is not None:
         sentences.append(f"Accepting gives you {describe_worth(turn, offer, is_heard=True)}.")
     if not turn.can_offer:
         sentences.append("No further offer is possible.")
-    elif present < view.round:
+    elif shown_round < view.round:
         sentences.append(f"A counter-offer would open round {view.round + 1}.")
-    now = view.answering or view.profile
-    sentences.append(f"Leaving is worth {format_points(now.reservation)} to you.")
+    profile = view.answering or view.profile  # `answering` is the profile in the round of the rival's offer
+    sentences.append(f"Leaving is worth {format_points(profile.reservation)} to you.")
     return " ".join(sentences)
 
 
 def describe_worth(turn: Turn, outcome: int, *, is_heard: bool = False) -> str:
-    """Return the points of the person's own offer, or of a heard offer, with a warning if no deal is better."""
+    """Return the points of the person's own offer, or of a received one if `is_heard`. Warn if leaving is better."""
     view = turn.view
     profile = view.answering if is_heard and view.answering else view.profile
     utility = profile.utilities[outcome]
@@ -238,7 +238,7 @@ def _describe_stakes(table: Table) -> Iterator[str]:
 
 
 def _compute_gains(table: Table, outcome: int) -> Any:
-    """Return each party's gain over no deal, without delay and default."""
+    """Return each party's gain over no deal, ignoring the costs of delay and of a broken deal."""
     return table.bargain.utilities[outcome] - table.bargain.disagreement
 
 
@@ -285,8 +285,11 @@ def _describe_ending(table: Table) -> str:
 
 
 def _find_nash_outcome(table: Table) -> int | None:
-    nash = solve_bargain(table.bargain).points[0]
-    return None if nash is None else int((table.bargain.utilities == nash).all(axis=1).argmax())
+    nash_utilities = solve_bargain(table.bargain).points[0]  # Nash's solution is the first of several
+    if nash_utilities is None:
+        return None
+    is_nash = (table.bargain.utilities == nash_utilities).all(axis=1)
+    return int(is_nash.argmax())
 
 
 def _describe_result(table: Table) -> Iterator[str]:

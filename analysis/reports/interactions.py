@@ -36,21 +36,23 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
     """Return the lines that compare the changes of some results between the levels of a factor. Write their table."""
     if not baseline.shared:
         return []
-    first, second = _choose_pairs(result, baseline)
+    effect_pairs, context_pairs = _choose_pairs(result, baseline)
     outcomes = {name: read_outcome(result.runs, name) for name in names}
     try:
         with watch_padding() as padding:
-            table = summarise_changes(result, outcomes, first, second)
+            table = summarise_changes(result, outcomes, effect_pairs, context_pairs)
     except InputError:  # the design does not cross the two factors
         return []
     write_csv(name_text_columns(result, table), folder / _FILE)
 
     # the caption names the two baselines by the labels of their first runs
-    for option, pairs in (("against", first), ("versus", second)):
+    for option, pairs in (("against", effect_pairs), ("versus", context_pairs)):
         labels = run_labels(result, pairs.factors, [int(pairs.is_baseline.argmax())])
         table.attrs[option] = labels.iloc[0].to_dict()
     shown = label_summary(result, table, names)
-    question = f"Does the effect of {code(first.factors[0])} depend on {code(second.factors[0])}?"
+    question = (
+        f"Does the effect of {code(effect_pairs.factors[0])} depend on {code(context_pairs.factors[0])}?"
+    )
     sentences = [
         question,
         describe_versus(table),
@@ -63,7 +65,11 @@ def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, fol
 
 
 def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
-    """Return the pairs of the traitors and of the networks if both vary, or else of the baseline and a next factor."""
+    """Return the pairs for A and for B in the question of whether the effect of A depends on B.
+
+    If traitors and networks both vary, and the design names no control, these are A and B. Otherwise, A is what the
+    `baseline` compares, and B is one of its shared factors, preferably a network.
+    """
     factors = [
         factor for factor in list_varied_factors(result) if factor in (*baseline.factors, *baseline.shared)
     ]
@@ -78,7 +84,7 @@ def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
 
 
 def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
-    """Return the pairs for the level that a factor has in the first run of the report's baseline."""
+    """Return pairs that compare each level of a factor with its level in the first baseline run."""
     levels = group_numbers(result.runs, [factor]).to_numpy()
     first_baseline_run = baseline.is_baseline.argmax()
     has_same_level = levels == levels[first_baseline_run]

@@ -45,7 +45,8 @@ def format_latex_summary(
         )
 
     columns = [find_meant_column(result, name) for name in list_column_names(columns)]
-    result, names = result.without_absolute_paths(), list_column_names(columns)
+    result = result.without_absolute_paths()
+    names = list_column_names(columns)
     with use_interval(interval):
         table = summarise_result(result, names, against, versus)
     return format_latex_table(
@@ -56,7 +57,7 @@ def format_latex_summary(
 def format_latex_table(
     result: Result, table: pd.DataFrame, names: Sequence[str], *, title: str = "", label: str | None = None
 ) -> str:
-    """Return a summary of these results as LaTeX. The caption begins with `title`."""
+    """Return a `table` that summarises the columns `names` as LaTeX. The caption begins with `title`."""
     violations = [describe_violation_steps(result.runs, name) for name in names]
     sentences = [
         _describe_numbers(result, table, names),
@@ -69,8 +70,8 @@ def format_latex_table(
         stop = "" if title.endswith((".", "?", "!", ":")) else "."
         caption = f"{title}{stop} {caption}"
 
-    name = "differences" if table.attrs.get("against") else "means"
-    return latex(label_summary(result, table, names), caption, name, equal=True, label=label)
+    table_name = "differences" if table.attrs.get("against") else "means"
+    return latex(label_summary(result, table, names), caption, table_name, equal=True, label=label)
 
 
 def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
@@ -93,6 +94,6 @@ def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str])
             if baseline
             else " Means with unfinished durations are lower bounds."
         )
-    if "padding" in table.attrs:
+    if "padding" in table.attrs:  # a sentence about intervals that were widened
         caption += f" {table.attrs['padding']}"
     return caption
