@@ -308,8 +308,9 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     latest.add("neighbour-nodes")
     assert all("0.5.0" in versions[name] for name in latest)
     newer |= latest
-    assert "0.6.0" in versions["trade-columns"]  # see test_old_trades.py
-    newer.add("trade-columns")
+    for name in ("trade-columns", "default-scenario"):  # see test_old_trades.py and test_default_scenario.py
+        assert "0.6.0" in versions[name]
+        newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]

@@ -42,6 +42,7 @@ def test_a_setting_that_changes_nothing_is_named(settings: dict[str, Any], idle:
 @pytest.mark.parametrize(
     ("valuation", "side"), [("private-values", "seller"), ("uniform(buyers=1)", "buyer")]
 )
+@pytest.mark.filterwarnings("ignore:zip sellers with a cost of 0")
 def test_a_mix_does_not_replace_an_only_trader_silently(valuation: str, side: str) -> None:
     with pytest.warns(NoEffectWarning, match=f"the only {side}"):
         Market(valuation=valuation, trader="truthful", mix={"zip": 0.5})

@@ -95,6 +95,7 @@ def test_other_markets_use_numpy(monkeypatch: pytest.MonkeyPatch, parameters: di
         (((9, 2), (5,)), ((2, 8), (5,)), 17),  # both sides keep units
     ],
 )
+@pytest.mark.filterwarnings("ignore:zip sellers with a cost of 0")
 def test_small_markets_end_at_the_same_shout(
     monkeypatch: pytest.MonkeyPatch, values: Any, costs: Any, shouts: int, trader: str
 ) -> None:

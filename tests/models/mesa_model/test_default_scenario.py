@@ -11,7 +11,6 @@ from accord.experiments.maintenance.corrections import CORRECTIONS
 from accord.models.mesa_bridge.versions import MesaScenario
 
 pytestmark = [
-    pytest.mark.slow,  # the quick tier skips nothing
     pytest.mark.skipif(MesaScenario is None, reason="this version of Mesa has no scenarios"),
 ]
 
