@@ -95,7 +95,8 @@ def describe_dependent_defaults(
     """Return the sentence that names the parameters that follow factors; empty if there are none.
 
     `levels` has a column for each varied factor, with the numbers of its levels. Its index has the keys of `scenarios`.
-    `unknown` has the fields of each scenario in which a default stands for a user's class.
+    A user's class, such as their own rule, cannot be rebuilt from a folder, so the scenario has the default in its
+    place. `unknown` lists these fields for each point, and the sentence leaves them out.
     """
     # collect the fingerprint of each unset parameter at each point
     fingerprints: dict[_Parameter, dict[Hashable, str]] = {}
@@ -163,11 +164,19 @@ def _find_sources(
     field = name.rpartition(".")[2]
     given = vars(part)
     if name == "f" and declared.count_tolerated_faults(scenario) is not None:
-        # as a source, "f" is the number that the model computes
+        # the model can already say which number it will choose, so `_read_source` asks it directly
         return () if isinstance(given["f"], int) else ("f",)
-    if any(given.get(other) is not None for other in (field, *_ALTERNATIVES.get(field, ()))):
-        return ()
 
+    has_value = any(given.get(other) is not None for other in (field, *_ALTERNATIVES.get(field, ())))
+    return () if has_value else _look_up_sources(declared, scenario, part, name)
+
+
+def _look_up_sources(
+    declared: Assumptions[Any], scenario: Scenario, part: Parameters, name: str
+) -> tuple[str, ...]:
+    """Return the sources of an unset parameter from the model's declaration, or else from `_SOURCES`."""
+    field = name.rpartition(".")[2]
+    given = vars(part)
     built_in_classes = [base for base in type(part).__mro__ if is_of_accord(base)]
     is_built_in = any(field in getattr(base, "model_fields", ()) for base in built_in_classes)
     if name in declared.default_sources and (is_built_in or part is scenario):

@@ -1,7 +1,8 @@
 """The labels of the levels and the titles of the columns, which all forms of a summary share.
 
-A level can have a *name*, which the user gave it, and a *label*, which figures show. A column has a *title*, from which
-tables make its *heading*. The argument `names` always lists the results in the summary.
+Two things change before readers see a summary. A stored level, such as "ring(n=6)", is replaced by the name that the
+user gave it, or else by the label that figures show. A column, such as `tolerated`, gets a title, such as "Agreed and
+stayed valid". The function `heading` later capitalises each title and replaces its underscores.
 
 A *summary* has a row for each setting of a sweep. Its columns are the factors, counts of runs, and the results. A
 result such as `price` has companions with the endings in `ENDS`, such as `price_low` for its interval. They are renamed
@@ -26,22 +27,22 @@ from ..sweep_plots.factor_labels import factor_labels
 __all__ = ["apply_labels", "build_factor_attrs", "find_changed_labels", "label_summary", "name_factors"]
 
 
-def name_factors(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
+def name_factors(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
     """Return a summary of these results, with the names that the user gave to its levels."""
     table = table.copy()
-    for factor, column in summary_names(list_varied_factors(result), names).factors.items():
+    for factor, column in summary_names(list_varied_factors(result), result_names).factors.items():
         if column in table.columns:
             table[column] = name_levels(result, factor, table[column])
     return table
 
 
 def find_changed_labels(
-    result: Result, table: pd.DataFrame, names: Sequence[str]
+    result: Result, table: pd.DataFrame, result_names: Sequence[str]
 ) -> dict[str, dict[str, str]]:
     """Return ``{column: {level: label}}`` for the levels whose label differs from the level itself."""
     labels = {
         column: {level: label for level, label in factor_labels(result, factor).items() if label != level}
-        for factor, column in summary_names(list_varied_factors(result), names).factors.items()
+        for factor, column in summary_names(list_varied_factors(result), result_names).factors.items()
         if not pd.api.types.is_numeric_dtype(table[column]) and not result._levels.get_names(factor)
     }
     return {column: changed for column, changed in labels.items() if changed}
@@ -64,26 +65,27 @@ def apply_labels(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -
     return table
 
 
-def label_summary(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
+def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
     """Return a summary with titles, names and labels. The column `failed` is dropped if no run failed.
 
     All columns get different headings. Only the companions of results keep endings such as `_low`.
     """
-    table = name_factors(result, table, names)
-    table = apply_labels(table, find_changed_labels(result, table, names))
+    table = name_factors(result, table, result_names)
+    table = apply_labels(table, find_changed_labels(result, table, result_names))
     if not list_varied_factors(result):
         table = table.drop(columns="model")
     if not table["failed"].any():
         table = table.drop(columns="failed")
 
-    return _give_titles(result, table, names)
+    return _give_titles(result, table, result_names)
 
 
-def _give_titles(result: Result, table: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
+def _give_titles(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
     """Rename the columns. If headings collide, counts have the first claim, then factors, then results."""
-    columns = summary_names(list_varied_factors(result) or ["model"], names)
+    columns = summary_names(list_varied_factors(result) or ["model"], result_names)
     count_columns = ("runs", "failed", columns.cut)
     present_counts = [column for column in count_columns if column in table.columns]
+    # a count can have another heading alone than beside other columns, so reserve both
     used_headings = {*map(heading, present_counts), *headings(present_counts)}
 
     def claim_title(title: str, role: str) -> str:

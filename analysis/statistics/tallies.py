@@ -1,4 +1,4 @@
-"""Tallies: the rule of `accord.analysis.statistics.endings` for the events and times of measures.
+"""Tallies: how measures count events and waiting times if some runs did not end normally.
 
 Suppose that a measure asks whether a deal was made. A run that a limit *cut* before any deal is neither a yes nor a no.
 These functions therefore build an `Outcome`: the value of each run, together with its *gaps*, which mark the runs
@@ -37,7 +37,10 @@ def judge_awaited_event(runs: pd.DataFrame, happened: pd.Series) -> Outcome:
 
 
 def build_duration(values: pd.Series, unfinished: pd.Series, least: float | None = 0) -> Outcome:
-    """Return some times, which are at least `least`. The mean is a lower bound if it has `unfinished` runs."""
+    """Return a waiting time for each run, such as the rounds until a decision.
+
+    The `unfinished` runs were still waiting, so a mean with them is a lower bound. Intervals end at `least`.
+    """
     return Outcome(
         as_floats(values),
         is_share=False,
@@ -73,6 +76,7 @@ def describe_gaps(table: pd.DataFrame, name: str) -> str:
     >>> describe_gaps(pd.DataFrame({"runs": [10], "cut": [8], "agreed_untested": [8]}), "agreed")
     'Of 10 runs, 8 did not test this. Only the runs that decided it count.'
     """
+    # without the general counts, the text mentions only the runs that lack this result
     return describe_endings(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
 
 
