@@ -181,7 +181,7 @@ def sensitivity(
         with without_notes(), catch_warnings(action="ignore"):
             other = build_plan(kind, round_sample(kind, first | levels, drawn), count, plan.seed ^ 1, record)
             trial = run_plan(other, workers=1, out=None, time_limit=time_limit, progress=False)
-        return _read_outcome(trial, response).values.to_numpy().reshape(-1, count)
+        return np.asarray(_read_outcome(trial, response).values, dtype=np.float64).reshape(-1, count)
 
     cautions = warn_of_single_draw(plan, of_points, run_trial)
     responses = of_points[numbers]

@@ -168,7 +168,7 @@ def _explain_name(name: str) -> str:
     if prefix == "parties":  # a table of parties, as in "parties:people.csv"
         from ...models.parties.tables import tables
 
-        return tables.choose(entry).summary
+        return str(tables.choose(entry).summary)
     if name.startswith("file(") or (not is_kind(prefix) and _has_network_suffix(name)):
         return _summarise_network(name)
     if colon:

@@ -128,7 +128,7 @@ def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction[Any]]:
     )
     if issubclass(plan.model, SocietyRun):
         models.append(SOCIETY)
-    kind = getattr(plan.model, "mesa_class", plan.model)
+    kind: type = getattr(plan.model, "mesa_class", plan.model)
     if sum("stop_from_outside" in vars(base) for base in kind.__mro__) > 1:
         models.append(NESTED)
     given = {*plan.constants, *plan.design.levels}

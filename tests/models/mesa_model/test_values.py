@@ -16,6 +16,7 @@ from accord import plot
 from accord.experiments import Result, compare, merge, sweep, verify
 from accord.experiments.executors.packet import Outcome, Packet, RunStatus
 from accord.experiments.folders.shard_tables import joined, tables_of
+from accord.experiments.frames.interval_choice import PADDED
 from accord.models import observed
 from accord.models.mesa_model import MesaModel
 from accord.models.mesa_model.values import make_storable
@@ -172,7 +173,7 @@ def test_lists_are_compared_and_have_no_mean(tmp_path: Path, caplog: pytest.LogC
     assert compare(one, Result.open(one.folder)).empty
     assert "value" in {*compare(one, other)["column"]}
     one.replay(0)
-    assert not caplog.text
+    assert caplog.messages == [PADDED]
     assert one.summary("odd")["odd"].tolist() == [1]
     assert "value" in one.columns["runs"]
     for call in (one.summary, one.plot):
