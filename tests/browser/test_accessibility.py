@@ -48,6 +48,9 @@ def test_a_page_suits_light_dark_and_phones(visitor: Visitor, path: str) -> None
 
 def test_the_keyboard_controls_a_run(visitor: Visitor) -> None:
     visitor.open("/?model=averaging&traitors=2&seed=1&step=3")
+    for switch in visitor.page.locator(".accord-switches button").all():
+        visitor.page.keyboard.press("Tab")
+        assert switch.evaluate("button => button === document.activeElement")
     visitor.page.keyboard.press("Tab")
     assert visitor.page.evaluate("() => document.activeElement.getAttribute('aria-label')") == "Play"
     with visitor.next_frame():

@@ -188,7 +188,9 @@ def test_a_conduct_acts_or_the_model_names_one_that_does(name: str, field: str, 
             assert acts(name, field, conduct, number, MANY), setting
         for sentence in warned:
             assert not acts(name, field, conduct, number, FEW), (setting, sentence)
-            advice = re.findall(rf"{field}=(?:'(.+?)'|([a-z]+))", sentence.partition("; use")[2])
+            # test_flat_lines.py follows the advice that also changes the domain
+            fix = re.split("[;,] use", sentence, maxsplit=1)[1].partition('domain="trade" with')[0]
+            advice = re.findall(rf"{field}=(?:'(.+?)'|([a-z]+))", fix.replace('"', "'"))
             assert advice, sentence
             for other in map("".join, advice):
                 assert acts(name, field, other, number, MANY), (setting, sentence)
