@@ -26,8 +26,13 @@ from ..core.display import Displayed
 from ..core.errors import InputError, quote_value
 from ..core.parameters import get_public_name, has_own_code, is_of_accord
 from ..core.user_line import warn_at_user_line
-from .assumptions import Assumptions
-from .declarations import Feature, Theory, add_parameters_to_signature_and_docstring, parse_enum_members
+from .declarations import (
+    Assumptions,
+    Feature,
+    Theory,
+    add_parameters_to_signature_and_docstring,
+    parse_enum_members,
+)
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
 from .records import (
@@ -124,7 +129,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         The two to four results that plots, summaries and reports show first, in this order: names of `outcomes`, of
         `properties`, or of `accord.analysis.runs.quantities`. By default, these are all outcomes with numbers.
     reported_assumptions : Assumptions
-        The choices that summaries and reports state if a sweep does not vary them; see `accord.models.assumptions`.
+        The choices that summaries and reports state if a sweep does not vary them; see `accord.models.declarations`.
 
     Raises
     ------

@@ -14,7 +14,7 @@ import pandas as pd
 
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
-from ...models.assumptions import Assumptions
+from ...models.declarations import Assumptions
 from ...models.networks.topologies.given import Given
 from ...models.placements.highest_degree import HighestDegree
 from ...models.placements.random import Random

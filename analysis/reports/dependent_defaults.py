@@ -17,7 +17,7 @@ import pandas as pd
 
 from ...core.by_party import walk_named_parts
 from ...core.parameters import Parameters, get_public_name, is_of_accord
-from ...models.assumptions import Assumptions
+from ...models.declarations import Assumptions
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .plain_text import code

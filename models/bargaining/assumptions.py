@@ -7,7 +7,7 @@ from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.bargaining.tactics.negmas import Negmas
 from ...core.by_party import PerParty
 from ...core.parameters import has_own_code
-from ..assumptions import Assumptions
+from ..declarations import Assumptions
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText

@@ -30,9 +30,8 @@ from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
-from ..assumptions import Assumptions
 from ..deals.quotes import average_quotes
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..limits import Sizes
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..networks.built import build, check_enough_honest_parties

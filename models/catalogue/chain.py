@@ -29,12 +29,11 @@ from ...core.compiled import is_worthwhile
 from ...core.errors import InputError
 from ...core.loop_cache import Loops
 from ..agreement import AgreementModel
-from ..assumptions import Assumptions
 from ..chains import mining
 from ..chains.cuts import groups_without
 from ..chains.lags import distances
 from ..chains.mining import Attack, Blocks, Luck, Progress, Rules
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..networks.built import build_undirected_network, check_enough_honest_parties
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, topologies

@@ -26,8 +26,7 @@ from ...core.by_party import PerParty, numbers_in, serialised
 from ...core.errors import InputError
 from ...core.text_form import text_to_value
 from ..agreement import AgreementModel
-from ..assumptions import Assumptions
-from ..declarations import Feature
+from ..declarations import Assumptions, Feature
 from ..networks.built import build
 from ..networks.everybody import Everybody
 from ..networks.network import Network

@@ -28,12 +28,11 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Claims
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
-from ..assumptions import Assumptions
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..deals.quotes import Quotes
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..dispatch.convergence import LARGEST, expected_rounds
 from ..dispatch.economic_dispatch import Optimum, misallocation, optimum, payments
 from ..dispatch.events import Situation, events_of, situations

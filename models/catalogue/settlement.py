@@ -29,11 +29,10 @@ from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
 from ...agents.settlement.evidence import Evidence
 from ...agents.trader import Buyer, Seller
-from ..assumptions import Assumptions
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..market.supply_demand import Schedules, dues, equilibrium
 from ..networks.built import build
 from ..records import Column

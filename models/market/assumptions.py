@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from math import isclose
 
-from ..assumptions import Assumptions
+from ..declarations import Assumptions
 from .idle_conducts import can_deals_break
 from .scenario import MarketScenario
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from ..assumptions import Assumptions
+from ..declarations import Assumptions
 from ..networks.built import build
 from ..networks.routes import is_complete
 from ..seeds import UNUSED

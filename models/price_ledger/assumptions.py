@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from ...agents.conducts.silent import Silent
 from ...agents.mechanisms.quorum import Quorum
 from ...agents.mechanisms.signed_median import SignedMedian
-from ..assumptions import Assumptions
+from ..declarations import Assumptions
 from ..dissemination.cautions import can_delay_or_lose
 from ..dissemination.task import tells_lies
 from .scenario import PriceLedgerScenario

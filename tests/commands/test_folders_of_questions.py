@@ -25,7 +25,7 @@ QUESTIONS = {
     "threshold": "threshold averaging traitors=0,1 max_steps=50 --factor traitors --response validity "
     "--runs 4 --confidence 0.7",
     "sensitivity": "sensitivity averaging rule=deffuant rule.epsilon=0.1..0.9 rule.mu=0.1..0.5 max_steps=3 "
-    "--response final_disagreement --method morris --samples 2",
+    "--response final_disagreement --method morris --samples 2 --replicates 2",
 }
 
 

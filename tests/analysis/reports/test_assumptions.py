@@ -9,7 +9,7 @@ from accord.agents.conducts.stubborn import Stubborn
 from accord.analysis.reports.circumstances import describe_circumstances
 from accord.analysis.reports.explaining import CORE_MODELS
 from accord.models import Averaging
-from accord.models.assumptions import Assumptions
+from accord.models.declarations import Assumptions
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 

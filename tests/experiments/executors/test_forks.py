@@ -54,7 +54,8 @@ for factors in ({"traitors": [0, 3]}, {"rule": [Fatal()]}):
 @pytest.mark.skipif(sys.platform != "linux", reason="copies are made only on Linux")
 def test_copies_compute_the_same_and_are_replaced_if_they_die(tmp_path: Path) -> None:
     done = subprocess.run([sys.executable, "-c", SCRIPT, tmp_path / "mark"], capture_output=True, text=True)
-    assert (done.stdout, done.stderr) == ("waiting text0 1 ", "")
+    caution = "16 of 16 runs reached a limit of steps; if they were only slow, raise max_steps\n"
+    assert (done.stdout, done.stderr) == ("waiting text0 1 ", 2 * caution)
     assert (tmp_path / "mark").exists()
 
 
