@@ -113,6 +113,10 @@ def test_contract_tests_cover_it(tmp_path: Path, pytestconfig: pytest.Config) ->
     """Copy the package, add the files to its folders, and run the contract tests of the new entries."""
     copy = tmp_path / "accord"
     copytree(ROOT, copy, ignore=ignore_patterns(".*", "results", "build", "docs", "benchmarks"))
+    (copy / "docs").mkdir()
+    (copy / "docs/columns.md").write_bytes(
+        (ROOT / "docs/columns.md").read_bytes()
+    )  # a contract test reads it
     for folder in {folder.parts[0] for folder in FOLDERS}:
         copytree(HERE / folder, copy / folder, dirs_exist_ok=True)
     new = {entry(file)[1] for file in FILES}
