@@ -186,7 +186,6 @@ NAMES: dict[str, dict[str, Entry]] = {
         "beside_runs": Alias("join_run_settings"),
         "with_settings": Alias("add_default_settings"),
         "finished_runs": Alias("require_finished_runs"),
-        "Row": Alias("analysis.runs.setting_columns:Row"),
         "UNKNOWN": Alias("analysis.runs.stored_scenarios:UNKNOWN"),
         "complete": Alias("analysis.runs.setting_columns:explain_missing_columns"),
         "legible": Alias("analysis.runs.object_texts:spell_out_objects"),
