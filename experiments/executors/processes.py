@@ -22,11 +22,11 @@ from typing import TYPE_CHECKING, Any
 import cloudpickle
 from threadpoolctl import threadpool_limits
 
-from ...core.cautions import CautionKind, issue_caution
 from ...core.compiled import QUIET
-from ...core.errors import InputError, shorten_text
+from ...core.errors import InputError, SettingWarning, shorten_text
 from ...core.named_objects import named_in
 from ...core.pickling import Pickler
+from ...core.user_line import warn_at_user_line
 from ..user_code.own_modules import is_own_module
 from .forks import Fork, can_fork, postponed_interrupts
 from .packet import Outcome, Packet, RunStatus
@@ -330,10 +330,10 @@ def _new_process(folder: str | None, *, quiet: bool) -> subprocess.Popen[bytes]:
 def warn_of_differing(names: Collection[str]) -> None:
     """Warn of the user's values that differ in the workers, if there are any."""
     if names:
-        issue_caution(
+        warn_at_user_line(
             f"the workers differ from this process in {shorten_text(', '.join(sorted(names)))}, so their results can "
             "differ too; make such changes in your files and restart Python, or use one worker without a time limit",
-            CautionKind.SHARED_STATE,
+            SettingWarning,
         )
 
 
