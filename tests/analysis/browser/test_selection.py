@@ -1,7 +1,8 @@
 import pytest
 from accord import sweep
-from accord.analysis.browser.selection import Selection, mixed, outcomes, properties
+from accord.analysis.browser.selection import Selection, mixed, outcomes
 from accord.analysis.figures import figures
+from accord.analysis.runs.outcomes import list_properties
 from accord.analysis.runs.quantities import quantities
 from accord.core.errors import InputError
 from accord.experiments import Result
@@ -106,7 +107,7 @@ def test_outcomes_include_shares_and_means(result: Result) -> None:
     assert names["validity violated"] == "Validity violated"
     assert names["steps"] == "Mean steps"
     assert not {"run", "seed", "replicate", "traitors", "error", "status"} & set(names)
-    assert properties(result)[0] == "agreement"
+    assert list_properties(result)[0] == "agreement"
 
 
 def test_outcomes_that_are_true_or_false_are_not_means() -> None:
