@@ -26,13 +26,14 @@ from pydantic.fields import FieldInfo
 from ..core.errors import UnknownNameError
 from ..core.fields import explained
 from ..core.signatures import read_signature
-from .scenario import TRAITOR_COUNTS, Scenario
 
 if TYPE_CHECKING:
     from .agreement import AgreementModel
+    from .scenario import Scenario
 
 __all__ = [
     "ATTRIBUTES",
+    "TRAITOR_COUNTS",
     "Assumptions",
     "Feature",
     "Theory",
@@ -148,7 +149,16 @@ def _default(info: FieldInfo) -> Any:
     return inspect.Parameter.empty if info.is_required() else info.get_default(call_default_factory=True)
 
 
-S = TypeVar("S", bound=Scenario)
+TRAITOR_COUNTS = {
+    "conduct": "traitors",
+    "placement": "traitors",
+    "client_conduct": "liars",
+    "server_conduct": "faulty_servers",
+    "server_placement": "faulty_servers",
+}
+"""The parameters of traitors, each with the parameter that counts these traitors."""
+
+S = TypeVar("S", bound="Scenario")
 
 
 @dataclasses.dataclass(frozen=True, kw_only=True)

@@ -22,6 +22,7 @@ from ..core.parameters import (
     is_of_accord,
 )
 from ..core.signatures import read_annotations
+from .declarations import TRAITOR_COUNTS
 from .limits import Sizes
 from .seeds import seed_global_numbers
 from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_traitor_share, has_traitor_share
@@ -29,16 +30,7 @@ from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_trait
 if TYPE_CHECKING:
     from .networks.network import Network
 
-__all__ = ["TRAITOR_COUNTS", "Grain", "Scenario", "Traitors"]
-
-TRAITOR_COUNTS = {
-    "conduct": "traitors",
-    "placement": "traitors",
-    "client_conduct": "liars",
-    "server_conduct": "faulty_servers",
-    "server_placement": "faulty_servers",
-}
-"""The parameters of traitors, each with the parameter that counts these traitors."""
+__all__ = ["Grain", "Scenario", "Traitors"]
 
 
 class Grain(NamedTuple):

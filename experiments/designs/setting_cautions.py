@@ -6,11 +6,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sized
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
 from ...core.parameters import Parameters, get_public_name, has_own_code
+from ...models.declarations import TRAITOR_COUNTS
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.hooks import ignored_hooks
 from ...models.parties.scenario import PartyScenario
 from ...models.placements.attribute import Attribute
-from ...models.scenario import TRAITOR_COUNTS, Scenario
+from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
