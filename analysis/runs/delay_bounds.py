@@ -32,12 +32,18 @@ class Stability(NamedTuple):
 def stability(channel: Channel) -> Stability:
     """Return the time from which a channel keeps a bound on delays, and this bound.
 
+    The decorator adds ``stability.of(runs)``, which does this for the channel of each run in a frame.
+
     >>> from accord.models.messages.channels import channels
     >>> stability(channels.choose("exponential + stabilisation(at=30, bound=2)"))
     Stability(since=30.0, bound=2.0)
     >>> stability(channels.choose("exponential + loss(p=0.1)")).since
     inf
     """
-    stages = Row.of(channel)  # channels that apply one after the other; `worst` is their greatest delay
-    has_bound = stages.reliable() and stages.with_network(_ONE_LINK).worst() < inf
-    return Stability(stages.stable_from(), stages.worst()) if has_bound else Stability()
+    stages = Row.of(channel)  # "exponential + loss" has two stages, which each message passes in turn
+    if not stages.reliable():
+        return Stability()
+    longest_delay = stages.with_network(_ONE_LINK).worst()
+    if longest_delay < inf:
+        return Stability(since=stages.stable_from(), bound=stages.worst())
+    return Stability()

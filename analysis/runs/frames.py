@@ -42,17 +42,16 @@ def require(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
         )
     if frame.empty:
         raise InputError(f"{asker} needs rows, but the frame is empty; include runs that have finished")
-    missing = next((column for column in columns if column not in frame.columns), None)
-    if missing is not None:
-        # frames of steps and parties are recorded without the column `model`, so they get no hint
-        needs_no_hint = "model" in frame.columns or "step" in frame.columns
-        hint = (
-            "" if needs_no_hint else "; keep the column `model`, which accord needs to add missing settings"
-        )
-        raise InputError(
-            f"{asker} needs the column {quote_value(missing)}, "
-            f"but the frame has {', '.join(map(str, frame.columns))}{hint}"
-        )
+    missing = [column for column in columns if column not in frame.columns]
+    if not missing:
+        return
+
+    present = ", ".join(map(str, frame.columns))
+    message = f"{asker} needs the column {quote_value(missing[0])}, but the frame has {present}"
+    is_frame_of_runs = "step" not in frame.columns
+    if is_frame_of_runs and "model" not in frame.columns:
+        message += "; keep the column `model`, which accord needs to add missing settings"
+    raise InputError(message)
 
 
 def require_model(result: "Result", features: Collection[str], theory: Collection[str], asker: str) -> None:
@@ -85,8 +84,9 @@ def select_marked_rows(frame: pd.DataFrame, marks: NDArray[np.bool_]) -> pd.Data
     [2, 3]
     """
     first = int(marks.argmax()) if len(marks) else 0
-    count = np.count_nonzero(marks)
-    return frame.iloc[first : first + count] if marks[first : first + count].all() else frame[marks]
+    block = slice(first, first + np.count_nonzero(marks))
+    are_consecutive = marks[block].all()
+    return frame.iloc[block] if are_consecutive else frame[marks]
 
 
 def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
@@ -99,10 +99,10 @@ def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
     [0, 1, 0]
     """
     numbers = np.zeros(len(frame), dtype=np.int64)
-    for column in by:
+    for column in by:  # each column splits the groups further
         codes, levels = pd.factorize(cast("NDArray[Any]", frame[column].values))  # missing ones get -1
-        pair_codes = numbers * (len(levels) + 1) + codes  # one for each pair of a group so far and a level
-        numbers = pd.factorize(pair_codes)[0]
+        pair_codes = numbers * (len(levels) + 1) + codes  # unique for each pair (group, value)
+        numbers = pd.factorize(pair_codes)[0]  # renumber as 0, 1, 2, ...
     return pd.Series(numbers, index=frame.index)
 
 

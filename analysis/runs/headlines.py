@@ -13,6 +13,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
+from .reporter_names import is_user_column
 
 __all__ = ["Headlines", "find_headlines"]
 
@@ -41,29 +42,33 @@ def find_headlines(result: Result) -> Headlines:
     >>> find_headlines(sweep("market", {"periods": 1})).names
     ('efficiency', 'honest_gain', 'price')
     """
-    model_class = find_known_model(result.model)
-    runs = result.runs
-    stored = result.columns["runs"]
-    declared = tuple(
-        result.manifest["plan"].get("headlines", ())
-        if model_class is None
-        else model_class.headlines_of(runs)
-    )
-
+    declared = _list_declared_names(result)
     lacking = [name for name in declared if not _is_available(result, name)]
-    names = [name for name in declared if name not in lacking and not _is_taken_by_reporter(result, name)]
+    available = [name for name in declared if name not in lacking]
+    names = [name for name in available if not _is_taken_by_reporter(result, name)]
     if not names:
         names = _choose_default_names(result)
+    nonempty = [name for name in names if not _is_empty_column(result, name)]
 
-    # drop only stored columns that are empty; a computed share without values can still be shown as a range
-    nonempty = [
-        name for name in names if name not in stored or name not in runs.columns or runs[name].notna().any()
-    ]
     note = ""
     if lacking:
         listed = ", ".join(f"`{name}`" for name in lacking)
         note = f"These runs lack the result {listed}, so the next one is shown."
     return Headlines(tuple(nonempty or names), note)
+
+
+def _list_declared_names(result: Result) -> list[str]:
+    """Return the headlines that the model declares. If its class is not loaded, return those that the sweep stored."""
+    model_class = find_known_model(result.model)
+    if model_class is None:
+        return list(result.manifest["plan"].get("headlines", ()))
+    return list(model_class.headlines_of(result.runs))
+
+
+def _is_empty_column(result: Result, name: str) -> bool:
+    """Return whether a stored column has no values. A computed share without values can still be shown as a range."""
+    is_stored = name in result.columns["runs"] and name in result.runs.columns
+    return is_stored and bool(result.runs[name].isna().all())
 
 
 def _is_available(result: Result, name: str) -> bool:
@@ -75,7 +80,7 @@ def _is_available(result: Result, name: str) -> bool:
 
 
 def _choose_default_names(result: Result) -> list[str]:
-    """Return the results with numbers, then the properties, and then the number of steps."""
+    """Return the results with numbers, then the properties (such as agreement), and then the number of steps."""
     stored = result.columns["runs"]
     numeric = list_numeric_outcomes(result)
     is_society = "model_seed" in stored and "traitor_nodes" in stored  # a Mesa model with traitors
@@ -90,17 +95,17 @@ def _choose_default_names(result: Result) -> list[str]:
 
 
 def _is_taken_by_reporter(result: Result, name: str) -> bool:
-    """Return whether a user's reporter has the name of a quantity that the runs would otherwise have."""
+    """Return whether a value that the user's code reports has replaced the quantity of the same name."""
     stored = result.columns["runs"]
     # only the quantities in `UNRESERVED` give up their names to reporters
     if name not in UNRESERVED or not quantities[name].fits_columns(stored):
         return False
-    column = stored.get(name) or result.columns.get("parties", {}).get(name)
-    return column is not None and column.meaning == name  # a user's column is described only by its name
+    columns = stored if name in stored else result.columns.get("parties", {})
+    return is_user_column(columns, name)
 
 
 def _order_society_results(result: Result, names: list[str]) -> list[str]:
-    """Return the gains of a `Society`, unless its code never changes them, and then its reporters and the steps."""
+    """Put the gains first, or drop them if they are all zero. Drop the size of the network."""
     gains = ["honest_gain", "traitor_gain"]
     others = [name for name in names if name not in (*gains, "nodes", "edges")]
     has_gains = result.runs.filter(gains).fillna(0).to_numpy().any()

@@ -26,15 +26,22 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
     # a cell can hold a level or its text, and the level None appears as a missing value
     name_by_cell: dict[Any, str] = {}
     for level in map(level_to_label, result.factors[factor]):
-        name_by_cell[level] = name_by_cell[str(level)] = names.get(str(level), str(level))
-    texts = [name_by_cell.get(None if pd.isna(cell) else cell, str(cell)) for cell in column]
+        name = names.get(str(level), str(level))
+        name_by_cell[level] = name
+        name_by_cell[str(level)] = name
+
+    texts = []
+    for cell in column:
+        key = None if pd.isna(cell) else cell
+        texts.append(name_by_cell.get(key, str(cell)))
     return pd.Series(texts, index=column.index)
 
 
 def list_names(result: Result) -> dict[str, dict[Any, str]]:
-    """Return the name of each level, by factor. A level without a name gets an empty text.
+    """Return the name of each level, by factor, as in ``{"network": {"ring(n=8)": "small", "ring(n=9)": ""}}``.
 
-    A level that is a text has two keys: as the user wrote it, and as `spell_out_texts` completes it.
+    A level without a name gets an empty text. Tables can spell out defaults, such as "harary(k=3)" for "harary", so
+    both forms are keys. The result is empty if no level has a name.
     """
     if not any(map(result._levels.get_names, result.factors)):
         return {}
@@ -52,7 +59,12 @@ def list_names(result: Result) -> dict[str, dict[Any, str]]:
 
 
 def name_columns(table: pd.DataFrame, by_factor: Mapping[str, Mapping[Any, str]]) -> pd.DataFrame:
-    """Return a table with names in the place of the levels that have one."""
+    """Return a table with names in the place of the levels that have one.
+
+    >>> table = pd.DataFrame({"network": ["ring(n=8)", "star"]})
+    >>> name_columns(table, {"network": {"ring(n=8)": "small"}})["network"].tolist()
+    ['small', 'star']
+    """
     for factor, names in by_factor.items():
         if factor in table.columns and any(names.values()):
             table = table.assign(**{factor: [names.get(cell) or cell for cell in table[factor]]})
@@ -62,6 +74,5 @@ def name_columns(table: pd.DataFrame, by_factor: Mapping[str, Mapping[Any, str]]
 def name_text_columns(result: Result, table: pd.DataFrame) -> pd.DataFrame:
     """Return a table with the names of levels in its text columns. Numbers stay, as summaries compute with them."""
     text_columns = table.select_dtypes(exclude=["number", "bool"]).columns
-    return name_columns(
-        table, {factor: names for factor, names in list_names(result).items() if factor in text_columns}
-    )
+    by_factor = {factor: names for factor, names in list_names(result).items() if factor in text_columns}
+    return name_columns(table, by_factor)

@@ -24,28 +24,27 @@ def list_properties(result: Result) -> list[str]:
     """Return the names of the properties in the verdicts of the runs."""
     columns = result.columns["runs"]
     # a property has two columns, such as `agreement` and `agreement_step`, but a user's columns can look the same
-    return [name for name in columns if f"{name}_step" in columns and is_property(result.runs, name)]
+    candidates = [name for name in columns if f"{name}_step" in columns]
+    return [name for name in candidates if is_property(result.runs, name)]
 
 
 def list_numeric_outcomes(result: Result) -> list[str]:
     """Return the outcomes that are numbers or truth values. The number of steps is the last one."""
     runs = result.runs
     verdict_steps = {f"{name}_step" for name in list_properties(result)}
-    numeric = [
-        name
-        for name in runs.columns
-        if name in result.columns["runs"]
-        and runs[name].dtype.kind in "biuf"  # bool, int, unsigned or float
-        and name not in {*_BOOKKEEPING_COLUMNS, *result.factors, *verdict_steps, "steps"}
-    ]
+    excluded = {*_BOOKKEEPING_COLUMNS, *result.factors, *verdict_steps, "steps"}
+    stored_outcomes = result.columns["runs"].keys() - excluded
+    outcomes = [name for name in runs.columns if name in stored_outcomes]
+    numeric = [name for name in outcomes if runs[name].dtype.kind in "biuf"]  # bool, int, unsigned or float
     return [*numeric, "steps"]
 
 
 def describe_single_replicate(result: Result) -> str:
     """Return a note if each setting has only one run, and otherwise an empty text."""
-    # a block is a group of `design.block` consecutive points that share their random numbers
-    has_several_blocks = 1 < result.design.block < len(result.design)
-    if result.replicates > 1 or has_several_blocks:  # blocks repeat their settings
+    # some designs repeat their settings without replicates: in blocks of runs, each with its own random numbers
+    block_size = result.design.block
+    has_several_blocks = 1 < block_size < len(result.design)
+    if result.replicates > 1 or has_several_blocks:
         return ""
     if "model_seed" in result.factors or "listed_seeds" in result.manifest["plan"]:
         instead = " in place of the factor `model_seed`" if "model_seed" in result.factors else ""
@@ -66,18 +65,19 @@ def has_shared_seeds(result: Result) -> bool:
 
 
 def describe_equal_replicates(result: Result) -> str:
-    """Return a note if independent replicates have the same outcomes at every point; else an empty text."""
+    """Return a note if independent replicates have the same outcomes at every setting; else an empty text."""
     if has_shared_seeds(result):
         return ""
     runs = result.runs
     if result.replicates < 2 or runs.empty or (runs["status"] != "ok").any():
         return ""
-    distinct_rows = (
-        runs[[*result.factors, *list_properties(result), *list_numeric_outcomes(result)]]
-        .astype(str)
-        .drop_duplicates()
-    )
-    if len(runs) <= len(result.design) or len(distinct_rows) > len(result.design):
+
+    columns = [*result.factors, *list_properties(result), *list_numeric_outcomes(result)]
+    distinct_rows = runs[columns].astype(str).drop_duplicates()
+    setting_count = len(result.design)
+    has_replicates = len(runs) > setting_count
+    replicates_differ = len(distinct_rows) > setting_count
+    if not has_replicates or replicates_differ:
         return ""
     return (
         "All replicates have the same outcomes. If nothing in these runs is random, one replicate is enough."

@@ -23,7 +23,7 @@ from ...models.declarations import Theory
 from .frames import group_numbers, require
 from .object_texts import merge_object_texts
 from .setting_columns import recorded_model
-from .stored_scenarios import UNKNOWN, read_field_values
+from .stored_fields import UNKNOWN, read_field_values
 
 __all__ = ["Prediction", "prediction"]
 
@@ -69,12 +69,10 @@ class Prediction(Generic[T]):
 
         fields = model_class.Scenario.model_fields
         optional = {*fields, *self._defaults}
-        require(
-            runs,
-            [name for name in self._parameter_names if name not in optional],
-            f"the prediction {self._name}",
-        )
+        required = [name for name in self._parameter_names if name not in optional]
+        require(runs, required, f"the prediction {self._compute.__name__}")
 
+        # for example, "ring" and the column "network.n" become "ring(n=8)"
         runs = merge_object_texts(runs, self._parameter_names)
 
         # runs with the same arguments form a group, and its first run stands for all
@@ -101,10 +99,6 @@ class Prediction(Generic[T]):
         if any(argument is UNKNOWN for argument in arguments):
             return self._otherwise
         return self._compute(*arguments)
-
-    @property
-    def _name(self) -> str:
-        return self._compute.__name__
 
 
 def _build_series(predicted: list[Any], runs: DataFrame) -> "Series[Any]":

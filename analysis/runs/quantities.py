@@ -13,19 +13,22 @@ __all__ = ["Quantity", "quantities"]
 
 
 def _compute_time_after_stabilisation(runs: DataFrame) -> "Series[float]":
-    stable_since = Series(
-        [delay_bound.since for delay_bound in stability.of(runs)], index=runs.index, dtype=float
-    )
+    """Return the time from the moment when message delays became bounded to the last decision.
+
+    It is NaN if the run did not terminate, or if the delays never become bounded.
+    """
+    times = [delay_bound.since for delay_bound in stability.of(runs)]
+    stable_since = Series(times, index=runs.index, dtype=float)
     last_decision = runs["last_decision"].where(runs["termination"] == "held")
     return (last_decision - stable_since).where(np.isfinite(stable_since))
 
 
 quantities: dict[str, Quantity] = {
-    **COMBINED,
+    **COMBINED,  # those that need no theory, such as `deal_share`
     "after": Quantity(
-        "Last decision after stabilisation",
-        ("channel", "termination", "last_decision"),
-        _compute_time_after_stabilisation,
+        title="Last decision after stabilisation",
+        needs=("channel", "termination", "last_decision"),
+        of=_compute_time_after_stabilisation,
         is_share=False,
         is_duration=True,
     ),

@@ -75,19 +75,16 @@ def rebuild_models(
     model_class = _require_model_class(runs.iloc[0].to_dict())
 
     # runs with the same settings (a design point) share one scenario, and differ only in their seeds
-    point_of_run, point_rows = find_design_points(runs, list_settings(model_class, runs.columns))
-    scenarios = [read_scenario(model_class, row) for row in point_rows]
+    points = find_design_points(runs, list_settings(model_class, runs.columns))
+    scenarios = [read_scenario(model_class, row) for row in points.rows]
     seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
 
-    for point, seed in zip(point_of_run, map(read_seed_of_row, seed_rows), strict=True):
+    for point, seed in zip(points.point_of_run, map(read_seed_of_row, seed_rows), strict=True):
         scenario = scenarios[point]
         with guard_repeat(model_class, scenario):
-            substitute = None if instead is None else instead(model_class, scenario, seed)
-            model = (
-                _start_model(model_class, scenario, seed, (), point_rows[point])
-                if substitute is None
-                else substitute
-            )
+            model = None if instead is None else instead(model_class, scenario, seed)
+            if model is None:
+                model = _start_model(model_class, scenario, seed, record=(), row=points.rows[point])
         yield model
 
 

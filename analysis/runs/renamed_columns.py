@@ -11,7 +11,7 @@ import pandas as pd
 from ...experiments.result import Result
 from .outcomes import list_properties
 from .quantities import quantities
-from .reporters import find_reporters
+from .reporter_names import find_reporters, is_user_column
 
 __all__ = ["find_meant_column"]
 
@@ -24,7 +24,7 @@ def find_meant_column(result: Result, name: str, *, by_step: bool = False) -> st
     A name such as `error` leads to the renamed column, because accord's column `error` has no mean. A factor or a
     result such as `steps` keeps its meaning, and the logger "accord" points to the renamed column.
 
-    With `by_step`, the name of a result in the frame of steps is returned unchanged.
+    Pass `by_step` if the values are wanted for each step. A result in the frame of steps then keeps its name.
     """
     if by_step and name not in ("run", "step") and name in result.columns.get("steps", ()):
         return name
@@ -34,9 +34,7 @@ def find_meant_column(result: Result, name: str, *, by_step: bool = False) -> st
     if renamed not in columns:
         return name
 
-    declared = result.columns["runs"].get(name)
-    is_user_column = declared is not None and declared.meaning == name  # described only by its name
-    if is_user_column and name not in result.factors:
+    if is_user_column(result.columns["runs"], name) and name not in result.factors:
         return name  # both are the user's, such as `income` and `income_reported`
     while f"{renamed}_reported" in columns:  # the suffix was repeated until the name was free
         renamed += "_reported"
@@ -56,4 +54,5 @@ def _has_own_meaning(result: Result, name: str) -> bool:
         return True
     if name in runs:
         return name not in _IDENTIFIERS and pd.api.types.is_numeric_dtype(runs[name])
-    return name in find_reporters(result) or (name != "step" and name in result.columns.get("steps", ()))
+    is_step_result = name != "step" and name in result.columns.get("steps", ())
+    return name in find_reporters(result) or is_step_result

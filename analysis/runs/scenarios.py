@@ -13,7 +13,6 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 import pandas as pd
-from numpy.typing import NDArray
 from pydantic.fields import FieldInfo
 
 from ...experiments.result import Result
@@ -21,7 +20,14 @@ from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .frames import require, select_finished_runs
 from .object_texts import value_to_cell
-from .setting_columns import Row, find_design_points, list_origin_columns, list_settings, recorded_model
+from .setting_columns import (
+    DesignPoints,
+    Row,
+    find_design_points,
+    list_origin_columns,
+    list_settings,
+    recorded_model,
+)
 from .stored_scenarios import read_valid_scenario
 
 __all__ = ["add_default_settings", "described", "join_run_settings", "require_finished_runs"]
@@ -35,41 +41,45 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     Fields that were not factors get their defaults. The values of a column such as "network.n" also become part of the
     texts in the column "network". If a row has an invalid scenario, its existing values do not change. If the model is
     unknown, the whole frame does not change.
+
+    >>> runs = pd.DataFrame({"model": "averaging", "network": "ring", "network.n": [8, 9]})
+    >>> described(runs)[["network", "rule"]]
+         network    rule
+    0  ring(n=8)  linear
+    1  ring(n=9)  linear
     """
     model_class = recorded_model(frame)
     if model_class is None:
         return frame
     factors = list_settings(model_class, frame.columns)
-    point_of_run, point_rows = find_design_points(frame, factors)
-    scenarios = [read_valid_scenario(model_class, row) for row in point_rows]
+    points = find_design_points(frame, factors)
+    scenarios = [read_valid_scenario(model_class, row) for row in points.rows]
 
-    non_factors = {name for name in frame.columns if name not in factors}
+    # some fields are also outcomes: each run records the value that it used, and this value stays
+    outcomes = {name for name in frame.columns if name not in factors}
     if SHARE in factors and None not in scenarios:
-        non_factors.discard("traitors")  # the scenarios compute the number of traitors from their share
+        outcomes.discard("traitors")  # the scenarios compute the number of traitors from their share
 
-    recorded_columns = {}
+    filled_outcomes = {}
     levels_by_field = {}
     for field, info in model_class.Scenario.model_fields.items():
-        if field in non_factors:  # the runs report the value that they used, such as the fault bound `f`
-            recorded_columns[field] = _fill_failed_runs(frame[field], point_of_run)
-        else:
-            levels_by_field[field] = [
-                _read_level(info, field, row, scenario)
-                for row, scenario in zip(point_rows, scenarios, strict=True)
-            ]
+        if field in outcomes:
+            filled_outcomes[field] = _fill_failed_runs(frame[field], points)
+            continue
+        levels = [
+            _read_level(info, field, row, scenario)
+            for row, scenario in zip(points.rows, scenarios, strict=True)
+        ]
+        if not _has_levels_already(frame, field, levels, points):  # pandas is slow at writing columns
+            levels_by_field[field] = levels
 
-    # pandas is slow at writing columns, so skip those that would not change
-    levels_to_write = {
-        field: levels
-        for field, levels in levels_by_field.items()
-        if not _is_column_current(frame, point_rows, field, levels)
-    }
-    return _write_columns(frame, recorded_columns, levels_to_write, point_of_run)
+    completed = frame.assign(**filled_outcomes)  # a copy, so the caller's frame stays as it is
+    return _write_levels(completed, levels_by_field, points)
 
 
-def _fill_failed_runs(column: "pd.Series[Any]", points: NDArray[Any]) -> "pd.Series[Any]":
+def _fill_failed_runs(column: "pd.Series[Any]", points: DesignPoints) -> "pd.Series[Any]":
     """Replace each missing value by that of another run of the same design point."""
-    return column.where(column.notna(), column.groupby(points).transform("first"))
+    return column.where(column.notna(), column.groupby(points.point_of_run).transform("first"))
 
 
 def _read_level(info: FieldInfo, field: str, row: Row, scenario: Scenario | None) -> Any:
@@ -79,39 +89,33 @@ def _read_level(info: FieldInfo, field: str, row: Row, scenario: Scenario | None
     return value_to_cell(info, field, getattr(scenario, field), row)
 
 
-def _is_column_current(
-    frame: pd.DataFrame, rows: list[dict[Any, Any]], field: str, levels: list[Any]
-) -> bool:
-    """Return whether writing the levels would change neither the values of a column nor its dtype.
-
-    `rows` has the present cells of each design point, and `levels` has the wanted cell of each.
-    """
+def _has_levels_already(frame: pd.DataFrame, field: str, levels: list[Any], points: DesignPoints) -> bool:
+    """Return whether a column has the wanted level at each design point, with the same type."""
     if field not in frame.columns:
         return False
     cell_type = _TYPE_BY_DTYPE.get(str(frame[field].dtype))
     return all(
-        type(level) is cell_type and level == row.get(field) for row, level in zip(rows, levels, strict=True)
+        type(level) is cell_type and level == row.get(field)
+        for row, level in zip(points.rows, levels, strict=True)
     )
 
 
-def _write_columns(
-    frame: pd.DataFrame,
-    by_run: dict[str, "pd.Series[Any]"],
-    by_point: dict[str, list[Any]],
-    points: NDArray[Any],
+def _write_levels(
+    frame: pd.DataFrame, levels_by_field: dict[str, list[Any]], points: DesignPoints
 ) -> pd.DataFrame:
-    """Return the frame with columns that have a value for each run, and others that have one for each design point."""
+    """Return the frame with the level of each design point in all its runs. Existing columns change in place."""
 
-    def expand_to_runs(names: list[str]) -> pd.DataFrame:
-        levels = pd.DataFrame({name: by_point[name] for name in names})
-        return levels.take(points).set_axis(frame.index)
+    def expand_to_runs(fields: list[str]) -> pd.DataFrame:
+        by_point = pd.DataFrame({field: levels_by_field[field] for field in fields})
+        return by_point.take(points.point_of_run).set_axis(frame.index)
 
-    existing = [name for name in by_point if name in frame.columns]
-    replaced = {str(name): column for name, column in expand_to_runs(existing).items()} if existing else {}
-    updated = frame.assign(**by_run, **replaced)
+    existing = [field for field in levels_by_field if field in frame.columns]
+    if existing:
+        for field, column in expand_to_runs(existing).items():
+            frame[field] = column
 
-    new = [name for name in by_point if name not in frame.columns]
-    return pd.concat([updated, expand_to_runs(new)], axis=1) if new else updated
+    new = [field for field in levels_by_field if field not in frame.columns]
+    return pd.concat([frame, expand_to_runs(new)], axis=1) if new else frame
 
 
 def require_finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a figure") -> pd.DataFrame:
@@ -131,8 +135,10 @@ def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.Da
     0  averaging         1  linear
     """
     model_class = recorded_model(frame)
-    fields = () if model_class is None else model_class.Scenario.model_fields
-    missing = [name for name in columns if name not in frame.columns and name in fields]
+    if model_class is None:
+        return frame
+    settings = [name for name in columns if name in model_class.Scenario.model_fields]
+    missing = [name for name in settings if name not in frame.columns]
     return frame.join(described(frame)[missing]) if missing else frame
 
 
@@ -150,9 +156,7 @@ def join_run_settings(result: Result, frame: str, runs: pd.DataFrame | None = No
     """
     runs = described(select_finished_runs(result.runs) if runs is None else runs)
     recorded: pd.DataFrame = getattr(result.only(runs["run"]), frame)
-    columns_to_join = [
-        name
-        for name in list_origin_columns(runs.columns, recorded_model(runs))
-        if name not in recorded.columns or name == "run"
-    ]
+    settings_and_identifiers = list_origin_columns(runs.columns, recorded_model(runs))
+    duplicates = set(recorded.columns) - {"run"}
+    columns_to_join = [name for name in settings_and_identifiers if name not in duplicates]
     return recorded.merge(runs[columns_to_join], on="run", how="left")

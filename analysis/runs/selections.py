@@ -12,8 +12,8 @@ __all__ = ["select_honest_runs", "select_typical_runs"]
 def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the runs without traitors, and remove repetitions of the same run. The frame must come from `described`.
 
-    Without traitors, the columns `placement` and `conduct` have no effect. Rows that differ only in these columns are
-    therefore repetitions.
+    Without traitors, it does not matter where they sit (`placement`) or how they behave (`conduct`). Rows that differ
+    only in these columns are therefore repetitions.
     """
     runs = runs[runs["traitors"] == 0]
     model_class = recorded_model(runs)
@@ -22,9 +22,8 @@ def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
     effective_settings = [
         name for name in list_settings(model_class, runs.columns) if name not in ("placement", "conduct")
     ]
-    return runs.drop_duplicates(
-        [*effective_settings, *(name for name in ("seed", "replicate") if name in runs.columns)]
-    )
+    seed_columns = [name for name in ("seed", "replicate") if name in runs.columns]
+    return runs.drop_duplicates([*effective_settings, *seed_columns])
 
 
 def select_typical_runs(runs: pd.DataFrame) -> pd.DataFrame:

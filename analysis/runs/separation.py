@@ -9,7 +9,7 @@ then average two rules. The curve keeps the first rule, and the setting `rule` i
 """
 
 from collections.abc import Collection
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 import numpy as np
 import pandas as pd
@@ -18,18 +18,23 @@ from numpy.typing import NDArray
 from ...models.shares import SHARE
 from ..labels import find_name, number
 from .frames import group_numbers
-from .setting_columns import list_settings, recorded_model
+from .setting_columns import get_field_name, list_settings, recorded_model
 from .verdicts import ATTACK
 
-__all__ = ["describe_shown_levels", "select_unmixed_runs"]
+__all__ = ["UnmixedRuns", "describe_shown_levels", "select_unmixed_runs"]
 
 _MAX_LISTED_LEVELS = 4  # largest number of levels that a sentence lists
 
 
-def select_unmixed_runs(
-    runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str] = ()
-) -> tuple[pd.DataFrame, list[str]]:
-    """Return the runs that a drawing shows, and the settings of which it leaves out levels.
+class UnmixedRuns(NamedTuple):
+    """The runs that a drawing shows, and the settings of which it leaves out levels."""
+
+    runs: pd.DataFrame
+    thinned: list[str]
+
+
+def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collection[str] = ()) -> UnmixedRuns:
+    """Keep only the first level of each setting at each place of a drawing.
 
     Parameters
     ----------
@@ -44,24 +49,38 @@ def select_unmixed_runs(
     Examples
     --------
     >>> runs = pd.DataFrame({"model": "averaging", "traitors": [0, 0, 1], "rule": ["linear", "median", "median"]})
-    >>> select_unmixed_runs(runs, runs[["traitors"]])[0]["rule"].tolist()
-    ['linear', 'median']
+    >>> select_unmixed_runs(runs, places=runs[["traitors"]]).runs
+           model  traitors    rule
+    0  averaging         0  linear
+    2  averaging         1  median
     """
+    exempt = {*places.columns, *mixed}
+    if "traitors" in mixed:
+        exempt.add(SHARE)  # the share of traitors varies with their number
+
     thinned = []
     kept_rows = np.arange(len(runs))
-    for column in _list_setting_columns(runs):
-        if column in places.columns or column in mixed or (column == SHARE and "traitors" in mixed):
+    for column in _list_whole_settings(runs):
+        if column in exempt:
             continue
-        # number the levels from 0 in order of appearance, including a missing one, such as no deadline
-        rank = pd.factorize(cast("NDArray[Any]", runs[column].values)[kept_rows], use_na_sentinel=False)[0]
-        if rank.any():  # the setting varies
-            # at each place of the drawing, keep the rows with the earliest level
-            place = group_numbers(places, places.columns).loc[runs.index].to_numpy()[kept_rows]
-            has_first_level = rank == pd.Series(rank).groupby(place).transform("min").to_numpy()
-            if not has_first_level.all():
-                kept_rows = kept_rows[has_first_level]
-                thinned.append(column)
-    return runs.iloc[kept_rows] if thinned else runs, thinned
+        level_numbers = _number_levels(runs[column], kept_rows)
+        if not level_numbers.any():  # all rows have level 0
+            continue
+
+        place_numbers = group_numbers(places, places.columns).loc[runs.index].to_numpy()
+        first_at_place = pd.Series(level_numbers).groupby(place_numbers[kept_rows]).transform("min")
+        has_first_level = level_numbers == first_at_place.to_numpy()
+        if not has_first_level.all():
+            kept_rows = kept_rows[has_first_level]
+            thinned.append(column)
+    return UnmixedRuns(runs.iloc[kept_rows] if thinned else runs, thinned)
+
+
+def _number_levels(column: "pd.Series[Any]", rows: NDArray[Any]) -> NDArray[Any]:
+    """Give the levels in some rows the numbers 0, 1, ... as they appear. A missing value is a level, too."""
+    cells = cast("NDArray[Any]", column.values)[rows]
+    numbers, _ = pd.factorize(cells, use_na_sentinel=False)
+    return numbers
 
 
 def describe_shown_levels(
@@ -89,9 +108,9 @@ def describe_shown_levels(
     'Combined: rule (2 levels).'
     """
     clauses: dict[str, list[str]] = {"Shown": [], "Not shown": [], "Combined": []}
-    settled_fields = set()  # these need no clause "only one ... in each mark"
-    for column in _list_setting_columns(runs, dotted=True):
-        field = column.partition(".")[0]
+    settled_fields = set()  # their levels are listed, or there is nothing to list
+    for column in _list_setting_columns(runs):
+        field = get_field_name(column)
         all_levels = _list_effective_levels(runs, column)
         shown_levels = _list_effective_levels(shown, column)
         if len(all_levels) < 2 or not shown_levels:
@@ -99,13 +118,15 @@ def describe_shown_levels(
         elif len(shown_levels) < len(all_levels):
             settled_fields.add(field)
             omitted = [level for level in all_levels if level not in shown_levels]
-            if len(omitted) < len(shown_levels) and len(shown_levels) > _MAX_LISTED_LEVELS:
+            are_too_many_shown = len(shown_levels) > _MAX_LISTED_LEVELS
+            if are_too_many_shown and len(omitted) < len(shown_levels):
                 clauses["Not shown"].append(_describe_levels(column, omitted, len(all_levels)))
             else:
                 clauses["Shown"].append(_describe_levels(column, shown_levels, len(all_levels)))
         elif field in mixed:
             clauses["Combined"].append(f"{column} ({len(shown_levels)} levels)")
 
+    # a thinned setting can still show all its levels, each in different marks
     clauses["Shown"] += [f"only one {field} in each mark" for field in thinned if field not in settled_fields]
     return " ".join(f"{label}: {'; '.join(parts)}." for label, parts in clauses.items() if parts)
 
@@ -113,7 +134,7 @@ def describe_shown_levels(
 def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
     """Return the levels of a setting. The traitors' conduct and placement count only in runs with traitors."""
     levels = runs[column]
-    if column.partition(".")[0] in ATTACK and "traitors" in runs.columns:
+    if get_field_name(column) in ATTACK and "traitors" in runs.columns:
         levels = levels[runs["traitors"] > 0]
     return list(levels.unique().tolist())
 
@@ -125,15 +146,23 @@ def _describe_levels(column: str, levels: list[Any], total: int) -> str:
     return f"{column} = {', '.join(names)} ({len(levels)} of {total} levels)"
 
 
-def _list_setting_columns(runs: pd.DataFrame, *, dotted: bool = False) -> list[str]:
-    """Return the columns with settings, with or without those of parts, such as "network.n".
+def _list_whole_settings(runs: pd.DataFrame) -> list[str]:
+    """Return the columns with settings. For a known model, leave out parameters of settings, such as "network.n"."""
+    model_class = recorded_model(runs)
+    if model_class is None:
+        return _list_setting_columns(runs)
+    return [name for name in list_settings(model_class, runs.columns) if "." not in name]
+
+
+def _list_setting_columns(runs: pd.DataFrame) -> list[str]:
+    """Return all columns with settings.
 
     If the model is unknown, the result has all columns between `model` and `replicate`, where sweeps write the factors.
     """
     model_class = recorded_model(runs)
     columns = list(runs.columns)
     if model_class is not None:
-        return [name for name in list_settings(model_class, columns) if dotted or "." not in name]
+        return list_settings(model_class, columns)
     if {"model", "replicate"} <= set(columns):
         return columns[columns.index("model") + 1 : columns.index("replicate")]
     return []

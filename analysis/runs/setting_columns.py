@@ -2,12 +2,12 @@
 
 A *setting* is a field of the model's scenario, such as `network`, or a parameter of one, such as "network.n". A *design
 point* is one combination of their values: two rules on three networks give six points, however often each is run. An
-*outcome* is a column that a run records. `kind` is the class of the model.
+*outcome* is a column that a run records.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -20,9 +20,11 @@ from ...models.shares import SHARE, has_traitor_share
 from .frames import group_numbers
 
 __all__ = [
+    "DesignPoints",
     "Row",
     "explain_missing_columns",
     "find_design_points",
+    "get_field_name",
     "list_origin_columns",
     "list_settings",
     "recorded_model",
@@ -77,24 +79,43 @@ def explain_missing_columns(frame: pd.DataFrame, asker: str) -> Iterator[None]:
 def list_settings(
     kind: type[AgreementModel] | None, columns: Iterable[Any], but: Iterable[str] = ()
 ) -> list[Any]:
-    """Return those columns that contain settings of the model, except fields in `but`.
+    """Return the columns with settings of the model class `kind`, except fields in `but`; none if it is unknown.
 
-    The result is empty if the model is unknown. An outcome can have the name of a field, such as `f` in `Servers`. Its
-    column follows `replicate`, while the columns of factors precede it.
+    >>> from accord.models import Averaging
+    >>> list_settings(Averaging, ["model", "rule", "network.n", "replicate", "steps"])
+    ['rule', 'network.n']
     """
     if kind is None:
         return []
     columns = list(columns)
     fields = set(kind.Scenario.model_fields) - set(but)
-    result_columns = columns[columns.index("replicate") :] if "replicate" in columns else []
-    outcomes = {name for name in result_columns if name in kind.outcomes}
-    if SHARE in columns and has_traitor_share(kind.Scenario):
-        if SHARE in result_columns:  # a reporter of the user can have this name
-            outcomes.add(SHARE)
-        elif "traitors" in result_columns:  # the share is the factor, and the number follows from it
-            outcomes.add("traitors")
-    candidates = [name for name in columns if str(name).partition(".")[0] in fields]
+    candidates = [name for name in columns if get_field_name(name) in fields]
+    outcomes = _find_outcome_columns(kind, columns)
     return [name for name in candidates if name not in outcomes]
+
+
+def get_field_name(column: object) -> str:
+    """Return the field to which a column belongs: "network" for both "network" and "network.n"."""
+    return str(column).partition(".")[0]
+
+
+def _find_outcome_columns(model_class: type[AgreementModel], columns: list[Any]) -> set[Any]:
+    """Return the columns of outcomes, including those that have the name of a setting.
+
+    The position tells them apart: a sweep writes its settings before the column `replicate`, and outcomes after it.
+    """
+    if "replicate" not in columns:
+        return set()
+    later_columns = columns[columns.index("replicate") :]
+    outcomes = {name for name in later_columns if name in model_class.outcomes}
+
+    # traitors can be set by their number, or by their share in the column `SHARE`
+    if SHARE in columns and has_traitor_share(model_class.Scenario):
+        if SHARE in later_columns:  # the user's code reports a value of this name
+            outcomes.add(SHARE)
+        elif "traitors" in later_columns:  # the share was set, and the number follows from it
+            outcomes.add("traitors")
+    return outcomes
 
 
 def list_origin_columns(columns: Iterable[Any], kind: type[AgreementModel] | None) -> list[Any]:
@@ -103,25 +124,34 @@ def list_origin_columns(columns: Iterable[Any], kind: type[AgreementModel] | Non
     return [*list_settings(kind, columns), *(name for name in _IDENTIFYING_COLUMNS if name in columns)]
 
 
-def find_design_points(
-    frame: pd.DataFrame, factors: Sequence[Any]
-) -> tuple[NDArray[np.integer[Any]], list[dict[Any, Any]]]:
-    """Return the number of each run's design point, and the levels of the factors at each point.
+class DesignPoints(NamedTuple):
+    """The distinct combinations of settings in a frame. Run i has the settings ``rows[point_of_run[i]]``."""
 
-    All replicates of a point have the same scenario, which is therefore built only once. The column `results_folder`
-    counts as a factor, because levels can name files.
+    point_of_run: NDArray[np.integer[Any]]
+    rows: list[dict[Any, Any]]
 
-    For example, runs with the rules "b", "a", "b" give the numbers [0, 1, 0] and [{"rule": "b"}, {"rule": "a"}].
+
+def find_design_points(frame: pd.DataFrame, factors: Sequence[Any]) -> DesignPoints:
+    """Group the runs by the columns `factors`, so that a caller can do its work once for each group.
+
+    >>> find_design_points(pd.DataFrame({"rule": ["b", "a", "b"]}), ["rule"])
+    DesignPoints(point_of_run=array([0, 1, 0]), rows=[{'rule': 'b'}, {'rule': 'a'}])
     """
     if not factors:
-        return np.zeros(len(frame), dtype=np.int64), [{}]
-    columns = [*factors, *(name for name in ("results_folder",) if name in frame.columns)]
-    points = group_numbers(frame, columns).to_numpy()
-    first_rows = np.unique(points, return_index=True)[1]
-    cells_by_point = zip(
-        *(map(_cell_to_python, frame[name].array[first_rows].tolist()) for name in columns), strict=True
-    )
-    return points, [dict(zip(columns, row, strict=True)) for row in cells_by_point]
+        return DesignPoints(np.zeros(len(frame), dtype=np.int64), [{}])
+    columns = list(factors)
+    if "results_folder" in frame.columns:  # the same file name can mean different files in two folders
+        columns.append("results_folder")
+
+    point_of_run = group_numbers(frame, columns).to_numpy()
+    _, first_runs = np.unique(point_of_run, return_index=True)
+
+    rows: list[dict[Any, Any]] = [{} for _ in first_runs]
+    for name in columns:
+        cells = frame[name].array[first_runs].tolist()
+        for row, cell in zip(rows, cells, strict=True):
+            row[name] = _cell_to_python(cell)
+    return DesignPoints(point_of_run, rows)
 
 
 def _cell_to_python(cell: Any) -> Any:

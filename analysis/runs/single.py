@@ -11,9 +11,9 @@ __all__ = ["convert_to_result"]
 
 
 def convert_to_result(given: Any) -> Result | None:
-    """Return a result unchanged, and for a model the result of its run, which is repeated to its end.
+    """Turn a model into a result with one run, by repeating its run to the end.
 
-    Return None for other objects, such as frames.
+    A result is returned unchanged. Any other object, such as a frame, gives None.
 
     >>> from accord.models import Averaging
     >>> convert_to_result(Averaging(network="petersen", rng=3)).runs["seed"].tolist()

@@ -10,8 +10,10 @@ import pandas as pd
 
 __all__ = ["count_parties", "separate_sizes"]
 
-# the parameter `n` with its comma, as in "ring(n=5)" or "harary(k=3, n=7)"
-_SIZE = re.compile(r"(?<=\()n=\d+(, )?|, n=\d+(?=[,)])")
+_SIZE = re.compile(
+    r"(?<=\()n=\d+(, )?"  # `n` as the first parameter, as in "ring(n=5)"
+    r"|, n=\d+(?=[,)])"  # or as a later one, as in "harary(k=3, n=7)"
+)
 
 
 def count_parties(runs: pd.DataFrame) -> "pd.Series[int]":

@@ -30,7 +30,7 @@ def generate_starts(runs: pd.DataFrame) -> Iterator["Start"]:
 
     A model also prepares its simulation and its Mesa base class, which takes several times as long as the state alone.
     """
-    return rebuild_models(runs, _draw_start)
+    return rebuild_models(runs, instead=_draw_start)
 
 
 class _Start:
@@ -54,12 +54,14 @@ class _Start:
 
     @property
     def disagreement(self) -> float:
-        """The initial disagreement of the honest parties, computed as for a batch of one run with one step."""
+        """The Euclidean norm of the honest opinions' deviations from their mean."""
+        # Use the simulation's own code to get exactly its number. It expects axes for many steps and runs.
         layout = Layout([self.network])
-        honest = np.ones((self.network.n, 1), dtype=np.bool_)
-        honest[self.traitors] = False
-        states = layout.state(self.opinions[:, None])[None]
-        *_, disagreement = Statistics(layout, honest).of(states, is_compiled=False)
+        is_honest = np.ones((self.network.n, 1), dtype=np.bool_)  # (parties, 1 run)
+        is_honest[self.traitors] = False
+        state = layout.state(self.opinions[:, np.newaxis])
+        states = state[np.newaxis]  # (1 step, parties, 1 run)
+        _minimum, _maximum, _mean, disagreement = Statistics(layout, is_honest).of(states, is_compiled=False)
         return float(disagreement.item())
 
 

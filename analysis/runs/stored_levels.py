@@ -28,6 +28,9 @@ def list_cell_levels(row: Mapping[Any, Any], column: str) -> list[Any]:
     """Return the levels for which a cell can stand, the most likely one first.
 
     If the row names its results folder, the manifest says whether the level was a text.
+
+    >>> list_cell_levels({"deadline": "None"}, "deadline")
+    [None, 'None']
     """
     readings = list_possible_levels_of_cell(row[column])
     folder = row.get("results_folder")
@@ -43,19 +46,22 @@ def build_from_cells(
     make: Callable[[dict[str, Any]], T], row: Mapping[Any, Any], columns: Sequence[str]
 ) -> T:
     """Return ``make({column: level, ...})`` for a row. If this raises InputError, try the other readings."""
-    first, *others = islice(product(*(list_cell_levels(row, column) for column in columns)), _MAX_READINGS)
+    readings_by_column = [list_cell_levels(row, column) for column in columns]
+    first, *others = islice(product(*readings_by_column), _MAX_READINGS)
     try:
         return make(dict(zip(columns, first, strict=True)))
     except InputError:
         for levels in others:
             with suppress(InputError):
                 return make(dict(zip(columns, levels, strict=True)))
-        raise
+        raise  # the error of the most likely reading
 
 
 @lru_cache(maxsize=16)
 def _read_text_levels(folder: str, _modified: int) -> dict[str, set[str]]:
     """Return the levels of each factor that are texts. The time of the last change only renews the cache."""
     manifest, _ = read_manifest_and_layout(Path(folder))
-    factors = manifest["identity"]["factors"]
-    return {name: {level for level in levels if isinstance(level, str)} for name, levels in factors.items()}
+    texts_by_factor = {}
+    for factor, levels in manifest["identity"]["factors"].items():
+        texts_by_factor[factor] = {level for level in levels if isinstance(level, str)}
+    return texts_by_factor

@@ -1,4 +1,8 @@
-"""Verdicts: whether a run solved its agreement problem, and whether it was unsafe."""
+"""Verdicts: whether a run solved its agreement problem, and whether it was unsafe.
+
+Each property has a column with a verdict, such as "held" or "violated". A run is solved if the four properties in
+`JUDGED` held: agreement, validity, integrity and termination.
+"""
 
 from pandas import DataFrame, Series
 
@@ -17,7 +21,7 @@ HARM = (*ATTACK, "initial", "channel", "scheduler")
 
 
 def safety_properties(runs: DataFrame) -> list[str]:
-    """Return agreement, validity and integrity, and then those safety properties of stores that have a column."""
+    """Return agreement, validity and integrity, and then those safety properties of data stores that have a column."""
     return [*_SAFETY, *(name for name in _STORE_SAFETY if name in runs.columns)]
 
 

@@ -1,0 +1,99 @@
+"""The cautions that follow from the outcomes in a frame of runs.
+
+A caution is a sentence about something that can make a conclusion false. Each model checks its own outcomes. This
+module adds a caution about runs that were cut, which means that a limit of steps or events stopped them.
+"""
+
+from collections.abc import Collection, Mapping
+
+import pandas as pd
+
+from ...core.cautions import Caution, CautionKind
+from ...experiments.frames.outcomes import is_cut, is_ok
+from ...models.agreement import AgreementModel
+from ...models.declarations import Feature
+
+__all__ = ["find_explained_cuts", "list_frame_cautions"]
+
+
+def list_frame_cautions(
+    model: type[AgreementModel] | None,
+    runs: pd.DataFrame,
+    earlier: Collection[str],
+    explained: Collection[int] = (),
+) -> list[Caution]:
+    """Return the model's cautions about the outcomes, and one if a limit has stopped runs.
+
+    Parameters
+    ----------
+    model
+        The class of the model, or None if it is unknown.
+    runs
+        The frame of runs.
+    earlier
+        The cautions found so far. If one says that a setting has no effect, this setting gets no further caution.
+    explained
+        The numbers of the runs whose model has already said why they were cut.
+    """
+    cautions = []
+    finished = runs[is_ok(runs)]
+    if model is not None and len(finished):
+        idle_settings = _find_idle_settings(earlier)
+        cautions = [
+            caution
+            for caution in model.list_outcome_cautions(finished)
+            if caution.subject not in idle_settings
+        ]
+
+    cut = runs[is_cut(runs)]
+    if cut.empty:
+        return cautions
+    are_all_explained = bool(explained) and cut["run"].isin(explained).all()
+    if not are_all_explained:
+        cautions.append(_describe_cut_runs(model, cut, len(runs)))
+    return cautions
+
+
+def find_explained_cuts(runs_by_caution: Mapping[Caution, set[int]]) -> set[int]:
+    """Return the runs whose model has said why they reached the limit."""
+    explained: set[int] = set()
+    for caution, runs in runs_by_caution.items():
+        if caution.kind == CautionKind.CUT_RUNS:
+            explained |= runs
+    return explained
+
+
+def _find_idle_settings(sentences: Collection[str]) -> set[str]:
+    """Return the settings that have no effect, according to the cautions among the sentences."""
+    cautions = [sentence for sentence in sentences if isinstance(sentence, Caution)]
+    subjects = {caution.subject for caution in cautions if caution.kind == CautionKind.IDLE_SETTING}
+    return subjects - {""}
+
+
+def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, total: int) -> Caution:
+    units = _list_reached_limits(cut)
+    limits = [f"max_{unit}" for unit in units]
+    finding = f"{len(cut):,} of {total:,} runs reached a limit of {' or '.join(units)}"
+    fix = f"if they were only slow, raise {' and '.join(limits)}"
+    if model is None or Feature.STORE not in (model.has or ()):
+        return Caution(f"{finding}; {fix}", CautionKind.CUT_RUNS, subject=limits[0])
+
+    # a replicated store serves the commands of clients, so a cut also lowers its `served_share`
+    caption = f"unfinished commands count as not served; {fix}"  # a figure counts the runs itself
+    return Caution(
+        f"{finding}, and their {caption}",
+        CautionKind.CUT_RUNS,
+        subject=limits[0],
+        results=["served_share"],
+        caption=caption,
+    )
+
+
+def _list_reached_limits(cut: pd.DataFrame) -> list[str]:
+    """Return what the runs had too many of: "steps", "events" or both."""
+    if "ended" not in cut.columns:
+        return ["steps"]
+    at_event_limit = cut["ended"].isin(["event-limit"])
+    if at_event_limit.all():
+        return ["events"]
+    return ["steps", "events"] if at_event_limit.any() else ["steps"]

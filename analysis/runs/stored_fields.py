@@ -1,0 +1,81 @@
+"""Read single settings from a frame of runs.
+
+Each setting is a field of the model's `Scenario`, a pydantic class. The declaration of the field says how to read a
+cell. For example, the text "ring(n=8)" in the column `network` becomes the object that builds this ring.
+"""
+
+from typing import Any
+
+import pandas as pd
+from pydantic.fields import FieldInfo
+
+from ...core.fields import list_entry_names
+from ...core.parameters import Parameters
+from ...experiments.designs.factors import accepts_level, build_part
+from ...experiments.folders.manifest import files_in
+from ...experiments.user_code.stored_files import NO_FILES, StoredFiles
+from .setting_columns import Row, recorded_model
+from .stored_levels import list_cell_levels
+
+__all__ = ["UNKNOWN", "find_stored_files", "holds_objects", "read_field", "read_field_values"]
+
+
+class _Unknown:
+    """Placeholder for an object that accord does not know, such as a rule that was defined in a notebook."""
+
+
+UNKNOWN = _Unknown()
+
+
+def read_field_values(runs: pd.DataFrame, field: str) -> list[Any]:
+    """Return the value of a scenario field for each run, converted from the text in the frame.
+
+    If the frame has no column for the field, the value is the default. The value is `UNKNOWN` if accord does not know
+    the object, or if the model is unknown or has no such field.
+    """
+    model_class = recorded_model(runs)
+    info = None if model_class is None else model_class.Scenario.model_fields.get(field)
+    if info is None:
+        return [UNKNOWN] * len(runs)
+
+    if field in runs.columns:
+        cells = runs[field].tolist()
+    else:
+        default = info.get_default(call_default_factory=True)
+        cells = [default] * len(runs)
+
+    # read each distinct cell once for each results folder, because it can name a file that is stored there
+    folders = runs["results_folder"].tolist() if "results_folder" in runs.columns else [None] * len(runs)
+    keys = list(zip(cells, folders, strict=True))
+    value_by_key = {
+        (cell, folder): read_field(info, field, {field: cell, "results_folder": folder})
+        for cell, folder in dict.fromkeys(keys)
+    }
+    return [value_by_key[key] for key in keys]
+
+
+def read_field(info: FieldInfo, field: str, row: Row) -> Any:
+    """Return the value of a field in a row; an object if the cell describes one."""
+    if isinstance(row[field], Parameters):  # already an object
+        return row[field]
+
+    # a cell such as "None" can be a text or a value, so prefer the reading that the field accepts
+    readings = list_cell_levels(row, field)
+    readings = find_stored_files(row).replace_changed_files_by_copies(readings, exact=False)
+    level = readings[0]
+    if len(readings) > 1:
+        level = next((reading for reading in readings if accepts_level(info, reading)), level)
+
+    value = build_part(info, level)  # returns the text itself if it describes no known object
+    return UNKNOWN if isinstance(value, str) and holds_objects(info) else value
+
+
+def holds_objects(info: FieldInfo) -> bool:
+    """Return whether the values of a field are objects that users choose by name, such as networks or rules."""
+    return bool(list_entry_names(info))
+
+
+def find_stored_files(row: Row) -> StoredFiles:
+    """Return the user's files that the run of a row read."""
+    folder = row.get("results_folder")
+    return files_in(folder) if isinstance(folder, str) else NO_FILES
