@@ -1,12 +1,8 @@
-"""Tables of a sample by factor: what each factor changes, on average over all others.
+"""Main effects: the mean result at each level of one factor, on average over all other factors.
 
-A *point* is one combination of levels of the factors. A grid has all combinations, whereas a *sample* draws some, for
-example 100 random pairs of a noise and a tolerance. A table with one row for each point then shows no pattern.
-`summarise_by_factor` therefore averages the points with similar noise, and then those with similar tolerance. These
-means are called main effects.
-
-`is_sample` recognises such a sweep, and `is_summary_of_sample` decides whether a table is shown by factor. Both use
-`design.side_by_side`, which means that the levels of the factors are paired, as by `zip`, and form no grid.
+A *point* is one combination of levels of the factors. A grid has all combinations, whereas a *sampled design* draws
+some, for example 100 random pairs of a noise and a tolerance. A table with one row for each point then shows no
+pattern. `summarise_by_factor` therefore averages the points with similar noise, and then those with similar tolerance.
 """
 
 import re
@@ -70,27 +66,35 @@ def are_many_numbers(levels: Collection[Any]) -> bool:
 
 
 def is_sample(result: "Result") -> bool:
-    """Return whether the points of a sweep differ in several factors at once, or in their random numbers."""
-    continuous = [factor for factor, levels in result.factors.items() if are_many_numbers(levels)]
-    return result.design.own_seeds or (result.design.side_by_side and len(continuous) > 1)
+    """Return whether a sweep has a sampled design, in which no two points isolate the effect of one factor.
+
+    This is the case if each point has its own random numbers, or if several continuous factors change together.
+    """
+    if result.design.own_seeds:
+        return True
+    return _count_continuous_zipped_factors(result) >= 2
 
 
 def list_drawn_factors(result: "Result") -> list[str]:
-    """Return the factors of a sample that have many values. Tables need not list all these values."""
-    return [factor for factor, levels in result.factors.items() if len(levels) > MOST and is_sample(result)]
+    """Return the factors of a sampled design that have many values. Tables need not list all these values."""
+    if not is_sample(result):
+        return []
+    return [factor for factor, levels in result.factors.items() if len(levels) > MOST]
 
 
 def is_summary_of_sample(result: "Result", table: pd.DataFrame) -> bool:
-    """Return whether a table is a summary of many points of a sample, which has many numbers and no grid."""
-    has_many_paired_levels = result.design.side_by_side and any(
-        map(are_many_numbers, result.factors.values())
-    )
-    return (
-        has_many_paired_levels
-        and "runs" in table.columns
-        and len(table) > MOST
-        and bool(list_quantities(table))
-    )
+    """Return whether a table should be shown by factor: it is a long summary of points that form no grid."""
+    if _count_continuous_zipped_factors(result) == 0:
+        return False
+    is_long_summary = "runs" in table.columns and len(table) > MOST
+    return is_long_summary and bool(list_quantities(table))
+
+
+def _count_continuous_zipped_factors(result: "Result") -> int:
+    """Count the factors with many numbers, if the sweep combines its levels as `zip` does. A grid gives 0."""
+    if not result.design.side_by_side:
+        return 0
+    return sum(are_many_numbers(levels) for levels in result.factors.values())
 
 
 def summarise_by_factor(
@@ -98,8 +102,9 @@ def summarise_by_factor(
 ) -> pd.DataFrame:
     """Return a summary with a row for each level of each factor. Many numbers are combined to four ranges.
 
-    `table` has one row for each point: the factors, `runs`, and the mean or share of each quantity. `control` has the
-    level of each factor of the control. Control points count only in the rows of these factors.
+    `table` has one row for each point: the factors, `runs`, and the mean or share of each quantity. `control`
+    identifies the control group. With ``{"traitors": 0}``, the points without traitors count only in the rows of
+    `traitors`, so that they do not dilute the effects of the other factors.
 
     >>> table = pd.DataFrame({"rule": ["a", "b"] * 8, "x": range(16), "runs": 1, "failed": 0, "solved": [1.0, 0.5] * 8})
     >>> summarise_by_factor(table)
@@ -129,11 +134,16 @@ def summarise_by_factor(
 
 
 def list_quantities(table: pd.DataFrame) -> list[str]:
-    """Return the columns with means and shares."""
+    """Return the columns with means and shares.
+
+    >>> list_quantities(pd.DataFrame({"n": [4], "runs": 9, "failed": 0, "price": 5, "price_low": 4}))
+    ['price']
+    """
     after_runs = table.columns[len(list_key_columns(table)) + 1 :]
-    intervals_and_gaps = {f"{column}{end}" for column in table.columns for end in ENDS}
-    results = after_runs.difference([*intervals_and_gaps, "failed", "cut", "cut_runs"], sort=False)
-    return [name for name in results if is_numeric_dtype(table[name]) and table[name].notna().any()]
+    detail_columns = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}
+    results = after_runs.difference([*detail_columns, "failed", "cut", "cut_runs"], sort=False)
+    numeric = [name for name in results if is_numeric_dtype(table[name])]
+    return [name for name in numeric if table[name].notna().any()]
 
 
 def average_points(part: pd.DataFrame, quantity: str) -> float:
@@ -145,9 +155,9 @@ def average_points(part: pd.DataFrame, quantity: str) -> float:
 
 
 def find_varied_factors(table: pd.DataFrame, control: Mapping[str, Any]) -> Iterator[Factor]:
-    """Yield the name of each factor that varies, and its levels at the points that count for it.
+    """Yield each factor that varies. Only the factors in `control` include the points of the control group.
 
-    Many texts, such as "ring(n=8)" and "ring(n=9)", are replaced by their name and their parameters with numbers.
+    A factor `network` with too many levels such as "ring(n=8)" is split into `network` ("ring") and `network.n` (8).
     """
     controlled = [name for name in control if name in table.columns]
     is_control = pd.Series(bool(controlled), index=table.index)
@@ -168,30 +178,30 @@ def _can_group(levels: "pd.Series[Any]") -> bool:
 
 
 def _split_text_forms(column: str, texts: "pd.Series[Any]") -> list[Factor]:
-    """Return one factor for the names in some text forms, and one for each parameter with numbers."""
+    """Return one factor for the names in levels such as "ring(n=8)", and one for each numeric parameter."""
     names = Factor(column, texts.map(_read_name))
     parameters = pd.DataFrame([_read_numeric_parameters(text) for text in texts], index=texts.index)
     return [names, *(Factor(f"{column}.{name}", parameters[name]) for name in parameters.columns)]
 
 
 def _read_name(text: Any) -> str:
-    """Return the name in a text form with named parameters. A free text is returned unchanged."""
+    """Return "ring" for "ring(n=8)". A text of another form is returned unchanged."""
     # the name precedes "(parameter=", or a bracket with the checksum of an object from Python
     found = re.match(r"([\w.:-]+)\((?:\w+=|.*#[0-9a-f]{8})", str(text))
     return found[1] if found else str(text)
 
 
 def _read_numeric_parameters(text: Any) -> dict[str, float]:
-    """Return the parameters of a text form that are numbers."""
+    """Return the parameters that are numbers, such as ``{"n": 8}`` for "ring(n=8)"."""
     try:
         _, _, named = parse_text_form(str(text))
     except InputError:
         return {}
-    return {
-        key: value
-        for key, value in named.items()
-        if isinstance(value, int | float) and not isinstance(value, bool)
-    }
+    return {key: value for key, value in named.items() if _is_number(value)}
+
+
+def _is_number(value: Any) -> bool:
+    return isinstance(value, int | float) and not isinstance(value, bool)
 
 
 def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
@@ -202,7 +212,8 @@ def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
 
     group_keys = levels
     if levels.nunique() > MOST:
-        group_keys = pd.qcut(levels.rank(method="min"), _RANGE_COUNT, labels=False, duplicates="drop")
+        ranks = levels.rank(method="min")
+        group_keys = pd.qcut(ranks, _RANGE_COUNT, labels=False, duplicates="drop")
 
     groups = []
     for _, points in table.groupby(group_keys):

@@ -5,68 +5,89 @@ row of the first run is therefore *carried*: it is copied to steps 4 and 5. A ru
 because its later states are unknown.
 """
 
+from typing import Any
+
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ...core.errors import SettingWarning
 from ...core.memory import LARGE_MEMORY, require_memory
 from ...core.user_line import warn_at_user_line
 from ...experiments.frames.outcomes import is_ok, is_stopped
 from ...experiments.result import Result
-from .endings import read_values_at_steps
+from .step_values import read_values_at_steps
 
 __all__ = ["carry_steps"]
 
+_SELECT_RUNS = "choose fewer runs with result.select(...)"
 _BYTES_PER_CELL = 8
 _COPIES = 3  # number of copies of each cell that exist while the frame is built
 
 
 def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
-    """Return the steps with the column `carried`, and with the rows in which a run keeps an earlier state."""
-    recorded = result.steps_with([])
-    runs = result.runs
+    """Return one row for each run and step. The column `carried` marks the copies, which only `carry` adds."""
+    recorded = result.steps_with(
+        []
+    )  # loads `run` and `step` without the results, which may not fit in memory
+    if not carry:
+        _check_memory(result, len(recorded), _SELECT_RUNS)
+        return _load_steps(result).assign(carried=False)
+
     all_steps = np.sort(recorded["step"].unique())
-
-    # If a limit stopped runs of a setting, its curve ends there. Later steps would show only its fastest runs.
-    last_steps = runs["run"].map(recorded.groupby("run")["step"].max())
-    setting_of_run = runs["run"] // result.replicates
-    setting_hit_limit = is_stopped(runs).groupby(setting_of_run).transform("any")
-    curve_ends = (
-        last_steps.groupby(setting_of_run).transform("max").where(setting_hit_limit, np.inf).to_numpy()
-    )
-
-    # count the rows before building them: a run that has ended gets one for each step of its curve
-    row_count = len(recorded)
-    if carry:
-        has_ended = (is_ok(runs) & ~is_stopped(runs)).to_numpy(dtype=bool)
-        row_count += int(np.searchsorted(all_steps, curve_ends[has_ended], side="right").sum())
-        # the recorded rows of these runs have now been counted twice
-        row_count -= int(recorded["run"].isin(runs["run"][has_ended]).sum())
-    _check_memory(row_count, len(result.columns["steps"]) + len(result.factors), carry=carry)
-
-    steps = result.steps.rename(columns={"carried": "carried_recorded"})
-    if not carry or steps.empty:
+    horizons = _find_horizons(result, recorded)
+    row_count = _count_rows(result.runs, recorded, all_steps, horizons)
+    _check_memory(result, row_count, f"{_SELECT_RUNS}, or leave out the rows of ended runs with carry=False")
+    steps = _load_steps(result)
+    if steps.empty:
         return steps.assign(carried=False)
 
-    # carry the numbers of the rows forward; `sources` then has the row to copy for each run and step
+    # `source_rows[i, j]` is the recorded row that has the state of run i at step j, or NaN
     numbered = recorded.assign(row=np.arange(len(recorded)))
-    sources = read_values_at_steps(numbered, runs, "row", all_steps).to_numpy()
+    source_rows = read_values_at_steps(numbered, result.runs, "row", all_steps).to_numpy()
+    is_wanted = ~np.isnan(source_rows) & (all_steps <= horizons[:, np.newaxis])
 
-    is_known = ~np.isnan(sources) & (all_steps <= curve_ends[:, np.newaxis])
-    rows: pd.DataFrame = steps.iloc[sources[is_known].astype(np.intp)].reset_index(drop=True)
-    step_of_row = all_steps[is_known.nonzero()[1]]
-    return rows.assign(step=step_of_row, carried=rows["step"] != step_of_row)
+    rows: pd.DataFrame = steps.iloc[source_rows[is_wanted].astype(np.intp)].reset_index(drop=True)
+    _, step_positions = is_wanted.nonzero()
+    new_steps = all_steps[step_positions]
+    return rows.assign(step=new_steps, carried=rows["step"] != new_steps)
 
 
-def _check_memory(rows: int, columns: int, *, carry: bool) -> None:
+def _load_steps(result: Result) -> pd.DataFrame:
+    """Return the recorded steps. If the model has its own column `carried`, rename it."""
+    return result.steps.rename(columns={"carried": "carried_recorded"})
+
+
+def _find_horizons(result: Result, recorded: pd.DataFrame) -> NDArray[Any]:
+    """Return for each run the last step to which it may be carried, which is usually infinite.
+
+    If a limit stopped some runs of a setting, all its runs end with the longest. A mean at a later step would describe
+    only the fast runs.
+    """
+    runs = result.runs
+    setting_of_run = runs["run"] // result.replicates
+    last_step_of_run = runs["run"].map(recorded.groupby("run")["step"].max())
+    last_step_of_setting = last_step_of_run.groupby(setting_of_run).transform("max")
+    setting_hit_limit = is_stopped(runs).groupby(setting_of_run).transform("any")
+    return last_step_of_setting.where(setting_hit_limit, np.inf).to_numpy()
+
+
+def _count_rows(
+    runs: pd.DataFrame, recorded: pd.DataFrame, all_steps: NDArray[Any], horizons: NDArray[Any]
+) -> int:
+    """Return the size of the frame before it is built. A run that ended gets all steps up to its horizon."""
+    has_ended = (is_ok(runs) & ~is_stopped(runs)).to_numpy(dtype=bool)
+    rows_per_ended_run = np.searchsorted(all_steps, horizons[has_ended], side="right")
+    is_row_of_other_run = ~recorded["run"].isin(runs["run"][has_ended])
+    return int(rows_per_ended_run.sum()) + int(is_row_of_other_run.sum())
+
+
+def _check_memory(result: Result, rows: int, advice: str) -> None:
     """Raise InputError if a frame of steps cannot fit in memory, and warn if it is large."""
     subject = f"the {rows:,} rows of the steps"
-    fix = "choose fewer runs with result.select(...)"
-    if carry:
-        fix += ", or leave out the rows of ended runs with carry=False"
-
+    columns = len(result.columns["steps"]) + len(result.factors)
     frame_bytes = rows * columns * _BYTES_PER_CELL
-    require_memory(frame_bytes, subject, fix)
+    require_memory(frame_bytes, subject, advice)
     if frame_bytes * _COPIES > LARGE_MEMORY:
-        message = f"{subject} may need about {frame_bytes * _COPIES / 1e9:,.1f} GB of memory; {fix}"
+        message = f"{subject} may need about {frame_bytes * _COPIES / 1e9:,.1f} GB of memory; {advice}"
         warn_at_user_line(message, SettingWarning)

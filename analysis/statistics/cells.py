@@ -1,9 +1,15 @@
 """Cells: the values of a summary as texts, each with its confidence interval and the numbers of runs that lack it.
 
-A summary has several columns for a result `x`, which become one cell. `x_low` and `x_high` are its confidence
-*interval*, as in "0.5 (0.2 to 0.8)". If runs are inconclusive, the value itself is a *range* from `x` to `x_upper`, as
-in "0–0.7". A *gap* is a reason why runs lack a final value, and a column such as `x_unfinished` counts them. Unfinished
-durations make the mean a lower bound, as in "≥ 12 (3 unfinished)".
+A summary has several columns for a result `x`, which become one cell:
+
+=======================  ===================  ===========================================================
+Columns besides `x`      Cell                 Meaning
+=======================  ===================  ===========================================================
+`x_low`, `x_high`        0.5 (0.2 to 0.8)     A mean with its confidence interval
+`x_upper`                0–0.7                A range, because some runs are inconclusive
+`x_unfinished`           ≥ 12 (3 unfinished)  A lower bound, because some durations had not ended
+`x_missing` and similar  0.5 (2 missing)      A *gap*: the number of runs that lack a value, and why
+=======================  ===================  ===========================================================
 """
 
 import math
@@ -33,11 +39,18 @@ def plain(table: pd.DataFrame) -> str:
     Rule    Share
     linear  0.5 (0.2 to 0.8)
     """
-    shown = cells(drop_empty_columns(table))
-    columns = [[title, *texts] for title, texts in zip(headings(shown), shown.values(), strict=True)]
-    widths = [max(map(len, column)) for column in columns]
-    lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in zip(*columns, strict=True)]
-    return "\n".join([*lines, *filter(None, [describe_excerpt(drop_empty_columns(table))])])
+    table = drop_empty_columns(table)
+    shown = cells(table)
+    aligned_columns = []
+    for title, texts in zip(headings(shown), shown.values(), strict=True):
+        column = [title, *texts]
+        width = max(map(len, column))
+        aligned_columns.append([text.ljust(width) for text in column])
+
+    lines = ["  ".join(row).rstrip() for row in zip(*aligned_columns, strict=True)]
+    if note := describe_excerpt(table):
+        lines.append(note)
+    return "\n".join(lines)
 
 
 def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
@@ -46,11 +59,15 @@ def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
     >>> drop_empty_columns(pd.DataFrame({"rule": ["linear"], "theory": [None], "unsafe_by": [""]})).columns.tolist()
     ['rule']
     """
-    # an empty column stays if its cells will say why the runs have no value
+    # an empty `x` stays if a column such as `x_untested` explains it, because its cells then read "(3 untested)"
     reasons = tuple(gap for gap in GAPS if gap != "missing")
     explained = {str(column).rpartition("_")[0] for column in table.columns if str(column).endswith(reasons)}
-    filled = [column for column in table.columns if column in explained or any(map(number, table[column]))]
-    return table[filled] if filled else table
+    kept = []
+    for column in table.columns:
+        has_content = any(number(value) != "" for value in table[column])
+        if has_content or column in explained:
+            kept.append(column)
+    return table[kept] if kept else table
 
 
 def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
@@ -89,17 +106,17 @@ def find_symbols(table: pd.DataFrame, *, equal: bool = False) -> set[str]:
     return symbols
 
 
-def _build_cells(table: pd.DataFrame, equal: bool) -> dict[Any, list[_Cell]]:
-    detail_columns = {f"{column}{end}" for column in table.columns for end in ENDS}
+def _build_cells(table: pd.DataFrame, equal_decimals: bool) -> dict[Any, list[_Cell]]:
+    detail_columns = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}
     value_columns = [column for column in table.columns if column not in detail_columns]
-    is_change = "against" in table.attrs
+    is_change = "against" in table.attrs  # the values are differences from a baseline
     shown = select_excerpt(table)
     rows = shown.to_dict("records")
 
     cells_by_column = {}
     for column in value_columns:
         has_interval = f"{column}_low" in table.columns
-        format_number = _choose_number_format(shown, column) if equal and has_interval else number
+        format_number = _choose_number_format(shown, column) if equal_decimals and has_interval else number
         column_cells = [_format_cell(row, column, format_number, is_change) for row in rows]
         if any(cell.text for cell in column_cells) or not rows:
             cells_by_column[column] = column_cells
@@ -107,7 +124,7 @@ def _build_cells(table: pd.DataFrame, equal: bool) -> dict[Any, list[_Cell]]:
 
 
 def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
-    """Return a function that writes numbers with two to four digits of the greatest mean, as its intervals need."""
+    """Return a function that writes all numbers of a column with equally many decimals."""
     means = table[column].to_numpy(dtype=float)
     greatest = float(np.abs(means[np.isfinite(means)]).max(initial=0.0)) or 1.0
     if not 1e-4 <= greatest < 1e7:
@@ -115,16 +132,27 @@ def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], s
 
     widths = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float)
     narrowest = float(widths[widths > 0].min(initial=np.inf))
-
-    # show two digits of the narrowest margin of error, within the limits for the greatest mean
-    leading_place = -math.floor(math.log10(greatest))  # of the first digit: 2 for 0.03, and -1 for 30
-    needed_decimals = (
-        leading_place + 2 if math.isinf(narrowest) else -math.floor(math.log10(narrowest / 2)) + 1
-    )
-    min_decimals = max(leading_place + 1, 0)
-    max_decimals = leading_place + (2 if greatest < 1 else 3)
-    decimals = max(min(needed_decimals, max_decimals), min_decimals)
+    decimals = _choose_decimals(greatest, margin_of_error=narrowest / 2)
     return lambda value: f"{value:z.{decimals}f}" if pd.notna(value) else ""
+
+
+def _choose_decimals(mean: float, margin_of_error: float) -> int:
+    """Return the decimals that show two digits of the margin of error, but two to four digits of the mean.
+
+    >>> _choose_decimals(31.4159, margin_of_error=2.5), _choose_decimals(31.4159, margin_of_error=0.0025)
+    (1, 2)
+    """
+    if math.isinf(margin_of_error):  # no row has an interval
+        return _count_decimals(mean, digits=3)
+    wanted = _count_decimals(margin_of_error, digits=2)
+    fewest = _count_decimals(mean, digits=2)
+    most = _count_decimals(mean, digits=3 if mean < 1 else 4)
+    return max(fewest, min(wanted, most))
+
+
+def _count_decimals(value: float, digits: int) -> int:
+    """Return how many decimals show this many significant digits of a positive value."""
+    return max(digits - 1 - math.floor(math.log10(value)), 0)
 
 
 def _format_cell(
@@ -138,8 +166,11 @@ def _format_cell(
         value = span(value, upper)
 
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
-    # an empty cell already says that all values are missing
-    notes = [f"{number(n)} {gap}" for gap, n in counts.items() if n > 0 and (value or gap != "missing")]
+    if not value:  # an empty cell already says that all values are missing
+        del counts["missing"]
+    notes = [f"{number(count)} {gap}" for gap, count in counts.items() if count > 0]
+
+    # a difference of unfinished durations can err in both directions, so it is not a bound
     is_lower_bound = bool(value) and counts["unfinished"] > 0 and not is_change
     if is_lower_bound:
         value = f"≥ {value}"

@@ -25,7 +25,7 @@ def compute_sign_test(moves: ArrayLike, reversals: ArrayLike = 0) -> NDArray[np.
     """Return the two-sided p-value of the sign test for some paired differences.
 
     `moves` counts the differences other than 0, and `reversals` those whose sign is opposite to that of the mean.
-    Equal differences need this test, because they can be equal by chance, and a t test would take them for certain.
+    Use it if all differences are equal. Their variance is then 0, so a t test would call even two of them significant.
 
     >>> compute_sign_test([3, 6]).tolist()
     [0.25, 0.03125]
@@ -54,19 +54,24 @@ def mark_significant_rows(
     >>> mark_significant_rows(summary, "mean", 0, 0).tolist()
     [True, False, False]
     """
-    ends = [f"{name}_low", f"{name}_high"]
-    has_interval = summary(0.95)[ends].notna().all(axis=1).to_numpy()
-    undecided = has_interval & ~np.isnan(np.asarray(least, dtype=float))
-    found = np.zeros(len(undecided), dtype=bool)
-    while undecided.any():
-        # each difference that is found leaves fewer comparisons in which chance can mislead
-        low, high = summary(1 - 0.05 / np.count_nonzero(undecided))[ends].to_numpy(dtype=float).T
-        outside = (low > np.asarray(greatest) + _ROUNDING) | (high < np.asarray(least) - _ROUNDING)
-        if not (undecided & outside).any():
+    interval_columns = [f"{name}_low", f"{name}_high"]
+    has_interval = summary(0.95)[interval_columns].notna().all(axis=1).to_numpy()
+    has_expectation = ~np.isnan(np.asarray(least, dtype=float))
+    remaining = has_interval & has_expectation
+    significant = np.zeros(len(remaining), dtype=bool)
+
+    # Holm's method: divide the 5 % among the remaining rows, remove those that differ, and repeat
+    while remaining.any():
+        confidence = 1 - 0.05 / np.count_nonzero(remaining)
+        low, high = summary(confidence)[interval_columns].to_numpy(dtype=float).T
+        is_above = low > np.asarray(greatest) + _ROUNDING
+        is_below = high < np.asarray(least) - _ROUNDING
+        differs = remaining & (is_above | is_below)
+        if not differs.any():
             break
-        found = found | (undecided & outside)
-        undecided = undecided & ~outside
-    return found
+        significant = significant | differs
+        remaining = remaining & ~differs
+    return significant
 
 
 def contradicts(table: DataFrame, name: str, theory: str) -> "Series[bool]":

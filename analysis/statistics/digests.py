@@ -42,12 +42,17 @@ def build_digest(
     Examples
     --------
     >>> table = DataFrame({"rule": "w-msr", "f": 1, "traitors": [0, 1], "runs": 9, "solved": [1.0, 0.5]})
+    >>> build_digest(table, "solved")
+        rule  traitors  solved
+    0  W-MSR         0     1.0
+    1  W-MSR         1     0.5
     >>> build_digest(table, "solved", across="traitors")
         rule  traitors=0  traitors=1
     0  W-MSR         1.0         0.5
     """
     settings = [name for name in list_key_columns(table) if name != across]
-    shared = [name for name in settings[1:] if name != keep and table[name].nunique(dropna=False) < 2]
+    optional = [name for name in settings[1:] if name != keep]
+    shared = [name for name in optional if table[name].nunique(dropna=False) < 2]
     for name in list_key_columns(table):
         if all(isinstance(level, str) for level in table[name]):
             table = table.assign(**{name: table[name].map(level_labels(table[name]))})
@@ -62,8 +67,10 @@ def split_into_parameters(table: DataFrame, setting: str) -> DataFrame:
     """Replace a setting by the parameters that vary, if its levels differ only in these.
 
     >>> table = DataFrame({"domain": ["pie(size=1, steps=5)", "pie(size=2, steps=5)"], "runs": 9})
-    >>> [*split_into_parameters(table, "domain")]
-    ['domain.size', 'runs']
+    >>> split_into_parameters(table, "domain")
+      domain.size  runs
+    0           1     9
+    1           2     9
     """
     if setting not in table.columns or table[setting].nunique() < 2:
         return table
@@ -74,12 +81,13 @@ def split_into_parameters(table: DataFrame, setting: str) -> DataFrame:
 
     names, positional_arguments, keyword_arguments = zip(*forms, strict=True)
     parameters = DataFrame([*keyword_arguments], index=table.index).add_prefix(f"{setting}.")
-    if len(set(names)) > 1 or any(positional_arguments) or parameters.isna().any(axis=None):
+    have_different_keywords = parameters.isna().any(axis=None)
+    if len(set(names)) > 1 or any(positional_arguments) or have_different_keywords:
         return table
 
     texts = parameters.astype(str)
     varied = texts.loc[:, texts.nunique() > 1]
-    rest = table.drop(columns=varied.columns, errors="ignore")
+    rest = table.drop(columns=varied.columns, errors="ignore")  # a parameter may have a column already
     place = list(rest.columns).index(setting)
     return concat([rest.iloc[:, :place], varied, rest.iloc[:, place + 1 :]], axis=1)
 
@@ -106,16 +114,13 @@ def select_settings(table: DataFrame) -> DataFrame:
     For example, 3 rules with 20 sizes give 60 rows. The selection starts with 12 rows: all rules at 4 evenly spread
     sizes. One row follows for each of the other 16 sizes, so that every level appears.
     """
-    all_counts = {setting: table[setting].nunique(dropna=False) for setting in list_key_columns(table)}
-    chosen = _thin_out_levels(table, all_counts) if len(table) > LONG else table
+    chosen = _thin_out_levels(table) if len(table) > LONG else table
     return add_missing_levels(table, chosen)
 
 
-def _thin_out_levels(table: DataFrame, all_counts: dict[str, int]) -> DataFrame:
-    """Drop one level at a time, until the rows fit on a screen or no setting has more than two levels.
-
-    `all_counts` has the number of levels of each setting in the table.
-    """
+def _thin_out_levels(table: DataFrame) -> DataFrame:
+    """Drop one level at a time, until the rows fit on a screen or no setting has more than two levels."""
+    all_counts = {setting: table[setting].nunique(dropna=False) for setting in list_key_columns(table)}
     kept_counts = dict(all_counts)
     chosen = table
     while len(chosen) > _SCREEN_ROWS and max(kept_counts.values()) > 2:

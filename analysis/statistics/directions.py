@@ -1,11 +1,11 @@
-"""Directions: whether a result is higher or lower at each setting than at its baseline, and whether this is clear.
+"""Directions: whether a result is higher or lower at each setting than at its baseline, and whether significantly so.
 
-Each setting has its own mean. A change compares runs with the same random numbers. If runs are inconclusive or
-unfinished, the change is a range, and it has a direction only if the whole range has.
+For example, do traitors lower the price? Each *treated* run, which has traitors, is compared with its *partner*, which
+has the same random numbers but no traitors. `compute_directions` then takes three steps:
 
-For example, a change between 0.1 and 0.3 is "higher", and one between -0.1 and 0.3 is "open". It is *clear* if it is
-statistically significant. An `Outcome` has the value of the result in each run. `Pairs` matches each *treated* run with
-its *partner* in the baseline. *Padding* adds two extreme values to a test, to allow for rare extreme runs.
+1. Bound the change in each pair. The bounds are equal, unless a run is inconclusive or unfinished.
+2. Average the bounds at each setting. A change between 0.1 and 0.3 is "higher", and one between -0.1 and 0.3 is "open".
+3. Test the bound that is nearer to 0, with Holm's correction for the number of settings.
 """
 
 from collections.abc import Mapping
@@ -22,7 +22,7 @@ from ..runs.frames import group_numbers
 from ..runs.outcomes import has_shared_seeds
 from .comparisons import compute_sign_test
 from .endings import Outcome
-from .of_result import Pairs, list_varied_factors, pair_runs, pair_with_baseline
+from .pairs import Pairs, list_varied_factors, pair_runs, pair_with_baseline
 from .summary import summarise
 
 __all__ = ["choose_baseline", "compute_directions"]
@@ -33,20 +33,25 @@ _ROUNDING = 1e-9  # smaller relative changes are rounding errors
 def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) -> Pairs | None:
     """Return the pairs for `against`, or else for the control, or else for the first level of the first factor.
 
+    `against` names a baseline, as in ``{"traitors": 0}``. Runs without a partner are left out.
     The result is None if no two settings share their random numbers.
     """
     if against is not None:
         return pair_with_baseline(result, against).complete()
     runs = result.runs
-    control = list(result.design.control)
 
-    # each choice has the factors that define a baseline, and a mask of its runs
-    choices = [([factor], group_numbers(runs, [factor]) == 0) for factor in list_varied_factors(result)]
-    if control:
-        choices.insert(0, (control, runs["run"] == runs["control"]))
+    if result.design.control:
+        is_control = runs["run"] == runs["control"]  # a control run is its own control
+        pairs = pair_runs(result, list(result.design.control), is_control.to_numpy(dtype=bool)).complete()
+        if len(pairs.treated):
+            return pairs
 
-    found = (pair_runs(result, factors, marks.to_numpy(dtype=bool)).complete() for factors, marks in choices)
-    return next((pairs for pairs in found if len(pairs.treated)), None)
+    for factor in list_varied_factors(result):
+        has_first_level = group_numbers(runs, [factor]) == 0
+        pairs = pair_runs(result, [factor], has_first_level.to_numpy(dtype=bool)).complete()
+        if len(pairs.treated):
+            return pairs
+    return None
 
 
 def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.DataFrame:
@@ -55,30 +60,31 @@ def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) ->
     Returns
     -------
     DataFrame
-        The index has the place of each setting's first run. `mean`, `mean_upper`, `mean_low`, `mean_high` and
-        `mean_unfinished` are as in a summary, and the `change` has the same columns. `counted` is the number of runs in
-        the mean, or 0 if it has all. `least` and `most` bound the change; they are infinite if durations are
-        unfinished. `way` is "higher", "lower", "same" or "open", or missing if no pair has values. `is_clear` marks
-        the changes that are significant at 5 %. If replicates share a seed, none is.
+        One row for each setting, indexed by the position of its first run. Without `pairs`, it has only the first two
+        groups of columns.
+
+        - `mean`, with `mean_upper`, `mean_low`, `mean_high` and `mean_unfinished` as in a summary.
+        - `counted`: the number of runs in the mean if some runs lack a value, and otherwise 0.
+        - `change`, with the same four further columns as `mean`.
+        - `least`, `most`: the bounds of the change. Unfinished durations make them infinite.
+        - `way`: "higher", "lower", "same" or "open"; missing if no pair has values.
+        - `is_clear`: whether the change is significant at 5 %.
     """
     runs = result.runs
     settings = group_numbers(runs, list_varied_factors(result) or ["model"])
     table = _summarise_outcome(runs, settings, "mean", outcome)
-    lower_values, _ = outcome.ends()
-    counts = lower_values.groupby(settings).agg(["count", "size"])  # only "size" includes NaN
-    table["counted"] = counts["count"].where(counts["count"] < counts["size"], 0)
+    values_by_setting = outcome.ends().lower.groupby(settings)
+    value_counts = values_by_setting.count()
+    table["counted"] = value_counts.where(value_counts < values_by_setting.size(), 0)
 
     if pairs is not None:
-        change = pairs.difference(outcome)
-        setting_of_pair = settings.iloc[pairs.treated]
-        table = table.join(_summarise_outcome(runs.iloc[pairs.treated], setting_of_pair, "change", change))
-        table = table.join(
-            _test_changes(outcome, change, pairs, setting_of_pair, table["change_low"].notna())
-        )
-        table["is_clear"] = table["is_clear"].eq(True)
-        if has_shared_seeds(result):
+        table = table.join(_summarise_changes(runs, outcome, pairs, settings.iloc[pairs.treated]))
+        table["is_clear"] = table["is_clear"].eq(True)  # settings without a test had NaN
+        if has_shared_seeds(result):  # the replicates are not independent
             table["is_clear"] = False
-    return table.set_axis(np.flatnonzero(~settings.duplicated()))
+
+    first_runs = np.flatnonzero(~settings.duplicated())
+    return table.set_axis(first_runs)
 
 
 def _summarise_outcome(
@@ -91,40 +97,32 @@ def _summarise_outcome(
     return table.fillna({f"{name}_upper": table[name]})
 
 
-def _test_changes(
-    outcome: Outcome,
-    change: Outcome,
-    pairs: Pairs,
-    settings: "pd.Series[int]",
-    has_interval: "pd.Series[bool]",
+def _summarise_changes(
+    runs: pd.DataFrame, outcome: Outcome, pairs: Pairs, settings: "pd.Series[int]"
 ) -> pd.DataFrame:
-    """Return the bounds and the direction of the change at each setting, and whether it is clear."""
+    """Return the columns from `change` to `is_clear`. `settings` has the number of each pair's setting."""
+    change = pairs.difference(outcome)
+    summary = _summarise_outcome(runs.iloc[pairs.treated], settings, "change", change)
+
+    # 1. the bounds of each pair
     rounding = _estimate_rounding_errors(outcome, pairs, settings)
-    least, most = _bound_changes(outcome, change, pairs, rounding)
+    pair_bounds = _bound_changes(outcome, change, pairs, rounding)
 
-    # average these bounds over the pairs of each setting
-    ends = pd.DataFrame({"least": least, "most": most})
-    table = ends.groupby(settings).mean()
-    table = table.mask(table.abs().le(rounding.groupby(settings).mean(), axis=0), 0)
-    has_values = table.notna().any(axis=1)
+    # 2. the bounds and the direction of each setting
+    bounds = pair_bounds.groupby(settings).mean()
+    is_negligible = bounds.abs().le(rounding.groupby(settings).mean(), axis=0)
+    bounds = bounds.mask(is_negligible, 0)
+    directions = _name_directions(bounds)
 
-    # the first condition that holds gives the direction
-    ways = {
-        "higher": table["least"] > 0,
-        "lower": table["most"] < 0,
-        "same": (table == 0).all(axis=1),
-        "open": has_values,
-    }
-    table["way"] = pd.Series(np.select([*ways.values()], [*ways], ""), table.index).replace("", None)
-
-    # test the end of each range that is nearer to 0; a fall changes its sign, so that it is tested as a rise
-    rises = least.where(settings.map(ways["higher"]), -most).replace([np.inf, -np.inf], np.nan)
-    p_values = _compute_p_values(rises, settings, change.padding, has_interval, is_yes_or_no=outcome.is_share)
-    p_values = p_values.where(ways["higher"] | ways["lower"], 1)
-
-    is_tested = has_values & ~ways["same"]
-    table["is_clear"] = _apply_holm_correction(p_values[is_tested]) < 0.05
-    return table
+    # 3. the test, for which a fall changes its sign and becomes a rise
+    is_higher = settings.map(directions == "higher")
+    rises = pair_bounds["least"].where(is_higher, -pair_bounds["most"])
+    rises = rises.replace([np.inf, -np.inf], np.nan)
+    t_test = _run_t_tests(rises, settings, change.padding, has_interval=summary["change_low"].notna())
+    needs_sign_test = _mark_constant_rises(rises, settings) | outcome.is_share
+    sign_test = _run_sign_tests(rises, settings).where(needs_sign_test, 0)
+    p_values = pd.Series(np.maximum(t_test, sign_test)).fillna(1)  # a change must pass both tests
+    return summary.join(bounds.assign(way=directions, is_clear=_mark_significant(p_values, directions)))
 
 
 def _estimate_rounding_errors(
@@ -132,48 +130,77 @@ def _estimate_rounding_errors(
 ) -> "pd.Series[float]":
     """Return for each pair the greatest change that counts as a rounding error."""
     sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
+    # a value of 0 can have a rounding error too, so it counts as a small positive value
     smallest_size = 1e-3 * min(sizes.max(), 1)
     return pd.Series(_ROUNDING * np.maximum(sizes[pairs.treated], smallest_size), settings.index)
 
 
 def _bound_changes(
     outcome: Outcome, change: Outcome, pairs: Pairs, rounding: "pd.Series[float]"
-) -> "tuple[pd.Series[float], pd.Series[float]]":
-    """Return the smallest and the greatest possible change of each pair. Rounding errors count as no change."""
+) -> pd.DataFrame:
+    """Return the `least` and the `most` by which each pair can have changed. Rounding errors count as no change."""
     least, most = (end.mask(end.abs() <= rounding, 0) for end in change.ends())
     # an unfinished duration could be arbitrarily long
     if "unfinished" in outcome.gaps:
         is_unfinished = outcome.gaps["unfinished"].to_numpy()
         least = least.mask(is_unfinished[pairs.partners], -np.inf)
         most = most.mask(is_unfinished[pairs.treated], np.inf)
-    return least, most
+    return pd.DataFrame({"least": least, "most": most})
 
 
-def _apply_holm_correction(p_values: "pd.Series[float]") -> "pd.Series[float]":
-    """Multiply the smallest of n p-values by n, the next by n - 1, and so on, without changing their order."""
-    corrected: pd.Series[float] = p_values.sort_values() * np.arange(len(p_values), 0, -1)
-    return corrected.cummax()
+def _name_directions(bounds: pd.DataFrame) -> "pd.Series[Any]":
+    """Return the direction of each change, or a missing value if it has no bounds.
+
+    >>> _name_directions(pd.DataFrame({"least": [1, -3, 0, -1], "most": [3, -1, 0, 3]})).tolist()
+    ['higher', 'lower', 'same', 'open']
+    """
+    conditions = {
+        "higher": bounds["least"] > 0,
+        "lower": bounds["most"] < 0,
+        "same": (bounds == 0).all(axis=1),
+        "open": bounds.notna().any(axis=1),
+    }
+    first_that_holds = np.select(list(conditions.values()), list(conditions), default="")
+    return pd.Series(first_that_holds, bounds.index).replace("", None)
 
 
-def _compute_p_values(
+def _run_t_tests(
     rises: "pd.Series[float]",
     settings: "pd.Series[int]",
     padding: Padding | None,
     has_interval: "pd.Series[bool]",
-    *,
-    is_yes_or_no: bool,
 ) -> "pd.Series[float]":
-    """Return the two-sided p-value of each setting's rise.
+    """Return the two-sided p-value of the t test at each setting.
 
-    The t test uses the same sample as the interval. Yes/no results and equal rises must also pass the exact sign test.
+    `padding` has two extreme values that were added to the data of the confidence intervals, to allow for rare runs.
+    The test adds them too, so that it agrees with the interval.
     """
-    groups = rises.groupby(settings)
-    is_equal = groups.std() <= _ROUNDING * groups.mean().abs()
-    falls, moves = (marks.groupby(settings).sum() for marks in (rises < 0, rises.abs() > 0))
-    sign_test_p = np.where(is_equal | is_yes_or_no, compute_sign_test(moves, falls), 0)
+    moments = describe_samples(rises, settings, padding=None)
+    if padding and allows_padding():
+        padded_moments = describe_samples(rises, settings, padding)
+        moments = padded_moments.where(has_interval, moments, axis=0)
+    t = moments["mean"] / moments["sem"]
+    return pd.Series(2 * stdtr(moments["count"] - 1, -t))  # `stdtr` is Student's distribution function
 
-    samples = describe_samples(rises, settings, None)
-    if padding and allows_padding():  # a deterministic change has neither an interval nor padding
-        samples = describe_samples(rises, settings, padding).where(has_interval, samples, axis=0)
-    t_test_p = 2 * stdtr(samples["count"] - 1, -samples["mean"] / samples["sem"])
-    return pd.Series(np.maximum(sign_test_p, t_test_p), moves.index).fillna(1)
+
+def _mark_constant_rises(rises: "pd.Series[float]", settings: "pd.Series[int]") -> "pd.Series[bool]":
+    """Mark the settings at which all pairs rise equally. A t test alone would always call this significant."""
+    groups = rises.groupby(settings)
+    return groups.std() <= _ROUNDING * groups.mean().abs()
+
+
+def _run_sign_tests(rises: "pd.Series[float]", settings: "pd.Series[int]") -> "pd.Series[float]":
+    """Return the two-sided p-value of the exact sign test at each setting."""
+    moves = (rises.abs() > 0).groupby(settings).sum()
+    falls = (rises < 0).groupby(settings).sum()
+    return pd.Series(compute_sign_test(moves, falls), moves.index)
+
+
+def _mark_significant(p_values: "pd.Series[float]", directions: "pd.Series[Any]") -> "pd.Series[bool]":
+    """Return for each setting with a change whether it is significant at 5 %, with Holm's correction."""
+    p_values = p_values.mask(directions == "open", 1)  # counts as a test, but is never significant
+    p_values = p_values[directions.isin(["higher", "lower", "open"])]
+
+    # multiply the smallest of n p-values by n, the next by n - 1, and so on
+    corrected: pd.Series[float] = p_values.sort_values() * np.arange(len(p_values), 0, -1)
+    return corrected.cummax() < 0.05

@@ -41,28 +41,19 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
         values = pd.Series(given, index=runs.index).astype(float)
         values = values[np.isfinite(values)]
         total_squares = float(((values - values.mean()) ** 2).sum())
-        if len(values) < 3 or total_squares <= 1e-18 * max(float((values**2).sum()), 1e-300):
-            continue  # too few values, or they differ only by rounding errors
+        rounding_error = 1e-18 * max(float((values**2).sum()), 1e-300)
+        if len(values) < 3 or total_squares <= rounding_error:
+            continue
 
         for factor in factors:
             levels = group_levels(runs.loc[values.index, factor])
             groups = values.groupby(levels, sort=False, observed=True)
             means = groups.mean()
-            run_counts = groups.size()
-
-            # the sum of squares between the levels, minus the part that chance alone would give
-            squares_between = float((run_counts * (means - values.mean()) ** 2).sum())
-            degrees_of_freedom = len(values) - len(means)
-            variance_within = (
-                (total_squares - squares_between) / degrees_of_freedom if degrees_of_freedom > 0 else 0.0
-            )
-            explained = squares_between - (len(means) - 1) * variance_within
-
             rows.append(
                 {
                     "outcome": outcome,
                     "factor": factor,
-                    "explains": float(np.clip(explained / total_squares, 0, 1)),
+                    "explains": _compute_epsilon_squared(values, means, groups.size(), total_squares),
                     "least": float(means.min()),
                     "least_at": means.idxmin(),
                     "most": float(means.max()),
@@ -73,6 +64,21 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
     columns = ["outcome", "factor", "explains", "least", "least_at", "most", "most_at"]
     table = pd.DataFrame(rows, columns=columns)
     return table.sort_values("explains", ascending=False, kind="stable", ignore_index=True)
+
+
+def _compute_epsilon_squared(
+    values: "pd.Series[float]",
+    level_means: "pd.Series[float]",
+    run_counts: "pd.Series[int]",
+    total_squares: float,
+) -> float:
+    """Return the share of the total sum of squares that lies between the levels, minus what chance would give."""
+    squares_between = float((run_counts * (level_means - values.mean()) ** 2).sum())
+    squares_within = total_squares - squares_between
+    degrees_of_freedom = len(values) - len(level_means)
+    variance_within = squares_within / degrees_of_freedom if degrees_of_freedom > 0 else 0.0
+    squares_by_chance = (len(level_means) - 1) * variance_within
+    return float(np.clip((squares_between - squares_by_chance) / total_squares, 0, 1))
 
 
 def group_levels(levels: "pd.Series[Any]") -> "pd.Series[Any]":

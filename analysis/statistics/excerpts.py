@@ -15,7 +15,7 @@ __all__ = ["ROWS", "add_missing_levels", "describe_excerpt", "select_excerpt"]
 ROWS = 40
 """Number of rows to which a long table is shortened, unless its levels need more. The CSV files have all rows."""
 
-# a factor with more levels is a fine grid or a sample, whose points nobody reads one by one
+# a factor with more levels is a fine grid or was drawn at random, and nobody reads its levels one by one
 _MAX_LEVELS = 250
 
 
@@ -24,12 +24,17 @@ def select_excerpt(table: pd.DataFrame, most: int = ROWS) -> pd.DataFrame:
 
     A table with ``attrs["is_excerpt"]`` has chosen its rows already.
 
-    >>> select_excerpt(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6).index.tolist()
-    [0, 1, 2, 3, 4, 6]
+    >>> table = pd.DataFrame({"rule": ["a", "a", "b", "b", "c", "c"], "f": [0, 1] * 3})
+    >>> select_excerpt(table, 4)
+      rule  f
+    0    a  0
+    1    a  1
+    2    b  0
+    4    c  0
     """
     if len(table) <= most or table.attrs.get("is_excerpt"):
         return table
-    is_shown = _mark_missing_levels(table, np.zeros(len(table), dtype=bool))
+    is_shown = _extend_to_all_levels(table, np.zeros(len(table), dtype=bool))
     free_rows = max(most - is_shown.sum(), 0)
     is_shown[np.flatnonzero(~is_shown)[:free_rows]] = True
 
@@ -46,7 +51,7 @@ def add_missing_levels(table: pd.DataFrame, chosen: pd.DataFrame) -> pd.DataFram
     [3, 0, 4]
     """
     is_chosen = table.index.isin(chosen.index)
-    is_added = _mark_missing_levels(table, is_chosen) & ~is_chosen
+    is_added = _extend_to_all_levels(table, is_chosen) & ~is_chosen
     return table.loc[[*chosen.index, *table.index[is_added]]]
 
 
@@ -68,20 +73,24 @@ def describe_excerpt(table: pd.DataFrame, most: int = ROWS, noun: str = "rows") 
     ]
 
     first = "the first " if shown.index.equals(table.index[: len(shown)]) else ""
-    levels = " and ".join(lacking) or ("" if table.attrs.get("is_sample") else "every level of each factor")
     counted = f"These are {first}{len(shown):,} of {len(table):,} {noun}"
-    return f"{counted}, with {levels}." if factors and levels else f"{counted}."
+    if lacking:
+        return f"{counted}, with {' and '.join(lacking)}."
+    # the table of a sampled design does not count the randomly drawn columns among its factors
+    if not factors or table.attrs.get("is_sample"):
+        return f"{counted}."
+    return f"{counted}, with every level of each factor."
 
 
-def _mark_missing_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> NDArray[np.bool_]:
+def _extend_to_all_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> NDArray[np.bool_]:
     """Return the mask of the shown rows, extended by the first row of each missing level."""
     is_shown = is_shown.copy()
     for factor in _list_factors(table):
-        levels = group_numbers(table, [factor]).to_numpy()
-        first_rows = np.unique(levels, return_index=True)[1]
-        if len(first_rows) <= _MAX_LEVELS:
-            rows_of_missing_levels = np.delete(first_rows, levels[is_shown])
-            is_shown[rows_of_missing_levels] = True
+        level_of_row = group_numbers(table, [factor]).to_numpy()
+        levels, first_rows = np.unique(level_of_row, return_index=True)
+        if len(levels) <= _MAX_LEVELS:
+            is_missing = ~np.isin(levels, level_of_row[is_shown])
+            is_shown[first_rows[is_missing]] = True
     return is_shown
 
 

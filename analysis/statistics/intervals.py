@@ -17,6 +17,7 @@ References
        proportions", Computational Statistics & Data Analysis 53 (2009) 1080-1085, doi:10.1016/j.csda.2008.09.033.
 """
 
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -34,6 +35,7 @@ __all__ = [
     "combine_strata",
     "compute_padded_interval",
     "compute_padded_intervals",
+    "compute_ratio_terms",
     "mean_interval",
     "mean_intervals",
     "share_interval",
@@ -58,9 +60,10 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
     For normal values, the interval has the stated coverage for any number of observations. For skewed values, it covers
     less: 88 % for 5 and 93 % for 30 exponential values, instead of 95 %.
 
-    `totals` has the sum of the values of each observation, and `counts` has their number. Both have the shape (n,), in
-    any order. The mean is ``sum(totals) / sum(counts)``. Both ends are NaN if there are fewer than two observations, if
-    all observations have the same mean, or if a value is infinite or NaN.
+    For independent values, pass them as `totals`. If an observation is a cluster of dependent values, `totals` has
+    their sum, and `counts` their number. Both have the shape (n,). The mean is ``sum(totals) / sum(counts)``.
+
+    Both ends are NaN if there are fewer than two observations, if all have the same mean, or if a value is not finite.
 
     Examples
     --------
@@ -73,8 +76,70 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
     return float(low[0]), float(high[0])
 
 
+def mean_intervals(
+    groups: NDArray[np.integer[Any]],
+    totals: Floats,
+    counts: Floats,
+    size: int,
+    confidence: float = 0.95,
+    *,
+    weights: Floats | None = None,
+) -> Estimates:
+    """Return the mean of each of `size` groups, and the ends of its interval, as in `mean_interval`.
+
+    All arrays have one entry for each observation. `groups` has the number of its group, from 0 to ``size - 1``. An
+    observation with the weight 0.5 counts as half of one.
+
+    >>> means, low, _ = mean_intervals(np.array([0, 0, 1]), np.array([1.0, 3.0, 5.0]), np.ones(3), 3)
+    >>> means.tolist(), low.round(1).tolist()
+    ([2.0, 5.0, nan], [-10.7, nan, nan])
+    """
+    _check_confidence(confidence)
+    if weights is None:
+        weights = np.ones(len(groups))
+
+    # `np.bincount(groups, values, size)` sums the values of each group
+    n = np.bincount(groups, weights, size)
+    value_counts = np.bincount(groups, weights * counts, size)
+    with np.errstate(all="ignore"):
+        means = np.bincount(groups, weights * totals, size) / value_counts
+
+        least, most = _find_group_extremes(groups, totals / counts, size)
+        scale = np.maximum(np.abs(least), np.abs(most))
+
+        # The cluster-robust standard error, which is s / sqrt(n) if all counts are 1.
+        # Dividing by `scale` keeps the squares from overflowing or underflowing.
+        residuals = (totals - means[groups] * counts) / scale[groups]
+        squares = np.bincount(groups, weights * residuals**2, size)
+        t_quantile = stdtrit(n - 1, (1 + confidence) / 2)
+        half_width = t_quantile * scale * np.sqrt(squares * n / (n - 1)) / value_counts
+
+        has_interval = (n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale)
+        half_width = np.where(has_interval, half_width, np.nan)
+        return Estimates(means, means - half_width, means + half_width)
+
+
+def _find_group_extremes(
+    groups: NDArray[np.integer[Any]], values: Floats, size: int
+) -> tuple[Floats, Floats]:
+    """Return the minimum and the maximum of each group."""
+    minima = np.full(size, np.inf)
+    maxima = np.full(size, -np.inf)
+    np.minimum.at(minima, groups, values)
+    np.maximum.at(maxima, groups, values)
+    return minima, maxima
+
+
 def compute_padded_interval(values: "pd.Series[float]", padding: Padding) -> tuple[float, float]:
-    """Return the 95 % interval of one sample of shares, or of their differences. Missing values are ignored."""
+    """Return the 95 % t interval of some values, to which the two extremes in `padding` are added.
+
+    The more values are whole numbers, such as exactly 0 or 1, the more weight the extremes get. NaN is ignored. Ten
+    runs with full efficiency, for example, do not prove that the mean is 1:
+
+    >>> low, high = compute_padded_interval(pd.Series([1.0] * 10), padding=(0, 1))
+    >>> round(low, 2), high
+    (0.73, 1.0)
+    """
     known = np.asarray(values.dropna(), dtype=np.float64)
     groups = np.zeros(len(known), dtype=np.intp)
     weights = compute_padding_weights(known, groups, 1)
@@ -102,64 +167,22 @@ def compute_padded_intervals(
     group_count = len(weights)
     observation_counts = np.bincount(groups, minlength=group_count)
     padded_groups = np.flatnonzero((weights > 0) & (observation_counts > 1))
+
+    # each padded group gains two observations, one for each extreme
+    added_values = np.tile(padding, len(padded_groups))
     added_groups = padded_groups.repeat(2)
     # an added observation has as many runs as an average one
     added_counts = np.bincount(groups, counts, group_count)[added_groups] / observation_counts[added_groups]
 
     _, low, high = mean_intervals(
         np.append(groups, added_groups),
-        np.append(totals, np.tile(padding, len(padded_groups)) * added_counts),
+        np.append(totals, added_values * added_counts),
         np.append(counts, added_counts),
         group_count,
         confidence,
         weights=np.append(np.ones(len(groups)), weights[added_groups]),
     )
     return low, high
-
-
-def mean_intervals(
-    groups: NDArray[np.integer[Any]],
-    totals: Floats,
-    counts: Floats,
-    size: int,
-    confidence: float = 0.95,
-    *,
-    weights: Floats | None = None,
-) -> Estimates:
-    """Return the mean of each of `size` groups, and the ends of its interval, as in `mean_interval`.
-
-    All arrays have one entry for each observation. An observation with the weight 0.5 counts as half of one.
-
-    >>> means, low, _ = mean_intervals(np.array([0, 0, 1]), np.array([1.0, 3.0, 5.0]), np.ones(3), 3)
-    >>> means.tolist(), low.round(1).tolist()
-    ([2.0, 5.0, nan], [-10.7, nan, nan])
-    """
-    _check_confidence(confidence)
-    if weights is None:
-        weights = np.ones(len(groups))
-
-    # `np.bincount(groups, values, size)` sums the values of each group
-    n = np.bincount(groups, weights, size)
-    value_counts = np.bincount(groups, weights * counts, size)
-    with np.errstate(all="ignore"):
-        means = np.bincount(groups, weights * totals, size) / value_counts
-
-        observed_means = totals / counts
-        least = np.full(size, np.inf)
-        most = np.full(size, -np.inf)
-        np.minimum.at(least, groups, observed_means)
-        np.maximum.at(most, groups, observed_means)
-        scale = np.maximum(np.abs(least), np.abs(most))
-
-        # in units of the greatest value, because the squares can be too large or too small for floats
-        residuals = (totals - means[groups] * counts) / scale[groups]
-        squares = np.bincount(groups, weights * residuals**2, size)
-        half_width = (
-            stdtrit(n - 1, (1 + confidence) / 2) * scale * np.sqrt(squares * n / (n - 1)) / value_counts
-        )
-        has_interval = (n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale)
-        half_width = np.where(has_interval, half_width, np.nan)
-        return Estimates(means, means - half_width, means + half_width)
 
 
 def share_interval(
@@ -181,8 +204,9 @@ def share_interval(
     """
     _check_confidence(confidence)
     k, n = np.broadcast_arrays(np.asarray(successes, dtype=float), np.asarray(trials, dtype=float))
-    if not ((k >= 0) & (k <= n)).all():
-        bad = np.flatnonzero(~((k >= 0) & (k <= n)))[0]
+    is_valid = (k >= 0) & (k <= n)
+    if not is_valid.all():
+        bad = np.flatnonzero(~is_valid)[0]
         raise InputError(
             f"successes={k.flat[bad]:g} of trials={n.flat[bad]:g}: successes must be between 0 and the number of trials"
         )
@@ -210,10 +234,32 @@ def combine_strata(
         *(np.asarray(array, dtype=float) for array in (successes, trials, weights))
     )
     low, high = share_interval(k, n, confidence)
-    share = np.divide(k, n, out=np.where(weight > 0, np.nan, 0.0), where=n > 0)
+    share_without_trials = np.where(weight > 0, np.nan, 0.0)
+    share = np.divide(k, n, out=share_without_trials, where=n > 0)
     total = float(weight @ share)
-    below, above = (float(np.sqrt((weight**2) @ (end - share) ** 2)) for end in (low, high))
+    below = float(np.sqrt(weight**2 @ (share - low) ** 2))
+    above = float(np.sqrt(weight**2 @ (high - share) ** 2))
     return total, total - below, total + above
+
+
+def compute_ratio_terms(
+    part: "pd.Series[float]", whole: "pd.Series[float]", by: "Sequence[pd.Series[Any]]"
+) -> "pd.Series[float]":
+    """Return one term for each run, whose mean in a group is the ratio of the group's means of `part` and `whole`.
+
+    An interval for the mean of the terms is an interval for the ratio. Differences between the values of `whole` do not
+    widen it. Terms are missing if the mean of `whole` is 0.
+
+    >>> group = [pd.Series([1, 1])]
+    >>> compute_ratio_terms(pd.Series([1.0, 2.0]), pd.Series([2.0, 4.0]), group).tolist()
+    [0.5, 0.5]
+    """
+    mean_part, mean_whole = (
+        values.groupby(list(by), dropna=False).transform("mean").astype(float) for values in (part, whole)
+    )
+    # the delta method: the ratio of the means, plus each run's effect on it to first order
+    terms: pd.Series[float] = (mean_part + part - mean_part / mean_whole * whole) / mean_whole
+    return terms.where(mean_whole != 0)
 
 
 def _check_confidence(confidence: float) -> None:

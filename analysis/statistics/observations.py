@@ -19,24 +19,21 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...experiments.frames.interval_choice import allows_padding, record_padding
-from ...experiments.frames.outcomes import has_lists
 from ...experiments.frames.padding import Padding, compute_padding_weights
 from ..runs.frames import group_numbers
-from ..runs.setting_columns import list_settings, recorded_model
 from .endings import Outcome
+from .equal_replicates import mark_equal_replicates
 from .intervals import Estimates, compute_padded_intervals, mean_intervals, share_interval
 
 __all__ = ["Observations"]
 
-Places = NDArray[np.integer[Any]]
-
-_NOT_RESULTS = ("run", "replicate", "seed", "seconds")  # columns that differ between equal replicates
+Integers = NDArray[np.integer[Any]]
 
 
 class _Sums(NamedTuple):
     """For each observation that has values: its group, the sum of its values, and their number."""
 
-    groups: Places
+    groups: Integers
     totals: NDArray[Any]
     counts: NDArray[Any]
 
@@ -45,15 +42,21 @@ class Observations:
     """The finished `runs`, combined to observations. Each method returns one entry for each group.
 
     `groups` has the group of every run, including the failed ones. `confidence` is the level of the intervals.
-    `chance` says that the results are known to be random, so that no group counts as deterministic.
+    With `is_known_random`, no group counts as deterministic.
+
+    >>> runs = pd.DataFrame({"replicate": [0, 1, 0, 1], "price": [4.0, 6.0, 7.0, 7.0]})
+    >>> observations = Observations(runs, pd.Series([0, 0, 1, 1]), confidence=0.95, is_known_random=False)
+    >>> estimates = observations.estimate_means(runs["price"], Outcome(runs["price"]))
+    >>> estimates.mean.tolist(), estimates.high.round(1).tolist()
+    ([5.0, 7.0], [17.7, nan])
     """
 
     def __init__(
-        self, runs: pd.DataFrame, groups: "pd.Series[int]", *, confidence: float, chance: bool
+        self, runs: pd.DataFrame, groups: "pd.Series[int]", *, confidence: float, is_known_random: bool
     ) -> None:
         self._runs = runs
         self._confidence = confidence
-        self._is_known_random = chance
+        self._is_known_random = is_known_random
         self._group_count = int(groups.max()) + 1
         self._group_of_run = self._select_finished(groups)
 
@@ -63,7 +66,7 @@ class Observations:
         distinct_codes, self._observation_of_run = np.unique(codes, return_inverse=True)
         self._group_of_observation = distinct_codes // base
 
-    def count_runs(self, marks: "pd.Series[bool] | None" = None) -> Places:
+    def count_runs(self, marks: "pd.Series[bool] | None" = None) -> Integers:
         """Return the number of finished runs, or of the marked ones among them."""
         groups = self._group_of_run
         if marks is not None:
@@ -98,80 +101,40 @@ class Observations:
         successes = np.bincount(sums.groups, sums.totals, size)
         share = np.divide(successes, runs, out=np.full(size, np.nan), where=runs > 0)
 
-        # the effective number of trials: observations with 2 and 2 runs are worth 2, but with 1 and 3 runs only 1.6
+        # Kish's effective sample size: observations with 2 and 2 runs are worth 2, but with 1 and 3 runs only 1.6
         squared_counts = np.bincount(sums.groups, sums.counts**2, size)
         trials = np.divide(runs**2, squared_counts, out=np.zeros(size), where=runs > 0)
         low, high = share_interval(np.nan_to_num(share) * trials, trials, self._confidence)
 
-        has_interval = self._is_random & (np.bincount(sums.groups, minlength=size) > 1)
+        observation_counts = np.bincount(sums.groups, minlength=size)
+        has_interval = self._is_random & (observation_counts > 1)
         return Estimates(share, np.where(has_interval, low, np.nan), np.where(has_interval, high, np.nan))
 
     def _estimate_padded_means(self, values: NDArray[Any], sums: _Sums, padding: Padding) -> Estimates:
         weights = compute_padding_weights(values, self._group_of_run, self._group_count)
-        plain = mean_intervals(*sums, self._group_count, self._confidence)
+        unpadded = mean_intervals(*sums, self._group_count, self._confidence)
         low, high = compute_padded_intervals(*sums, padding, weights, self._confidence)
 
-        is_deterministic = np.isnan(plain.low) & ~self._is_random
+        is_deterministic = np.isnan(unpadded.low) & ~self._is_random
         if np.any((weights > 0) & ~is_deterministic & ~np.isnan(low)):
             record_padding()  # lets the table or figure say that its intervals are padded
 
         # the padding shifts the interval, which at a low confidence level could leave out the mean
-        low = np.where(is_deterministic, np.nan, np.minimum(low, plain.mean))
-        high = np.where(is_deterministic, np.nan, np.maximum(high, plain.mean))
-        return Estimates(plain.mean, low, high)
+        low = np.where(is_deterministic, np.nan, np.minimum(low, unpadded.mean))
+        high = np.where(is_deterministic, np.nan, np.maximum(high, unpadded.mean))
+        return Estimates(unpadded.mean, low, high)
 
     @cached_property
     def _is_random(self) -> NDArray[np.bool_]:
         """Whether the results of each group depend on random numbers."""
         if self._is_known_random or "replicate" not in self._runs.columns or self._runs.empty:
             return np.ones(self._group_count, dtype=bool)
-        return ~self._find_equal_replicates()
-
-    def _find_equal_replicates(self) -> NDArray[np.bool_]:
-        """Mark the groups whose replicates all have the same results."""
-        is_equal = self.count_runs() > 0
-        rows = np.argsort(self._observation_of_run, kind="stable")
-        for column in self._list_result_columns():
-            rows = rows[is_equal[self._group_of_run[rows]]]  # skip the groups that already differ
-            if not len(rows):
-                break
-
-            observations, fingerprints = _compute_fingerprints(
-                column.iloc[rows], self._observation_of_run[rows]
-            )
-            groups, are_equal = _compare_within_groups(fingerprints, self._group_of_observation[observations])
-            is_equal[groups] = are_equal
-        return is_equal
-
-    def _list_result_columns(self) -> "list[pd.Series[Any]]":
-        runs = self._runs
-        ignored = {*_NOT_RESULTS, *list_settings(recorded_model(runs), runs.columns)}
-        results = [runs[name] for name in runs.columns.tolist() if name not in ignored]
-        # floats first: they differ in almost all random runs, which ends the comparison early
-        results.sort(key=lambda column: column.dtype.kind != "f")
-        return results
+        return ~mark_equal_replicates(
+            self._runs, self._group_of_run, self._observation_of_run, self._group_count
+        )
 
 
-def _compute_fingerprints(values: pd.Series, sorted_observations: Places) -> tuple[Places, NDArray[Any]]:
-    """Return the distinct observations, and for each the sum of the hashes of its values.
-
-    Observations with the same values, in any order, get the same sum. Both arguments have one entry for each run.
-    """
-    hashable = values.map(str) if has_lists(values) else values
-    hashes = pd.util.hash_array(hashable.to_numpy())
-    observations, starts = np.unique(sorted_observations, return_index=True)
-    return observations, np.add.reduceat(hashes, starts)  # sums each slice from one start to the next
-
-
-def _compare_within_groups(values: NDArray[Any], sorted_groups: Places) -> tuple[Places, NDArray[np.bool_]]:
-    """Return the distinct groups, and for each whether all its values are equal."""
-    groups, starts = np.unique(sorted_groups, return_index=True)
-    smallest = np.minimum.reduceat(values, starts)
-    greatest = np.maximum.reduceat(values, starts)
-    return groups, smallest == greatest
-
-
-def _number_replicates(runs: pd.DataFrame) -> Places:
+def _number_replicates(runs: pd.DataFrame) -> Integers:
     if "replicate" not in runs.columns:
         return np.arange(len(runs))  # each run is an observation
     return group_numbers(runs, [name for name in ("seed", "replicate") if name in runs.columns]).to_numpy()

@@ -3,10 +3,9 @@
 `summarise` reads each result as an `Outcome` (its value in each run), groups the runs, and estimates each mean. Two
 kinds of uncertainty stay apart. The confidence interval, `x_low` to `x_high`, comes from random numbers. The range, `x`
 to `x_upper`, comes from inconclusive runs. Columns such as `x_missing` count the *gaps*: runs without a final value.
-`factors` chooses the columns to group by.
 """
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy as np
@@ -18,16 +17,14 @@ from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import is_count, is_unfinished
 from ...experiments.frames.summary_names import summary_names
 from ..runs.frames import as_floats, group_numbers, require, select_finished_runs
-from ..runs.setting_columns import list_settings, recorded_model
 from .endings import GAPS, Outcome, is_cut, read_outcome
+from .grouping import factors
+from .intervals import compute_ratio_terms
 from .observations import Observations
 
 __all__ = ["compute_ratio_terms", "factors", "summarise"]
 
-Values = str | pd.Series
-
-
-_LIMITS = ("max_steps", "max_events", "allow_below_bound")  # settings of the simulation, not of the parties
+Values = str | pd.Series  # the name of a column, an expression for `DataFrame.eval`, or the values themselves
 
 
 def summarise(
@@ -76,14 +73,18 @@ def summarise(
     Returns
     -------
     DataFrame
-        The columns of `by`; `runs`, the number of finished runs, on which shares and means are based; `failed`, the
-        number of runs that failed, crashed or timed out; and `name`, `name_low`, `name_high` for each share and mean.
-        If some runs are inconclusive, `name` counts them as failures, `name_upper` counts them as successes, and the
-        interval covers both.
-        The ends of an interval are NaN if there is no interval. Further counts have a column only if they are not all
-        0: `cut`, and `name_untested`, `name_inconclusive`, `name_unfinished` and `name_missing`. If `by` has
-        a column `cut`, the first count is `cut_runs`. A column of `by` that has one of the other names ends in
-        `_level`, and such a share or mean ends in `_mean`.
+        The columns of `by`, followed by these, where `x` stands for each share and mean:
+
+        - `runs`: the number of finished runs, on which shares and means are based.
+        - `failed`: the number of runs that failed, crashed or timed out.
+        - `cut`: the number of runs that a limit stopped, if there are any.
+        - `x`: the share or mean. Inconclusive runs count as failures.
+        - `x_upper`: the same with inconclusive runs as successes, if there are any.
+        - `x_low`, `x_high`: the interval, which covers both `x` and `x_upper`; NaN if there is none.
+        - `x_untested`, `x_inconclusive`, `x_unfinished`, `x_missing`: the numbers of such runs, if there are any.
+
+        If names clash, a column of `by` gets the suffix `_level`, and a share or mean `_mean`. A column `cut` in `by`
+        keeps its name, and the count becomes `cut_runs`.
 
     Raises
     ------
@@ -93,32 +94,29 @@ def summarise(
     Examples
     --------
     >>> runs = pd.DataFrame({"rule": ["a"] * 4, "status": ["ok"] * 3 + ["failed"], "steps": [3, 3, 3, None]})
-    >>> summarise(runs, ["rule"], shares={"short": "steps < 5"}, means={"mean": "steps"}).round(2).T.squeeze()
-    rule             a
-    runs             3
-    failed           1
-    short          1.0
-    short_low     0.29
-    short_high     1.0
-    mean           3.0
-    mean_low       NaN
-    mean_high      NaN
-    Name: 0, dtype: object
+    >>> summarise(runs, ["rule"], shares={"short": "steps < 5"}).round(2)
+      rule  runs  failed  short  short_low  short_high
+    0    a     3       1    1.0       0.29         1.0
+    >>> summarise(runs, ["rule"], means={"mean": "steps"})
+      rule  runs  failed  mean  mean_low  mean_high
+    0    a     3       1   3.0       NaN        NaN
     """
     require(runs, by, "a summary")
-    ended = select_finished_runs(runs)
+    finished = select_finished_runs(runs)
+
+    # turn the three kinds of arguments into outcomes
     if not isinstance(means, Mapping):
         means = {name: name for name in means}
-    results = {name: _read_share(runs, ended, name, given) for name, given in (shares or {}).items()}
-    results |= {name: _read_mean(runs, ended, name, given) for name, given in means.items()}
+    results = {name: _read_share(finished, name, given) for name, given in (shares or {}).items()}
+    results |= {name: _read_mean(runs, finished, name, given) for name, given in means.items()}
     if not isinstance(outcomes, Mapping):
         outcomes = {name: read_outcome(runs, name) for name in outcomes}
     results.update(outcomes)
 
     groups = group_numbers(runs, by)
-    observations = Observations(ended, groups, confidence=confidence, chance=chance)
+    observations = Observations(finished, groups, confidence=confidence, is_known_random=chance)
     _, first_runs = np.unique(groups.to_numpy(), return_index=True)
-    names = summary_names(by, [*results])
+    names = summary_names(by, list(results))  # resolves clashes between column names
 
     # collect all columns first, because pandas takes long to add each single one to a table
     table: dict[str, Any] = {
@@ -133,10 +131,14 @@ def summarise(
         name = names.results[result]
         bounds = (ranges or {}).get(result, outcome.bounds)
         table |= _estimate_columns(observations, name, outcome, bounds)
-        for gap in GAPS:
-            if gap in outcome.gaps and (counts := observations.count_runs(outcome.gaps[gap])).any():
-                table[f"{name}_{gap}"] = counts
+        table |= _count_gap_columns(observations, name, outcome)
     return pd.DataFrame(table)
+
+
+def _count_gap_columns(observations: Observations, name: str, outcome: Outcome) -> dict[str, NDArray[Any]]:
+    """Return columns such as `x_missing`, except those that are 0 in all rows."""
+    counts = {gap: observations.count_runs(outcome.gaps[gap]) for gap in GAPS if gap in outcome.gaps}
+    return {f"{name}_{gap}": column for gap, column in counts.items() if column.any()}
 
 
 def _estimate_columns(
@@ -150,7 +152,8 @@ def _estimate_columns(
     if not lower_values.equals(upper_values):
         upper = observations.estimate_means(upper_values, outcome)
         columns[f"{name}_upper"] = upper.mean
-        # equal values have no interval; if only one end of the range lacks an interval, use its mean instead
+        # The joint interval goes from the lower estimate's `low` to the upper estimate's `high`.
+        # If only one of them is NaN, because its values are all equal, its mean takes its place.
         has_interval = ~(np.isnan(low) & np.isnan(upper.high))
         low = np.where(has_interval & np.isnan(low), mean, low)
         high = np.where(has_interval & np.isnan(upper.high), upper.mean, upper.high)
@@ -164,107 +167,41 @@ def _estimate_columns(
     return columns | {f"{name}_low": low, f"{name}_high": high}
 
 
-def _read_share(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
+def _read_share(finished: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
     if isinstance(given, Outcome):
         return given
-    values = as_floats(_evaluate_outcome(runs, ended, name, given))
+    values = as_floats(_evaluate_values(finished, name, given))
     return Outcome(values, is_share=True, gaps={"inconclusive": values.isna()}, bounds=(0, 1))
 
 
-def _read_mean(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
-    """Return the values of a mean. Only a column can be known as a share, a duration or a count."""
+def _read_mean(runs: pd.DataFrame, finished: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
+    """Return the values to average. A column that is a fraction, a duration or a count also gets its bounds."""
     if isinstance(given, Outcome):
         return given
     if isinstance(given, str) and given in runs.columns and has_declared_share(runs, given):
         return read_outcome(runs, given)._replace(gaps={})
 
-    values = as_floats(_evaluate_outcome(runs, ended, name, given))
+    values = as_floats(_evaluate_values(finished, name, given))
     if not isinstance(given, str):
         return Outcome(values)
-    if given in runs.columns and is_unfinished(runs, given) is not None:
+    if given in runs.columns and is_unfinished(runs, given) is not None:  # the column is a duration
         gaps = {gap: marks for gap, marks in read_outcome(runs, given).gaps.items() if gap == "unfinished"}
         return Outcome(values, gaps=gaps, bounds=(0, None))
     return Outcome(values, bounds=(0 if is_count(runs, given) else None, None))
 
 
-def _evaluate_outcome(runs: pd.DataFrame, ended: pd.DataFrame, name: str, given: Values) -> pd.Series:
+def _evaluate_values(finished: pd.DataFrame, name: str, given: Values) -> pd.Series:
+    """Return the value of a series, a column or an expression in each finished run."""
     if isinstance(given, pd.Series):
-        return given if given.index.equals(ended.index) else given.loc[ended.index]
-    if given in ended.columns:
-        return ended[given]
+        return given if given.index.equals(finished.index) else given.loc[finished.index]
+    if given in finished.columns:
+        return finished[given]
     # pandas prepares every column of the frame for an expression, so give it only those that the text can name
-    named = ended[[column for column in ended.columns if str(column) in given]]
+    named = finished[[column for column in finished.columns if str(column) in given]]
     try:
         values = named.eval(given)
     except pd.errors.UndefinedVariableError as error:
         raise InputError(
-            f"{name}={quote_value(given)}: {error}; the frame has {', '.join(map(str, runs.columns))}"
+            f"{name}={quote_value(given)}: {error}; the frame has {', '.join(map(str, finished.columns))}"
         ) from None
-    return pd.Series(values, index=ended.index)
-
-
-def compute_ratio_terms(
-    part: "pd.Series[float]", whole: "pd.Series[float]", by: "Sequence[pd.Series[Any]]"
-) -> "pd.Series[float]":
-    """Return one term for each run, whose mean in a group is the ratio of the group's means of `part` and `whole`.
-
-    An interval for the mean of the terms is an interval for the ratio. Differences between the values of `whole` do not
-    widen it. Terms are missing if the mean of `whole` is 0.
-
-    >>> group = [pd.Series([1, 1])]
-    >>> compute_ratio_terms(pd.Series([1.0, 2.0]), pd.Series([2.0, 4.0]), group).tolist()
-    [0.5, 0.5]
-    """
-    mean_part, mean_whole = (
-        values.groupby(list(by), dropna=False).transform("mean").astype(float) for values in (part, whole)
-    )
-    # the delta method: the ratio of the means, plus each run's effect on it to first order
-    terms: pd.Series[float] = (mean_part + part - mean_part / mean_whole * whole) / mean_whole
-    return terms.where(mean_whole != 0)
-
-
-def factors(
-    runs: pd.DataFrame, *always: str, named: Collection[str] = (), pooled: Collection[str] = ()
-) -> list[str]:
-    """Return the columns to group runs by, so that no group has runs with different settings.
-
-    These are the columns in `always`, followed by every other setting with several levels. If the model is unknown, all
-    columns before `replicate` count as settings. The frame comes from `accord.analysis.runs.scenarios.described`. The
-    columns in `always` need not be settings.
-
-    `named` has settings that these columns describe, such as `channel` if `stable_from` is included. They are left out
-    unless this would pool different levels. The same applies to limits of the simulation, such as `max_steps`. The
-    settings in `pooled` are left out, because the table summarises their levels.
-
-    Examples
-    --------
-    >>> runs = pd.DataFrame({"model": "averaging", "network": ["ring", "karate"], "rule": "linear", "traitors": [1, 2]})
-    >>> factors(runs, "rule"), factors(runs, "rule", named=["traitors"], pooled=["network"])
-    (['rule', 'network', 'traitors'], ['rule', 'traitors'])
-    """
-    if "traitors" in pooled:
-        pooled = [*pooled, "traitor_share"]
-    varied = [
-        name
-        for name in _list_setting_columns(runs)
-        if str(name).partition(".")[0] not in pooled and runs[name].nunique(dropna=False) > 1
-    ]
-
-    # a parameter such as "network.n" is usually redundant, because "network" has levels such as "ring(n=8)"
-    maybe_redundant = [name for name in varied if name in (*named, *_LIMITS) or "." in str(name)]
-    by = list(dict.fromkeys([*always, *(name for name in varied if name not in maybe_redundant)]))
-    for name in maybe_redundant:
-        # add the setting only if it splits a group
-        if not by or runs.duplicated(by).sum() > runs.duplicated([*by, name]).sum():
-            by.append(name)
-    return by
-
-
-def _list_setting_columns(runs: pd.DataFrame) -> list[str]:
-    model_class = recorded_model(runs)
-    if model_class is not None:
-        return list_settings(model_class, runs.columns)
-    if "replicate" not in runs.columns:
-        return []
-    leading = runs.loc[:, :"replicate"].columns
-    return list(leading.drop(["run", "model", "seed", "replicate"], errors="ignore"))
+    return pd.Series(values, index=finished.index)

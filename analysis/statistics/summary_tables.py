@@ -46,7 +46,9 @@ def name_row(
             parts.append(f"{column}={number(value) or 'none'}")
 
     listed = ", ".join(parts)
-    return f"{start} ({listed})" if start and listed else start or listed
+    if start and listed:
+        return f"{start} ({listed})"
+    return start or listed
 
 
 def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
@@ -58,9 +60,13 @@ def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
     0    a         1.0         0.5
     1    b         NaN         0.2
     """
-    by = [name for name in list_key_columns(table) if name != column]
-    points = table[by].drop_duplicates()
-    wide_row = table.groupby(by, sort=False, dropna=False).ngroup() if by else pd.Series(0, index=table.index)
+    other_settings = [name for name in list_key_columns(table) if name != column]
+    row_labels = table[other_settings].drop_duplicates()
+    # rows that differ only in `column` become one row of the wide table
+    if other_settings:
+        wide_row = table.groupby(other_settings, sort=False, dropna=False).ngroup()
+    else:
+        wide_row = pd.Series(0, index=table.index)
 
     suffixes = [f"_{kind}" for kind in ("upper", *GAPS) if f"{value}_{kind}" in table.columns]
     details = [value + suffix for suffix in suffixes]
@@ -74,7 +80,7 @@ def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
             detail = wide[value + suffix][level]
             if detail.any():
                 columns[title + suffix] = detail.to_numpy()
-    return points.reset_index(drop=True).assign(**columns)
+    return row_labels.reset_index(drop=True).assign(**columns)
 
 
 def drop_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
@@ -85,6 +91,6 @@ def drop_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
     ['runs', 'solved']
     """
     interval_columns = [name for name in table.columns if name.endswith(("_low", "_high"))]
-    return table.drop(
-        columns=[name for name in interval_columns if not names or name.rpartition("_")[0] in names]
-    )
+    if names:
+        interval_columns = [column for column in interval_columns if column.rpartition("_")[0] in names]
+    return table.drop(columns=interval_columns)

@@ -5,12 +5,13 @@ These functions therefore build an `Outcome`: the value of each run, together wi
 without a final value by their reason, such as "inconclusive".
 """
 
-import numpy as np
 import pandas as pd
 
 from ..runs.frames import as_floats
 from ..runs.verdicts import is_blocked, safety_properties
-from .endings import Outcome, describe_endings, is_cut, judge_properties, read_values_at_steps
+from .ending_notes import describe_gaps
+from .endings import Outcome, is_cut, judge_properties
+from .step_values import tabulate_steps
 
 __all__ = [
     "build_duration",
@@ -39,7 +40,8 @@ def judge_awaited_event(runs: pd.DataFrame, happened: pd.Series) -> Outcome:
 def build_duration(values: pd.Series, unfinished: pd.Series, least: float | None = 0) -> Outcome:
     """Return a waiting time for each run, such as the rounds until a decision.
 
-    The `unfinished` runs were still waiting, so a mean with them is a lower bound. Intervals end at `least`.
+    The `unfinished` runs were still waiting, so a mean with them is a lower bound. `least` is the shortest
+    possible time, below which no confidence interval extends.
     """
     return Outcome(
         as_floats(values),
@@ -65,33 +67,11 @@ def judge_termination(runs: pd.DataFrame) -> Outcome:
 
 
 def count_gaps(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
-    """Return for each row of a summary how many runs lack a result in some ways, such as "untested"."""
-    columns = [column for kind in kinds if (column := f"{name}_{kind}") in table.columns]
+    """Return for each row of a summary how many runs lack a result for one of some reasons.
+
+    >>> table = pd.DataFrame({"price_missing": [1, 0], "price_untested": [2, 0]})
+    >>> count_gaps(table, "price", "missing", "untested").tolist()
+    [3, 0]
+    """
+    columns = [f"{name}_{kind}" for kind in kinds if f"{name}_{kind}" in table.columns]
     return table[columns].sum(axis=1).astype(int) if columns else pd.Series(0, index=table.index)
-
-
-def describe_gaps(table: pd.DataFrame, name: str) -> str:
-    """Return sentences about the runs that lack a result in a summary, for a figure; empty if there are none.
-
-    >>> describe_gaps(pd.DataFrame({"runs": [10], "cut": [8], "agreed_untested": [8]}), "agreed")
-    'Of 10 runs, 8 did not test this. Only the runs that decided it count.'
-    """
-    # without the general counts, the text mentions only the runs that lack this result
-    return describe_endings(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
-
-
-def tabulate_steps(steps: pd.DataFrame, column: str) -> pd.DataFrame:
-    """Return a column of a frame of steps with the settings of its runs: a row for each step, a column for each run.
-
-    A run that ended keeps its last value. A run that reached its `max_steps` has NaN at later steps.
-
-    >>> steps = pd.DataFrame({"run": [0, 1, 2, 2], "step": [1, 1, 1, 2], "max_steps": [9, 1, 9, 9], "gini": 0.5})
-    >>> tabulate_steps(steps, "gini").loc[2].tolist()
-    [0.5, nan, 0.5]
-    """
-    steps = steps.sort_values(["run", "step"])
-    last = steps.drop_duplicates("run", keep="last")
-    runs = last.filter(["run", "max_steps"]).assign(steps=last["step"]).set_index(last["run"].to_numpy())
-    if "max_steps" not in runs:  # without a known limit, no run counts as cut
-        runs = runs[["run"]]
-    return read_values_at_steps(steps, runs, column, np.unique(steps["step"])).T

@@ -1,0 +1,88 @@
+"""The notes under a table or figure that say how many runs did not end normally, and how this affects the means."""
+
+import pandas as pd
+
+from ...experiments.frames.outcomes import is_property
+from ...experiments.frames.summary_names import GAPS
+from ..labels import plural
+
+__all__ = ["RANGES", "describe_endings", "describe_gaps", "describe_violation_steps"]
+
+RANGES = "A range counts inconclusive runs first as failures, and then as successes."
+"""The sentence that explains a share with two ends."""
+
+
+def describe_endings(table: pd.DataFrame, name: str = "") -> str:
+    """Return how many runs in some rows of a summary did not end normally; empty if all did.
+
+    With a `name`, the text also counts the runs that lack this result.
+
+    >>> table = pd.DataFrame({"runs": [30, 29], "failed": [0, 1], "cut": [22, 0], "steps_unfinished": [22, 0]})
+    >>> describe_endings(table, "steps")  # doctest: +NORMALIZE_WHITESPACE
+    'Of 60 runs, 1 failed, and 22 hit the step or event limit.
+    Means with unfinished durations (22 runs) are lower bounds.'
+    """
+    total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
+    results = table.loc[:, "runs":]  # without the settings, whose names could be mistaken for counts
+    counts = _count_endings(results, name)
+
+    verbs = {
+        "failed": "failed",
+        "cut": "hit the step or event limit",
+        "untested": "did not test this",
+        "inconclusive": "was inconclusive" if counts.get("inconclusive") == 1 else "were inconclusive",
+        "missing": "has no value" if counts.get("missing") == 1 else "have no value",
+    }
+    parts = [f"{counts[ending]:,} {verb}" for ending, verb in verbs.items() if counts.get(ending)]
+    listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
+    sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
+
+    if counts.get("inconclusive") and f"{name}_upper" in results.columns:
+        sentences.append(RANGES)
+    elif counts.get("untested") or counts.get("inconclusive"):
+        sentences.append("Only the runs that decided it count.")
+    if counts.get("unfinished"):
+        sentences.append(
+            f"Means with unfinished durations ({plural(counts['unfinished'], 'run')}) are lower bounds."
+        )
+    return " ".join(sentences)
+
+
+def _count_endings(results: pd.DataFrame, name: str) -> dict[str, int]:
+    """Return the number of runs with each ending that has a column, as in ``{"failed": 1, "missing": 3}``."""
+    cut_column = (
+        "cut_runs" if "cut_runs" in results.columns else "cut"
+    )  # a setting can have taken the name `cut`
+    columns = {"failed": "failed", "cut": cut_column}
+    columns |= {gap: f"{name}_{gap}" for gap in GAPS}
+    return {ending: int(results[column].sum()) for ending, column in columns.items() if column in results}
+
+
+def describe_gaps(table: pd.DataFrame, name: str) -> str:
+    """Return sentences about the runs that lack a result in a summary, for a figure; empty if there are none.
+
+    >>> describe_gaps(pd.DataFrame({"runs": [10], "cut": [8], "agreed_untested": [8]}), "agreed")
+    'Of 10 runs, 8 did not test this. Only the runs that decided it count.'
+    """
+    # without the general counts, the text mentions only the runs that lack this result
+    return describe_endings(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
+
+
+def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:
+    """Return a warning if the mean of a result such as `agreement_step` includes violations; otherwise an empty text.
+
+    Readers could take this column for the time until agreement. But in a run that violated agreement, it has the step
+    of the violation.
+    """
+    property_name = name.removesuffix("_step")
+    if property_name == name or not is_property(runs, property_name):
+        return ""
+
+    verdicts = runs.loc[runs[name].notna(), property_name]
+    violated = int(verdicts.eq("violated").sum())
+    if not violated:
+        return ""
+    return (
+        f"In {violated:,} of {plural(len(verdicts), 'run')} with a value, {name} is the step at which "
+        f"{property_name} was violated, and the means include these steps."
+    )

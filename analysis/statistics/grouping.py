@@ -1,0 +1,67 @@
+"""The choice of the columns that define the rows of a summary, so that no mean mixes different settings by accident."""
+
+from collections.abc import Collection
+
+import pandas as pd
+
+from ..runs.setting_columns import list_settings, recorded_model
+
+__all__ = ["factors"]
+
+_LIMITS = ("max_steps", "max_events", "allow_below_bound")  # settings of the simulation, not of the parties
+
+
+def factors(
+    runs: pd.DataFrame, *always: str, named: Collection[str] = (), pooled: Collection[str] = ()
+) -> list[str]:
+    """Return the columns to group runs by, so that no group has runs with different settings.
+
+    These are the columns in `always`, followed by every other setting with several levels. If the model is unknown, all
+    columns before `replicate` count as settings. The frame comes from `accord.analysis.runs.scenarios.described`. The
+    columns in `always` need not be settings.
+
+    The settings in `pooled` are left out, so that the table averages over their levels. The settings in `named` are
+    added only if the other columns do not already tell their levels apart. The same applies to limits of the
+    simulation, such as `max_steps`.
+
+    Examples
+    --------
+    >>> runs = pd.DataFrame({"model": "averaging", "network": ["ring", "karate"], "rule": "linear", "traitors": [1, 2]})
+    >>> factors(runs, "rule")
+    ['rule', 'network', 'traitors']
+    >>> factors(runs, "rule", named=["traitors"])
+    ['rule', 'network']
+    >>> factors(runs, "rule", named=["traitors"], pooled=["network"])
+    ['rule', 'traitors']
+    """
+    if "traitors" in pooled:
+        pooled = [*pooled, "traitor_share"]
+    varied = []
+    for name in _list_setting_columns(runs):
+        setting, _, _ = str(name).partition(".")  # pooling "network" also pools "network.n"
+        if setting not in pooled and runs[name].nunique(dropna=False) > 1:
+            varied.append(name)
+
+    # a parameter such as "network.n" is usually redundant, because "network" has levels such as "ring(n=8)"
+    parameters = [name for name in varied if "." in str(name)]
+    maybe_redundant = [name for name in varied if name in (*named, *_LIMITS, *parameters)]
+    essential = [name for name in varied if name not in maybe_redundant]
+    by = list(dict.fromkeys([*always, *essential]))
+    for name in maybe_redundant:
+        if not by or _count_groups(runs, [*by, name]) > _count_groups(runs, by):
+            by.append(name)
+    return by
+
+
+def _count_groups(runs: pd.DataFrame, by: list[str]) -> int:
+    return len(runs) - int(runs.duplicated(by).sum())
+
+
+def _list_setting_columns(runs: pd.DataFrame) -> list[str]:
+    model_class = recorded_model(runs)
+    if model_class is not None:
+        return list_settings(model_class, runs.columns)
+    if "replicate" not in runs.columns:
+        return []
+    leading = runs.loc[:, :"replicate"].columns
+    return list(leading.drop(["run", "model", "seed", "replicate"], errors="ignore"))
