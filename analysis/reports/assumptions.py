@@ -1,14 +1,12 @@
 """Assumptions: the choices that a sweep did not vary, although they can decide its results.
 
-Each model declares these choices in `reported_assumptions`.
-
-A sweep over networks can thus get the sentence "Assumptions: `rule=linear`, `placement=random`." A *point* is one
-combination of the sweep's levels, and its *scenario* holds all parameters of the model there. Scenarios are rebuilt
-from the table of runs. A parameter is *unknown* if this needs a user's class that is not loaded.
+A sweep over networks, for example, gets the sentence "Assumptions: `rule=linear`, `placement=random`." Each model
+declares in `reported_assumptions` which parameters are worth stating. The table of runs has only the parameters that
+the user set, so the values come from rebuilt scenarios, which hold all parameters of the model.
 """
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 import pandas as pd
 
@@ -29,11 +27,22 @@ from .plain_text import code
 
 __all__ = ["describe_assumptions"]
 
-_BEHAVIOURS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
+_USER_CLASS_PARAMETERS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
 """The parameters whose value can be a user's class."""
 
 _MAX_POINTS = 1_000
 _MAX_VALUE_LENGTH = 50
+
+
+class _Points(NamedTuple):
+    """The combinations of levels that a sweep ran. All three fields are indexed by the number of the point."""
+
+    levels: pd.DataFrame
+    """A column for each varied factor, in which the levels are numbered 0, 1, 2 and so on."""
+    scenarios: Mapping[Hashable, Scenario]
+    """All parameters of the model. Invalid points are missing, and a large sweep has only a sample."""
+    unknown: Mapping[Hashable, list[str]]
+    """The parameters that name a user's class that is not loaded. The scenario has defaults in their place."""
 
 
 def describe_assumptions(runs: pd.DataFrame) -> list[str]:
@@ -42,80 +51,83 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
     if model is None or runs.empty:
         return []
 
-    # keep one run of each point, and number the levels of the varied factors
-    factors = list_settings(model, runs.columns)
-    points = runs[~group_numbers(runs, factors).duplicated().to_numpy()].reset_index(drop=True)
-    levels = pd.DataFrame({factor: group_numbers(points, [factor]) for factor in factors}, index=points.index)
-    levels = levels.loc[:, levels.nunique() > 1]
-    if len(points) > _MAX_POINTS:
-        points = points.sample(_MAX_POINTS, random_state=0)
+    points = _rebuild_points(model, runs)
+    choices = _list_assumed_choices(model, points)
+    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
+    sentences += describe_dependent_defaults(
+        points.scenarios, points.levels, points.unknown, model.reported_assumptions
+    )
+    return sentences
 
-    # `unknown` has the fields of each point that cannot be read without a user's class
+
+def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:
+    """Return the points of a sweep. Each is rebuilt from its first run."""
+    factors = list_settings(model, runs.columns)
+    is_repeat = group_numbers(runs, factors).duplicated().to_numpy()
+    first_runs = runs[~is_repeat].reset_index(drop=True)
+
+    level_numbers = {factor: group_numbers(first_runs, [factor]) for factor in factors}
+    levels = pd.DataFrame(level_numbers, index=first_runs.index)
+    varied_levels = levels.loc[:, levels.nunique() > 1]
+
+    if len(first_runs) > _MAX_POINTS:
+        first_runs = first_runs.sample(_MAX_POINTS, random_state=0)
     scenarios = {}
     unknown: dict[Hashable, list[str]] = {}
-    for point, row in points.filter([*factors, "results_folder"]).to_dict("index").items():
-        scenario, unknown[point] = _read_known_settings(model, row)
+    for point, row in first_runs.filter([*factors, "results_folder"]).to_dict("index").items():
+        scenario, unknown[point] = _rebuild_scenario(model, row)
         if scenario is not None:
             scenarios[point] = scenario
-
-    declared = model.reported_assumptions
-    choices = _list_assumed_choices(model, list(levels.columns), scenarios, unknown)
-    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
-    return [*sentences, *describe_dependent_defaults(scenarios, levels, unknown, declared)]
+    return _Points(varied_levels, scenarios, unknown)
 
 
-def _list_assumed_choices(
-    model: type[AgreementModel],
-    varied: Sequence[str],
-    scenarios: Mapping[Hashable, Scenario],
-    unknown: Mapping[Hashable, list[str]],
-) -> list[str]:
-    """Return a text for each choice that the model declares, unless it is varied or unknown."""
-    left_out = {factor.partition(".")[0] for factor in varied}
-    left_out.update(*unknown.values())
-    declared = model.reported_assumptions
-    names = [name for name in declared.list_choices() if name in model.Scenario.model_fields]
-    unvaried = [name for name in names if name not in left_out]
-    choices = [*_describe_choices(declared, unvaried, scenarios, unknown)]
-
-    # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
-    if "placement" in left_out:
-        worst_case_scenarios = {
-            point: scenario
-            for point, scenario in scenarios.items()
-            if isinstance(vars(scenario).get("placement"), Worst)
-        }
-        choices += _describe_choices(declared, ["placement"], worst_case_scenarios, unknown)
-    return choices
-
-
-def _read_known_settings(
-    model: type[AgreementModel], row: dict[Any, Any]
-) -> tuple[Scenario | None, list[str]]:
-    """Return the scenario of a row, and its unknown parameters. The scenario has defaults in their place."""
+def _rebuild_scenario(model: type[AgreementModel], row: dict[Any, Any]) -> tuple[Scenario | None, list[str]]:
+    """Return the scenario of a run, and the unknown parameters that had to be replaced by their defaults."""
     scenario = read_valid_scenario(model, row)
     if scenario is not None:
         return scenario, []
 
     fields = model.Scenario.model_fields
-    behaviours = [name for name in _BEHAVIOURS if name in row]
-    unknown = [name for name in behaviours if read_field(fields[name], name, row) is UNKNOWN]
+    candidates = [name for name in _USER_CLASS_PARAMETERS if name in row]
+    unknown = [name for name in candidates if read_field(fields[name], name, row) is UNKNOWN]
     known = {name: level for name, level in row.items() if name.partition(".")[0] not in unknown}
     return read_valid_scenario(model, known), unknown
 
 
-def _describe_choices(
-    declared: Assumptions[Any],
-    names: Sequence[str],
-    scenarios: Mapping[Hashable, Scenario],
-    unknown: Mapping[Hashable, list[str]],
-) -> Iterator[str]:
-    """Yield each parameter that matters in some scenarios, and has the same value in all of these."""
+def _list_assumed_choices(model: type[AgreementModel], points: _Points) -> list[str]:
+    """Return a text for each choice that the model declares, unless it is varied or unknown."""
+    varied = {factor.partition(".")[0] for factor in points.levels.columns}  # "rule.f" varies "rule"
+    unknown = {name for names in points.unknown.values() for name in names}
+    left_out = varied | unknown
+
+    declared = model.reported_assumptions
+    names = [name for name in declared.list_choices() if name in model.Scenario.model_fields]
+    unvaried = [name for name in names if name not in left_out]
+    choices = list(_describe_choices(declared, unvaried, points))
+
+    # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
+    if "placement" in left_out:
+        choices += _describe_choices(declared, ["placement"], _select_worst_placements(points))
+    return choices
+
+
+def _select_worst_placements(points: _Points) -> _Points:
+    """Keep only the scenarios with ``placement="worst"``."""
+    scenarios = {
+        point: scenario
+        for point, scenario in points.scenarios.items()
+        if isinstance(vars(scenario).get("placement"), Worst)
+    }
+    return points._replace(scenarios=scenarios)
+
+
+def _describe_choices(declared: Assumptions[Any], names: Sequence[str], points: _Points) -> Iterator[str]:
+    """Yield a text such as "`rule=linear`" for each parameter that has the same value wherever it has an effect."""
     for name in names:
         affected = [
             scenario
-            for point, scenario in scenarios.items()
-            if declared.can_affect_runs(name, scenario, unknown[point])
+            for point, scenario in points.scenarios.items()
+            if declared.can_affect_runs(name, scenario, points.unknown[point])
         ]
         texts = {_format_setting(name, declared.read_value(name, scenario)) for scenario in affected}
         if len(texts) == 1:
@@ -124,7 +136,7 @@ def _describe_choices(
 
 def _format_setting(name: str, value: object) -> str:
     """Return a parameter with its value. Some networks and placements get details that their names do not show."""
-    if isinstance(value, Given):
+    if isinstance(value, Given):  # a graph that the user passed as an object
         nodes, links = plural(value.linked.n, "node"), plural(value.linked.m, "link")
         return f"a given `{name}` with {nodes} and {links}"
     if isinstance(value, HighestDegree):
@@ -134,7 +146,7 @@ def _format_setting(name: str, value: object) -> str:
     if len(text) > _MAX_VALUE_LENGTH:
         text = f"{text[:_MAX_VALUE_LENGTH]}..."
     setting = code(f"{name}={text}")
-    if isinstance(value, Worst) and type(value.of) is Random:
+    if isinstance(value, Worst) and type(value.of) is Random:  # `of` draws the candidate placements
         draws = plural(value.draws, "random draw")
         return f"{setting} (the worst of {draws}, which can miss the hubs; also try `highest-degree`)"
     return setting

@@ -80,8 +80,8 @@ KINDS = {
 """For each kind of entry, the module and the name of its catalogue."""
 
 
-# maps the name of each kind, and the name of its catalogue ("topologies"), to the kind; both names omit a final s
-_KIND_NAMES = {
+# users can name a kind directly ("network") or by its catalogue ("topologies"); a final s is ignored
+_KIND_BY_WORD = {
     word.removesuffix("s"): kind
     for kind, address in KINDS.items()
     for word in (kind, address.partition(":")[2])
@@ -91,7 +91,7 @@ CORE_MODELS = "price-ledger", "negotiation", "market", "averaging", "generals", 
 """The models with which a new user should start."""
 
 PARTIAL = "conduct", "protocol"
-"""The kinds whose entries fit only some models. Their explanations therefore list these models."""
+"""The kinds whose entries fit only some models."""
 
 
 class Matches(NamedTuple):
@@ -114,8 +114,11 @@ def load_catalogue(kind: str) -> "Catalogue[Any]":
 
 def list_names(kind: str) -> list[str]:
     """Return the names of the entries of a kind. The core models come before the others."""
-    first = CORE_MODELS if kind == "model" else ()
-    return [*dict.fromkeys([*first, *load_catalogue(kind)])]
+    names = list(load_catalogue(kind))
+    if kind != "model":
+        return names
+    others = [name for name in names if name not in CORE_MODELS]
+    return [*CORE_MODELS, *others]
 
 
 def is_kind(text: str) -> bool:
@@ -126,7 +129,7 @@ def is_kind(text: str) -> bool:
     >>> is_kind("Conducts"), is_kind("topology"), is_kind("median")
     (True, False, False)
     """
-    return _normalise_kind(text) in _KIND_NAMES
+    return _normalise_kind(text) in _KIND_BY_WORD
 
 
 def parse_kind(text: str) -> str:
@@ -137,7 +140,7 @@ def parse_kind(text: str) -> str:
     """
     if not is_kind(text):
         raise UnknownNameError("kind", text, KINDS)
-    return _KIND_NAMES[_normalise_kind(text)]
+    return _KIND_BY_WORD[_normalise_kind(text)]
 
 
 def _normalise_kind(text: str) -> str:
@@ -218,21 +221,13 @@ def explain_entry(kind: str, name: str) -> Iterator[str]:
 def explain_own_class(name: str | type) -> Iterator[str]:
     """Yield the lines that explain a class of the user, such as "mine.py:MyRule" or "mine.py:MyModel"."""
     from ...experiments.user_code.loading import imported, load_model
-    from ...experiments.user_code.own_parts import (
-        import_classes_and_rename_levels,
-        import_named_negmas_negotiators,
-        is_guest,
-    )
     from ...models.mesa_model import MesaModel, adapted
 
     given = imported(name) if isinstance(name, str) else name
-    is_model = adapted(given) is not None
+    is_model = adapted(given) is not None  # true for accord's models and for plain Mesa models
     entry: Any = load_model(given) if is_model else given
     if not is_model and isinstance(name, str):
-        # these imports make accord remember that the user trusts this code
-        imported_name = import_classes_and_rename_levels(name)
-        if is_guest(given):  # a negotiator of NegMAS
-            import_named_negmas_negotiators("tactic.agent", [imported_name])
+        _remember_as_trusted(name, given)
 
     yield name if isinstance(name, str) else name.__name__
     yield ""
@@ -242,6 +237,19 @@ def explain_own_class(name: str | type) -> Iterator[str]:
         yield from _list_reporters(entry)
     elif is_model:
         yield from _list_columns(entry)
+
+
+def _remember_as_trusted(address: str, user_class: object) -> None:
+    """Import a class as a sweep would. accord then remembers that the user trusts this code."""
+    from ...experiments.user_code.own_parts import (
+        import_classes_and_rename_levels,
+        import_named_negmas_negotiators,
+        is_guest,
+    )
+
+    imported_name = import_classes_and_rename_levels(address)
+    if is_guest(user_class):  # a negotiator from the library NegMAS
+        import_named_negmas_negotiators("tactic.agent", [imported_name])
 
 
 def _read_description(kind: str, name: str) -> str:
@@ -271,24 +279,47 @@ def _list_study_fields(study: Any) -> Iterator[str]:
 
 
 def _collect_study_fields(study: Any) -> dict[str, Any]:
-    """Return the fields of a study that are known before it runs. `small` describes its quick version."""
+    """Return the fields of a study (a predefined sweep) that are known before it runs."""
     fields = dict(study)
     del fields["answer"], fields["preview"]
-    small = {**study.small.factors, "replicates": study.small.replicates or study.replicates}
-    fields["small"] = small if study.small.factors or study.small.replicates else None
-    if study.design != "paired":
-        return fields
 
-    # a paired design zips the lists of levels: a=[1, 1, 2] and b=[3, 4, 4] give three points; show each level once
-    varied = {factor: levels for factor, levels in study.factors.items() if isinstance(levels, list)}
+    # `small` has the factors and the replicates that differ in the quick version of the study
+    small = {**study.small.factors, "replicates": study.small.replicates or study.replicates}
+    has_small_version = study.small.factors or study.small.replicates
+    fields["small"] = small if has_small_version else None
+
+    if study.design == "paired":
+        fields |= _shorten_paired_design(study.factors, small)
+    return fields
+
+
+def _shorten_paired_design(factors: dict[str, Any], small: dict[str, Any]) -> dict[str, Any]:
+    """Return shorter fields for a study that zips its lists of levels. They show each level once.
+
+    >>> _shorten_paired_design({"a": [1, 1, 2], "b": [3, 4, 4]}, small={})
+    {'factors': {'a': ['1', '2'], 'b': ['3', '4']}, 'design': '3 chosen combinations of these levels'}
+    """
+    varied = {factor: levels for factor, levels in factors.items() if isinstance(levels, list)}
     distinct = {factor: list(dict.fromkeys(map(str, levels))) for factor, levels in varied.items()}
-    fields["factors"] = study.factors | distinct
     points = max(map(len, varied.values()), default=1)
-    fields["design"] = f"{points} chosen combinations of these levels"
-    if varied and varied.keys() <= small.keys():
+    fields: dict[str, Any] = {
+        "factors": factors | distinct,
+        "design": f"{points} chosen combinations of these levels",
+    }
+
+    if varied and all(factor in small for factor in varied):
         any_factor = min(varied)  # all lists have the same length
         fields["small"] = {"replicates": small["replicates"], "points": len(small[any_factor])}
     return fields
+
+
+def _format_study_field(value: Any) -> list[str]:
+    """Return a field of a study as lines, with one line for each factor."""
+    if isinstance(value, dict) and value:
+        return [f"{factor} = {', '.join(_format_study_field(levels))}" for factor, levels in value.items()]
+    if isinstance(value, list | tuple | range):
+        return [", ".join(map(str, value)) or "none"]
+    return ["none" if value is None else str(value)]
 
 
 def _list_measure_inputs(measure: Any) -> Iterator[str]:
@@ -306,6 +337,7 @@ def _list_measure_inputs(measure: Any) -> Iterator[str]:
 
 
 def _list_properties(entry: Any) -> Iterator[str]:
+    """Yield the lines that list what a model checks in each run, such as agreement."""
     properties = getattr(entry, "properties", ())
     if properties:
         yield ""
@@ -341,16 +373,19 @@ def _list_parameters(entry: Any) -> Iterator[str]:
     """Yield the lines that list the parameters of an entry."""
     from ...core.fields import explained  # imports pydantic, which tab completion does not need
 
-    fields = getattr(getattr(entry, "Scenario", entry), "model_fields", {})
+    # a model declares its parameters in its class `Scenario`; other entries declare them directly
+    scenario_class: Any = getattr(entry, "Scenario", None)
+    fields = getattr(scenario_class or entry, "model_fields", {})
     if fields:
         yield ""
         yield "Parameters"
-    choices = getattr(getattr(entry, "Scenario", None), "choices", lambda field: ())
-    for field, form, meaning in explained(fields):
-        yield f"  {field}: {form}"
+
+    for field, type_and_default, meaning in explained(fields):
+        yield f"  {field}: {type_and_default}"
         yield f"      {meaning}"
-        if choices(field):
-            listed = f"one of {', '.join(choices(field))}"
+        choices = scenario_class.choices(field) if hasattr(scenario_class, "choices") else ()
+        if choices:
+            listed = f"one of {', '.join(choices)}"
             yield from (f"      {line}" for line in wrap(listed, 100, break_on_hyphens=False))
 
 
@@ -367,12 +402,3 @@ def _list_columns(model: type["AgreementModel"]) -> Iterator[str]:
             if name not in property_names:
                 unit = "" if column.unit == "1" else f" ({column.unit})"
                 yield f"  {name}{unit}: {column.meaning}"
-
-
-def _format_study_field(value: Any) -> list[str]:
-    """Return a field of a study as lines, with one line for each factor."""
-    if isinstance(value, dict) and value:
-        return [f"{factor} = {', '.join(_format_study_field(levels))}" for factor, levels in value.items()]
-    if isinstance(value, list | tuple | range):
-        return [", ".join(map(str, value)) or "none"]
-    return ["none" if value is None else str(value)]

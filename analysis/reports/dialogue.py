@@ -1,7 +1,6 @@
-"""The dialogue of a run with language models or persons, for a terminal.
+"""What the language models or human players of a run said, as lines for a terminal.
 
-An answer becomes a line of the form "Answer of MODEL for node 2 (valid): TEXT". `Usage` holds the answers that a run
-received. In a negotiation, a *table* is one session between some parties.
+An answer becomes a line of the form "Answer of MODEL for node 2 (valid): TEXT".
 """
 
 from ...agents.language.records import Usage
@@ -16,7 +15,8 @@ _MAX_LINES = 200
 def describe_dialogue(usage: Usage, model: object) -> list[str]:
     """Return the answers of a run. In a negotiation, valid answers appear as the moves that they made.
 
-    `model` is None if the run has failed. Each entry is one line without control characters.
+    `usage` holds the answers that the run received. `model` is the simulation, or None if the run has failed. The lines
+    have no control characters.
     """
     if isinstance(model, Negotiation):
         lines = _list_spoken_moves(model)
@@ -26,7 +26,7 @@ def describe_dialogue(usage: Usage, model: object) -> list[str]:
         answers = list(usage.dialogue)
 
     for answer in answers:
-        speaker = answer["model"]
+        speaker = answer["model"]  # the name of the language model
         if answer["party"] is not None:
             speaker += f" for node {answer['party']}"
         lines.append(f"Answer of {speaker} ({answer['outcome']}): {answer['answer']}")
@@ -42,9 +42,9 @@ def describe_dialogue(usage: Usage, model: object) -> list[str]:
 def _list_spoken_moves(model: Negotiation) -> list[str]:
     """Return the moves of the sessions in which a language model or a person takes part."""
     lines = []
-    for number, table in enumerate(model.tables, start=1):
-        if any(table.speaks):
-            session = f"Session {number}. " if len(model.tables) > 1 else ""
-            moves = describe_moves([*table.transcript], table.space, name_parties(table.transcript))
-            lines += [f"{session}{move}" for move in moves]
+    for number, session in enumerate(model.tables, start=1):
+        if any(session.speaks):
+            prefix = f"Session {number}. " if len(model.tables) > 1 else ""
+            moves = describe_moves([*session.transcript], session.space, name_parties(session.transcript))
+            lines += [f"{prefix}{move}" for move in moves]
     return lines

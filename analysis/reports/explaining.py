@@ -72,7 +72,16 @@ def catalogue(kind: str | None = None) -> Text:
     InputError
         If there is no such kind. The message suggests known kinds.
     """
-    return Text("\n".join(_list_entries(kind)))
+    if kind is None:
+        lines = _list_models_and_kinds()
+    elif kind == "all":
+        lines = _list_all_names()
+    elif not is_kind(kind) and any(kind in load_catalogue(known_kind) for known_kind in KINDS):
+        command = format_shell_command("accord", "show", kind)
+        raise InputError(f"{kind} is an entry, and no kind; use {command}")
+    else:
+        lines = _summarise_entries(parse_kind(kind))
+    return Text("\n".join(lines))
 
 
 def show(name: str | type) -> Text:
@@ -119,22 +128,11 @@ def _list_models_and_kinds() -> Iterator[str]:
     yield "  accord show NAME   one entry with its parameters, as in: accord show market"
 
 
-def _list_entries(kind: str | None) -> Iterator[str]:
-    """Yield the lines of `catalogue`: an overview, all names, or the entries of one kind."""
-    if kind is None:
-        yield from _list_models_and_kinds()
-        return
-    if kind == "all":
-        width = max(map(len, KINDS))
-        for known_kind in KINDS:
-            yield f"{known_kind:<{width}}  {', '.join(list_names(known_kind))}"
-        return
-    if not is_kind(kind) and any(kind in load_catalogue(known_kind) for known_kind in KINDS):
-        raise InputError(
-            f"{kind} is an entry, and no kind; use {format_shell_command('accord', 'show', kind)}"
-        )
-
-    yield from _summarise_entries(parse_kind(kind))
+def _list_all_names() -> Iterator[str]:
+    """Yield a line for each kind, with the names of its entries."""
+    width = max(map(len, KINDS))
+    for kind in KINDS:
+        yield f"{kind:<{width}}  {', '.join(list_names(kind))}"
 
 
 def _summarise_entries(kind: str) -> Iterator[str]:
@@ -149,7 +147,11 @@ def _summarise_entries(kind: str) -> Iterator[str]:
 
 
 def _is_class_address(name: str) -> bool:
-    """Return whether a name has the form "file.py:Class" or "module:Class", and not "kind:entry"."""
+    """Return whether a name has the form "file.py:Class" or "module:Class", and not "kind:entry".
+
+    >>> _is_class_address("mine.py:MyRule"), _is_class_address("rule:median")
+    (True, False)
+    """
     prefix, _, class_name = name.rpartition(":")
     if "." in prefix:
         return True
@@ -169,6 +171,7 @@ def _explain_name(name: str) -> str:
         from ...models.parties.tables import tables
 
         return str(tables.choose(entry).summary)
+    # a network, as in "file(path=links.csv)" or "links.csv", but not "domain:issues.csv"
     if name.startswith("file(") or (not is_kind(prefix) and _has_network_suffix(name)):
         return _summarise_network(name)
     if colon:
@@ -182,8 +185,10 @@ def _explain_name_of_kind(kind: str, name: str) -> str:
 
     entries = load_catalogue(kind)
     if Path(name).suffix or (name not in entries and is_existing_permitted_file(name)):
-        chosen: Any = entries.choose(name)
-        return str(chosen.summary if hasattr(chosen, "summary") else chosen.build().summary)
+        file_entry: Any = entries.choose(name)
+        if hasattr(file_entry, "summary"):
+            return str(file_entry.summary)
+        return str(file_entry.build().summary)  # this entry reads its file only when it is built
 
     matches = find_entries([kind], name)
     if matches.entries:
@@ -199,13 +204,13 @@ def _explain_name_of_any_kind(name: str) -> str:
     from ...core.permissions import is_existing_permitted_file
 
     if is_kind(name):
-        return _explain_kind_and_namesakes(name)
+        return _explain_kind(name)
 
     matches = find_entries(KINDS, name)
     if matches.entries:
         return _explain_matches(matches)
     if is_existing_permitted_file(name):
-        return _summarise_unknown_file(name)
+        return _summarise_file_as_network(name)
     raise InputError(
         f"unknown name {quote_value(name)}; the closest names are "
         f"{', '.join(suggest_names(KINDS, name))}; accord list all shows all names"
@@ -223,10 +228,13 @@ def _explain_matches(matches: Matches) -> str:
     return "\n\n".join("\n".join(explain_entry(kind, name)) for kind, name in matches.entries)
 
 
-def _explain_kind_and_namesakes(word: str) -> str:
-    """List the entries of a kind, and explain the entries with exactly this name. A model comes first."""
+def _explain_kind(word: str) -> str:
+    """List the entries of a kind, and explain any entries with the same name.
+
+    For example, "exchange" is both a kind and a model. A model comes before the list, and other entries after it.
+    """
     namesakes = ["\n".join(explain_entry(kind, word)) for kind in KINDS if word in load_catalogue(kind)]
-    listing = "\n".join(_list_entries(word))
+    listing = "\n".join(_summarise_entries(parse_kind(word)))
     if namesakes:
         listing = f"{parse_kind(word)} (kind of entries)\n\n{listing}"
 
@@ -250,7 +258,7 @@ def _summarise_network(name: str) -> str:
     return network(name, connected="any").summary
 
 
-def _summarise_unknown_file(name: str) -> str:
+def _summarise_file_as_network(name: str) -> str:
     """Return what a file with an unusual name contains. It can be a network in any format that accord recognises."""
     try:
         return _summarise_network(name)

@@ -96,9 +96,8 @@ class Hindsight(NamedTuple):
 
 def name_parties(transcript: Transcript, reader: int | None = None) -> list[str]:
     """Return the names of the parties in a session. The party with the index `reader` is called "you"."""
-    return [
-        "you" if seat == reader else name or f"party {seat + 1}" for seat, name in enumerate(transcript.names)
-    ]
+    names = [name or f"party {seat + 1}" for seat, name in enumerate(transcript.names)]
+    return ["you" if seat == reader else name for seat, name in enumerate(names)]
 
 
 def describe_moves(
@@ -106,10 +105,10 @@ def describe_moves(
 ) -> list[Line]:
     """Return moves in words. `utilities` are those of the reader for all outcomes, if the reader is a party."""
     lines = []
-    for number, seat, kind, outcome, text in moves:
+    for round_index, seat, kind, outcome, text in moves:
         what = "" if outcome is None else f" {format_terms(space, outcome)}"
         who = "the mediator" if seat < 0 else names[seat]
-        move = f"Round {number + 1}: {who} {_MOVE_VERBS[kind]}{what}"
+        move = f"Round {round_index + 1}: {who} {_MOVE_VERBS[kind]}{what}"
         worth = "" if utilities is None or outcome is None else f"{format_points(utilities[outcome])} for you"
         lines.append(Line(make_printable(move), worth, make_printable(text)))
     return lines
@@ -122,20 +121,26 @@ def describe_rules(turn: Turn) -> list[str]:
 
 
 def _shorten_linear_issues(turn: Turn) -> str:
-    """Return the rules, with only the two ends of each long list of evenly spaced points."""
+    """Return the rules, with only the two ends of each long list of evenly spaced points.
+
+    The rules are the text that a language model would get. Its line "- price: 0 -> 0, 1 -> 2, ..., 50 -> 100" becomes
+    "- price: 0 -> 0, 50 -> 100, and linear between them".
+    """
     view, rules = turn.view, turn.question.rules
     points_by_issue = value_points(view.space, view.profile)
     if not points_by_issue:
         return rules
 
     for issue, scores in zip(view.space.issues, points_by_issue, strict=True):
-        is_long_range = hasattr(issue, "low") and len(scores) > _MAX_LISTED_VALUES
+        is_numeric = hasattr(issue, "low")
+        is_long_range = is_numeric and len(scores) > _MAX_LISTED_VALUES
         if is_long_range and np.allclose(np.diff(scores, 2), 0):
             start = f"- {issue.name}: {shown(issue, 0)} -> {scores[0]:g}"
             end = f"{shown(issue, len(scores) - 1)} -> {scores[-1]:g}"
             long_list = rf"^{re.escape(start)}, .*(\n  These values.*)?"
             short_list = f"{start}, {end}, and linear between them"
-            rules = re.sub(long_list, short_list.replace("\\", r"\\"), rules, count=1, flags=re.MULTILINE)
+            replacement = short_list.replace("\\", r"\\")  # `re.sub` would interpret backslashes
+            rules = re.sub(long_list, replacement, rules, count=1, flags=re.MULTILINE)
     return rules
 
 
@@ -147,7 +152,8 @@ def _round_listed_points(rules: str) -> str:
 
 def describe_decision(turn: Turn) -> str:
     """Return the round, and what the person gets by accepting and by leaving."""
-    view, offer = turn.view, turn.question.offer
+    view = turn.view  # what the person knows about the session
+    offer = turn.question.offer  # the offer to answer, if there is one
     shown_round = view.round
     if offer is not None:  # an answer belongs to the round of its offer, as in the transcript and the result
         shown_round = max((move.round for move in view.transcript or ()), default=shown_round)
@@ -160,7 +166,8 @@ def describe_decision(turn: Turn) -> str:
         sentences.append("No further offer is possible.")
     elif shown_round < view.round:
         sentences.append(f"A counter-offer would open round {view.round + 1}.")
-    profile = view.answering or view.profile  # `answering` is the profile in the round of the rival's offer
+    # the worth of leaving can change between rounds; `answering` then has that of the round of the opponent's offer
+    profile = view.answering or view.profile
     sentences.append(f"Leaving is worth {format_points(profile.reservation)} to you.")
     return " ".join(sentences)
 
@@ -205,7 +212,7 @@ def _compare_deals(table: Table) -> pd.DataFrame:
     improvements = [outcome for outcome in _find_improvements(table) if outcome != nash]
     rows += [_build_row(table, "Pareto improvement", outcome) for outcome in improvements]
     for seat in _find_opponents(table):
-        best = int(table.bargain.profiles[seat].order[0])
+        best = int(table.bargain.profiles[seat].order[0])  # `order` ranks the outcomes, from the best
         rows.append(_build_row(table, f"Best deal for {names[seat]}", best))
 
     issues = [issue.name for issue in table.space.issues]
@@ -253,21 +260,27 @@ def _find_opponents(table: Table) -> list[int]:
 
 def _find_improvements(table: Table) -> list[int]:
     """Return some outcomes that are better than the result for one party, and worse for none."""
-    utilities = table.bargain.utilities
-    gains = utilities - (table.bargain.disagreement if table.agreed is None else utilities[table.agreed])
-    gains[np.abs(gains) <= [profile.rounding for profile in table.bargain.profiles]] = 0
+    utilities = table.bargain.utilities  # a row for each outcome, and a column for each party
+    achieved = table.bargain.disagreement if table.agreed is None else utilities[table.agreed]
+    gains = utilities - achieved
+    tolerances = [profile.rounding for profile in table.bargain.profiles]
+    gains[np.abs(gains) <= tolerances] = 0
     better = np.flatnonzero((gains >= 0).all(axis=1) & (gains > 0).any(axis=1))
-    # the deals with the greatest product of gains come first, as in Nash's solution
+
+    # the deals with the greatest product of gains come first, as in Nash's solution; the sum breaks ties
     order = np.lexsort((-gains[better].sum(axis=1), -gains[better].prod(axis=1)))
     return [int(outcome) for outcome in better[order[:_MAX_IMPROVEMENTS]]]
 
 
 def find_persons(table: Table) -> list[int]:
     """Return the indices of the parties of a session that are persons."""
-    # a person can be a traitor, whose original tactic is then in `honest`
-    tactics = (getattr(tactic, "honest", tactic) for tactic in table.tactics)
+    return [seat for seat, tactic in enumerate(table.tactics) if _is_person(tactic)]
+
+
+def _is_person(tactic: object) -> bool:
+    original = getattr(tactic, "honest", tactic)  # the tactic of a lying party wraps its original one
     # `needs_server` is false for persons, true for language models, and missing in all other tactics
-    return [seat for seat, tactic in enumerate(tactics) if not getattr(tactic, "needs_server", True)]
+    return not getattr(original, "needs_server", True)
 
 
 def _name_seats(table: Table) -> list[str]:
@@ -277,7 +290,7 @@ def _name_seats(table: Table) -> list[str]:
 
 
 def _describe_ending(table: Table) -> str:
-    if table.deal is None:
+    if table.deal is None:  # every session that has ended has this record, even without an agreement
         return "No deal: the run reached max_steps"
     if table.agreed is None:
         return f"No deal: {_ENDING_REASONS[table.deal.ending]}"
@@ -293,6 +306,7 @@ def _find_nash_outcome(table: Table) -> int | None:
 
 
 def _describe_result(table: Table) -> Iterator[str]:
+    """Yield the sentences of `describe_results` for one session."""
     if table.agreed is None:
         yield f"{_describe_ending(table)}. Nobody gains anything."
     else:

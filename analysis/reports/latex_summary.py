@@ -25,6 +25,8 @@ from .tables import latex
 
 __all__ = ["format_latex_summary", "format_latex_table"]
 
+_MARKUP_CHARACTERS = set("\\{}%#~\n")
+
 
 def format_latex_summary(
     result: Result,
@@ -36,22 +38,27 @@ def format_latex_summary(
     label: str | None = None,
     interval: str = "auto",
 ) -> str:
-    """Return the table that `Result.latex` documents."""
+    """Summarise the `columns` of a sweep, and return the table as LaTeX. This implements `Result.latex`."""
+    _check_caption_and_label(caption, label)
+
+    # a user's column is stored under another name if its own collides with one of accord's
+    stored_names = [find_meant_column(result, name) for name in list_column_names(columns)]
+    names = list(dict.fromkeys(stored_names))
+    result = result.without_absolute_paths()
+    with use_interval(interval):
+        table = summarise_result(result, names, against, versus)
+
+    shown_names = names or find_headlines(result).names  # by default, the model's main results
+    return format_latex_table(result, table, shown_names, title=caption or "", label=label)
+
+
+def _check_caption_and_label(caption: object, label: object) -> None:
     if not isinstance(caption, str | None):
         raise InputError(f"caption={quote_value(caption)} must be a text, such as caption='Prices'")
-    if not isinstance(label, str | None) or set(label or "") & set("\\{}%#~\n"):
+    if not isinstance(label, str | None) or set(label or "") & _MARKUP_CHARACTERS:
         raise InputError(
             f"label={quote_value(label)} must be a text without markup, such as label='tab:prices'"
         )
-
-    columns = [find_meant_column(result, name) for name in list_column_names(columns)]
-    result = result.without_absolute_paths()
-    names = list_column_names(columns)
-    with use_interval(interval):
-        table = summarise_result(result, names, against, versus)
-    return format_latex_table(
-        result, table, names or find_headlines(result).names, title=caption or "", label=label
-    )
 
 
 def format_latex_table(
@@ -71,29 +78,29 @@ def format_latex_table(
         caption = f"{title}{stop} {caption}"
 
     table_name = "differences" if table.attrs.get("against") else "means"
-    return latex(label_summary(result, table, names), caption, table_name, equal=True, label=label)
+    labelled = label_summary(result, table, names)
+    # `equal` gives the numbers of a column equally many decimals
+    return latex(labelled, caption, table_name, equal=True, label=label)
 
 
 def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
     """Return sentences that say whether the numbers are means or differences, and how certain they are."""
-    baseline = ", ".join(
-        f"`{factor}` = {number(level)}" for factor, level in table.attrs.get("against", {}).items()
-    )
-    means = (
-        "Each setting has only one run."
-        if describe_single_replicate(result)
-        else "Means over the runs of each setting."
-    )
-    caption = f"Paired differences to the runs with {baseline}." if baseline else means
+    against = table.attrs.get("against")  # `summarise_result` notes in `attrs` how it made the table
     if "versus" in table.attrs:
         caption = describe_versus(table)
+    elif against:
+        baseline = ", ".join(f"`{factor}` = {number(level)}" for factor, level in against.items())
+        caption = f"Paired differences to the runs with {baseline}."
+    elif describe_single_replicate(result):  # empty if there are several replicates
+        caption = "Each setting has only one run."
+    else:
+        caption = "Means over the runs of each setting."
 
-    if any(f"{name}_unfinished" in table.columns for name in names):
-        caption += (
-            " Differences of unfinished durations are uncertain in both directions."
-            if baseline
-            else " Means with unfinished durations are lower bounds."
-        )
+    has_censored_durations = any(f"{name}_unfinished" in table.columns for name in names)
+    if has_censored_durations and against:
+        caption += " Differences of unfinished durations are uncertain in both directions."
+    elif has_censored_durations:
+        caption += " Means with unfinished durations are lower bounds."
     if "padding" in table.attrs:  # a sentence about intervals that were widened
         caption += f" {table.attrs['padding']}"
     return caption

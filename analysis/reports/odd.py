@@ -41,13 +41,13 @@ from ...models.records import Column
 from ..labels import heading, range_of
 from ..runs.stored_scenarios import UNKNOWN
 from ..statistics.excerpts import ROWS
+from .class_descriptions import describe_class
 from .methods import design, provenance
 from .plain_text import code, escaped
 from .references import References, list_cited_works
 from .sources import (
     Settings,
     collect_settings,
-    describe_class,
     find_used_entries,
     has_effect,
     walk_used_parts,
@@ -117,7 +117,7 @@ The parameters determine the initial state. Section 7 explains the rules, networ
 {references}
 """
 
-_UNSURE_DEFAULTS = (
+_UNKNOWN_CLASS_WARNING = (
     "*Check this table. accord cannot rebuild the settings that use your own classes, so it shows the general defaults "
     "for them. The runs may have used other values where a default depends on another parameter.*"
 )
@@ -136,7 +136,7 @@ class _Subject(NamedTuple):
 
     model: type[AgreementModel]
     runs: pd.DataFrame
-    files: StoredFiles
+    files: StoredFiles  # the input files, which the text names without their absolute paths
     experiments: list[str]  # the lines of the section "Simulation experiments"
     question: str | None = None
 
@@ -170,24 +170,35 @@ def write_odd(
     subject = _read_sweep(source) if isinstance(source, Result) else _plan_sweep(source, factors or {})
 
     references = References()
-    parts = {
-        "protocol": references.number(*list_cited_works(__doc__)),
-        "question": f"The runs answer this question: {escaped(subject.question)}" if subject.question else "",
-        "experiments": "\n".join(subject.experiments),
-        **_describe_model(subject.model, references),
-        **_describe_settings(subject.model, collect_settings(subject.model, subject.runs), references),
-    }
-    text = subject.files.shown(_TEMPLATE.format(**parts, references="\n".join(references.listed())))
+    text = _fill_template(subject, references)
 
     folder = Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "references.bib").write_text(references.bibtex() + "\n", encoding="utf-8", newline="\n")
     path = folder / "odd.md"
-    path.write_text(re.sub(r"\n{3,}", "\n\n", text), encoding="utf-8", newline="\n")
+    path.write_text(text, encoding="utf-8", newline="\n")
     return path
 
 
+def _fill_template(subject: _Subject, references: References) -> str:
+    """Return the description in Markdown. The works that it cites are added to `references`, in their order."""
+    [odd_paper] = list_cited_works(__doc__)  # the reference at the top of this file
+    parameters = collect_settings(subject.model, subject.runs)
+    parts = {
+        "protocol": references.number(odd_paper),
+        "question": f"The runs answer this question: {escaped(subject.question)}" if subject.question else "",
+        "experiments": "\n".join(subject.experiments),
+        **_describe_model(subject.model, references),
+        **_describe_settings(subject.model, parameters, references),
+    }
+
+    text = _TEMPLATE.format(**parts, references="\n".join(references.listed()))
+    text = subject.files.shown(text)
+    return re.sub(r"\n{3,}", "\n\n", text)  # empty parts leave blank lines
+
+
 def _read_sweep(result: Result) -> _Subject:
+    """Return the subject for a sweep that has run."""
     result = result.without_absolute_paths()
     model = find_known_model(result.model)
     if model is None:
@@ -206,6 +217,7 @@ def _read_sweep(result: Result) -> _Subject:
 
 
 def _plan_sweep(model: type[AgreementModel], factors: Mapping[str, Any]) -> _Subject:
+    """Return the subject for a model without runs. Its table of runs has only the settings."""
     plan = Plan.of(model, factors, replicates=1, seed=0, record=())
     files = StoredFiles(Path(), plan.inputs.hash_files())
     versions = ", ".join(f"{name} {version}" for name, version in read_package_versions().items())
@@ -247,11 +259,12 @@ def _describe_model(model: type[AgreementModel], references: References) -> dict
         "State variable of the model": model.step_outcomes,
     }
     variable_tables = [_format_columns(title, columns) for title, columns in variables.items() if columns]
+    patterns = [f"- {heading(judged.name)}: {judged.meaning}." for judged in model.properties]
 
     return {
         "title": heading(get_public_name(model)),
         "purpose": purpose or placeholder,
-        "patterns": "\n".join(f"- {heading(judged.name)}: {judged.meaning}." for judged in model.properties),
+        "patterns": "\n".join(patterns),
         "entities": " ".join(["The agents are called parties.", *entities]),
         "variables": "\n\n".join(variable_tables),
         "process": process or placeholder,
@@ -271,7 +284,7 @@ def _describe_settings(
     )
     table = _format_table(("Parameter", "Value", "Meaning"), rows)
     if any(value is UNKNOWN for levels in parameters.values() for value in levels.values()):
-        table += f"\n\n{_UNSURE_DEFAULTS}"
+        table += f"\n\n{_UNKNOWN_CLASS_WARNING}"
 
     submodels = "\n\n".join(_describe_submodels(parameters, references))
     return {
@@ -282,20 +295,16 @@ def _describe_settings(
 
 
 def _describe_input_files(parameters: Settings) -> str:
-    files = [
-        code(part.path)  # type: ignore[attr-defined]
-        for levels in parameters.values()
-        for value in levels.values()
-        for part in walk_used_parts(value)
-        if "path" in type(part).model_fields
-    ]
+    values = [value for levels in parameters.values() for value in levels.values()]
+    parts = [part for value in values for part in walk_used_parts(value)]
+    files = [code(part.path) for part in parts if "path" in type(part).model_fields]  # type: ignore[attr-defined]
     if not files:
         return "No parameter names a file with input data."
     return f"The runs read these files before the first step: {', '.join(dict.fromkeys(files))}."
 
 
 def _describe_levels(levels: Mapping[str, Any]) -> str:
-    """Return the values of a parameter, or the range of the many numbers of a sample."""
+    """Return the values of a parameter, or only their range if they are too many numbers to list."""
     if len(levels) > ROWS and factor_dtype(levels.values()) in ("int64", "float64"):
         return range_of(levels.values())
     return ", ".join(map(code, levels))
@@ -311,7 +320,8 @@ def _describe_submodels(parameters: Settings, references: References) -> Iterato
     for entry, parameter_names in find_used_entries(parameters).items():
         description, citations = describe_class(entry, references)
         yield f"### {get_public_name(entry)}"
-        yield f"*Value of {' and '.join(f'`{name}`' for name in parameter_names)}.* {description}"
+        used_for = " and ".join(f"`{name}`" for name in parameter_names)
+        yield f"*Value of {used_for}.* {description}"
         yield "\n".join(
             f"- `{name}` ({form}): {meaning}" for name, form, meaning in explained(entry.model_fields)
         )
@@ -319,6 +329,7 @@ def _describe_submodels(parameters: Settings, references: References) -> Iterato
 
 
 def _format_columns(title: str, columns: Mapping[str, Column]) -> str:
+    """Return a table that explains recorded columns. The unit "1" of plain numbers is left out."""
     rows = (
         (f"`{name}`", "" if column.unit == "1" else column.unit, column.meaning)
         for name, column in columns.items()

@@ -1,11 +1,7 @@
-"""The summary of a sweep for Python and notebooks: a data frame that prints its labels, cautions and notes.
+"""The summary of a sweep for Python and notebooks: a DataFrame that prints explanatory notes below its rows.
 
 The table has the means at each setting. With ``against={"traitors": 0}``, it has the differences to the runs without
 traitors. `versus` compares these differences between the levels of a second factor.
-
-A *label* is the text that figures show for a level. *Cautions* say what can make a conclusion false, and
-*circumstances* state facts that no column shows, such as the sizes of the networks. All are kept in the frame's
-`attrs`.
 """
 
 from collections.abc import Mapping, Sequence
@@ -18,16 +14,21 @@ import pandas as pd
 from ...core.errors import InputError
 from ...core.printing import escape_unprintable_text
 from ...experiments.frames.interval_choice import use_interval
-from ...experiments.frames.summary_names import summary_names
 from ...experiments.result import Result
 from ..plain_frames import build_summary_frame, describe_plain_factor
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..statistics.excerpts import describe_excerpt, select_excerpt
-from ..statistics.of_result import list_column_names, list_varied_factors, summarise_result
+from ..statistics.of_result import list_column_names, summarise_result
 from .circumstances import describe_circumstances
-from .summary_labels import apply_labels, build_factor_attrs, find_changed_labels, name_factors
+from .summary_labels import (
+    apply_labels,
+    build_excerpt_attrs,
+    find_changed_labels,
+    find_factor_columns,
+    name_factors,
+)
 
 __all__ = ["build_printed_summary"]
 
@@ -38,7 +39,17 @@ _NO_DISPLAY_LIMITS = ("display.max_columns", None, "display.max_rows", None, "di
 
 @escape_unprintable_text
 class _Summary(pd.DataFrame):
-    """A data frame that prints its labels, cautions and notes, and does not shorten its columns or levels."""
+    """A DataFrame that prints notes below its rows, and does not shorten its columns or levels.
+
+    It reads these keys of `attrs`, which pandas keeps when users select rows:
+
+    - "labels": ``{column: {level: label}}``, for the levels that are printed in another form than they are stored
+    - "cautions": sentences on what can make a conclusion false
+    - "circumstances": sentences on facts that no column shows, such as the sizes of the networks
+    - "note": a remark on the means and their intervals
+    - "settings": the number of rows before any selection
+    - "plain_factors": how `to_pandas` converts the column of each factor
+    """
 
     @property
     def _constructor(self) -> type["_Summary"]:
@@ -59,27 +70,30 @@ class _Summary(pd.DataFrame):
             return "\n".join([repr(rows), *map(self._wrap_line, lines)])
 
     def _wrap_line(self, line: str) -> str:
-        if line not in (*self.attrs.get("cautions", ()), *self.attrs.get("circumstances", ())):
-            return line
-        return fill(line, _WIDTH, break_long_words=False, break_on_hyphens=False)
+        """Wrap a caution or a circumstance. Other notes stay in one line."""
+        if line in self.attrs.get("cautions", ()) or line in self.attrs.get("circumstances", ()):
+            return fill(line, _WIDTH, break_long_words=False, break_on_hyphens=False)
+        return line
 
     def _repr_html_(self) -> Any:
         rows, lines = self._choose_rows_and_notes()
         with pd.option_context(*_NO_DISPLAY_LIMITS):
             html = rows._repr_html_()  # type: ignore[operator]
-        return html and html + "".join(f"<p>{escape(line)}</p>" for line in lines)
+        if not html:  # pandas has an option that turns HTML off
+            return html
+        return html + "".join(f"<p>{escape(line)}</p>" for line in lines)
 
     def _explain_labels(self) -> list[str]:
         """Return a line for each column whose stored levels differ from their printed labels."""
         lines = []
         for column, labels in self.attrs.get("labels", {}).items():
-            present = set(map(str, self.loc[:, self.columns == column].to_numpy().ravel()))
+            cells = self.loc[:, self.columns == column]  # users may have dropped or repeated the column
+            present = {str(level) for level in cells.to_numpy().ravel()}
             changed = [f"{level!r} for {labels[level]}" for level in labels if level in present]
             if changed:
                 more = ", and so on" if len(changed) > _MAX_EXPLAINED_LABELS else ""
-                lines.append(
-                    f"The column {column} contains {', '.join(changed[:_MAX_EXPLAINED_LABELS])}{more}."
-                )
+                examples = ", ".join(changed[:_MAX_EXPLAINED_LABELS])
+                lines.append(f"The column {column} contains {examples}{more}.")
         return lines
 
     def _choose_rows_and_notes(self) -> tuple[pd.DataFrame, list[str]]:
@@ -87,11 +101,9 @@ class _Summary(pd.DataFrame):
         table = apply_labels(pd.DataFrame(self), self.attrs.get("labels", {}))
         max_rows = pd.get_option("display.max_rows") or len(table)
 
-        # users can move factors to the index, and give several columns the same name
-        index_columns = table.index.to_frame(index=False).filter([name for name in table.index.names if name])
-        flat_table = pd.concat([index_columns, table.reset_index(drop=True)], axis=1)
-        flat_table = flat_table.loc[:, ~flat_table.columns.duplicated()]
+        flat_table = _flatten_table(table)
         flat_table.attrs = self.attrs
+        positions = select_excerpt(flat_table, max_rows).index
 
         # the circumstances describe the whole sweep, and not a selection of its rows
         is_whole = len(table) == self.attrs.get("settings")
@@ -104,7 +116,18 @@ class _Summary(pd.DataFrame):
             self.attrs.get("note"),
             *self._explain_labels(),
         ]
-        return table.iloc[select_excerpt(flat_table, max_rows).index], [*filter(None, lines)]
+        return table.iloc[positions], [line for line in lines if line]
+
+
+def _flatten_table(table: pd.DataFrame) -> pd.DataFrame:
+    """Return a table with rows numbered from 0, and with one column of each name.
+
+    Factors that a user has moved to the index become columns again.
+    """
+    index_names = [name for name in table.index.names if name]
+    index_columns = table.index.to_frame(index=False).filter(index_names)
+    flat_table = pd.concat([index_columns, table.reset_index(drop=True)], axis=1)
+    return flat_table.loc[:, ~flat_table.columns.duplicated()]
 
 
 def build_printed_summary(
@@ -114,26 +137,33 @@ def build_printed_summary(
     versus: Mapping[str, Any] | None = None,
     interval: str = "auto",
 ) -> pd.DataFrame:
-    """Return the table that `Result.summary` documents. It keeps the levels of the runs, but prints their labels."""
-    columns = [find_meant_column(result, name) for name in list_column_names(columns)]
+    """Summarise the `columns` of a sweep, by default the model's main results. This implements `Result.summary`."""
+    # a user's column is stored under another name if its own collides with one of accord's
+    stored_names = [find_meant_column(result, name) for name in list_column_names(columns)]
     with use_interval(interval):
-        table = summarise_result(result, columns, against, versus)
-    result_names = list_column_names(columns) or find_headlines(result).names
+        table = summarise_result(result, stored_names, against, versus)
+    result_names = list_column_names(stored_names) or find_headlines(result).names
     table = name_factors(result, table, result_names)
-    labels = find_changed_labels(result, table, result_names)
-    circumstances = [
-        line.replace("`", "") for line in describe_circumstances(result.without_absolute_paths())
-    ]
 
-    # all that is printed below the table goes into `attrs`, which pandas keeps when users select rows
     summary = _Summary(table)
-    summary.attrs = {**table.attrs, **({"labels": labels} if labels else {}), "circumstances": circumstances}
-    summary.attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
-    summary.attrs["settings"] = len(table)
+    summary.attrs = dict(table.attrs)
+    summary.attrs.update(_build_attrs(result, table, result_names).items())
+    return summary
 
-    column_by_factor = summary_names(list_varied_factors(result), result_names).factors
-    summary.attrs.update(build_factor_attrs(result, column_by_factor).items())
-    summary.attrs["plain_factors"] = {
+
+def _build_attrs(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> dict[str, Any]:
+    """Return what a `_Summary` must know about its sweep."""
+    attrs: dict[str, Any] = {}
+    if labels := find_changed_labels(result, table, result_names):
+        attrs["labels"] = labels
+    circumstances = describe_circumstances(result.without_absolute_paths())
+    attrs["circumstances"] = [line.replace("`", "") for line in circumstances]
+    attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
+    attrs["settings"] = len(table)
+
+    column_by_factor = find_factor_columns(result, result_names)
+    attrs |= build_excerpt_attrs(result, column_by_factor)
+    attrs["plain_factors"] = {
         column: describe_plain_factor(result, factor, column) for factor, column in column_by_factor.items()
     }
-    return summary
+    return attrs

@@ -12,10 +12,12 @@ from unicodedata import normalize
 
 from .tables import tex
 
-__all__ = ["References", "list_cited_works", "make_bibtex_key", "read_bibtex_entries"]
+__all__ = ["References", "cut_at_next_heading", "list_cited_works", "make_bibtex_key", "read_bibtex_entries"]
 
 _DOI = re.compile(r"doi:(10\.\d{4,9}/[^\s,;]*[^\s,;.:])", re.IGNORECASE)
-_YEAR = re.compile(r" \(?((?:1[89]|20)\d\d)\b\)?")
+_YEAR = re.compile(r" \(?((?:1[89]|20)\d\d)\b\)?")  # such as " 1950" or " (1950)"
+_REFERENCES_HEADING = re.compile(r"^References\n-+\n", re.MULTILINE)
+_REFERENCE_MARK = re.compile(r"^\.\. \[\d+\] ", re.MULTILINE)  # such as ".. [1] "
 
 
 class References:
@@ -38,7 +40,7 @@ class References:
         self._given_bibtex_by_key: dict[str, str] = {}
 
     def number(self, reference: str, entry: str = "") -> int:
-        """Return the number of a reference, from 1. A new reference gets the next number.
+        """Add a reference unless it is already listed, and return its number, counted from 1.
 
         `entry` is its BibTeX entry. By default, this entry is in references.bib, or is made from the reference.
         """
@@ -53,10 +55,11 @@ class References:
 
     def bibtex(self) -> str:
         """Return the references in BibTeX."""
-        return "\n\n".join(
-            self._given_bibtex_by_key[key] or read_bibtex_entries().get(key) or _build_entry(key, text)
-            for key, text in self._text_by_key.items()
-        )
+        entries = []
+        for key, text in self._text_by_key.items():
+            known_entry = self._given_bibtex_by_key[key] or read_bibtex_entries().get(key)
+            entries.append(known_entry or _build_entry(key, text))
+        return "\n\n".join(entries)
 
 
 def list_cited_works(doc: str | None) -> list[str]:
@@ -66,10 +69,18 @@ def list_cited_works(doc: str | None) -> list[str]:
     >>> list_cited_works(doc)
     ['A. Turing, "Computing machinery and intelligence".']
     """
-    _, *section = re.split(r"^References\n-+\n", cleandoc(doc or ""), maxsplit=1, flags=re.MULTILINE)
-    text = re.split(r"\n\n[A-Z][\w ]*\n---", "".join(section))[0]  # up to the next underlined heading
-    _, *references = re.split(r"^\.\. \[\d+\] ", text, flags=re.MULTILINE)
+    docstring = cleandoc(doc or "")
+    heading = _REFERENCES_HEADING.search(docstring)
+    if heading is None:
+        return []
+    section = cut_at_next_heading(docstring[heading.end() :])
+    references = _REFERENCE_MARK.split(section)[1:]
     return [" ".join(reference.split()) for reference in references]
+
+
+def cut_at_next_heading(text: str) -> str:
+    """Return a part of a docstring up to its first underlined heading, such as "Examples"."""
+    return re.split(r"\n\n[A-Z][\w ]*\n---", text)[0]
 
 
 def make_bibtex_key(reference: str) -> str:
@@ -89,8 +100,10 @@ def make_bibtex_key(reference: str) -> str:
     title = rest.partition('"')[2] or rest
     word = re.search(r"\w+", title)
     first_word = word[0] if word else ""
-    plain = normalize("NFKD", surname + _find_year(rest) + first_word).encode("ascii", "ignore").decode()
-    return re.sub(r"\W", "", plain).lower()
+
+    key = surname + _find_year(rest) + first_word
+    without_accents = normalize("NFKD", key).encode("ascii", "ignore").decode()
+    return re.sub(r"\W", "", without_accents).lower()
 
 
 @cache
@@ -109,13 +122,14 @@ def _find_year(text: str) -> str:
 def _build_entry(key: str, reference: str) -> str:
     """Return a BibTeX entry for a text like ``A. Author, "Title", Journal (1950)``. Other forms become a note."""
     parts = re.fullmatch(r'([^"]+), "([^"]+)",? ?(.*)', reference)
-    fields = {"note": tex(reference)}
     if parts:
         authors, title, rest = parts.groups()
         authors = authors.replace(" et al.", ", others").replace(", ", " and ")
         publication = _YEAR.sub("", rest, count=1).rstrip(" .,")
         fields = {"author": tex(authors), "title": f"{{{tex(title)}}}", "howpublished": tex(publication)}
         fields["year"] = _find_year(rest)
+    else:
+        fields = {"note": tex(reference)}
 
     lines = [f"  {field} = {{{text}}}" for field, text in fields.items() if text]
     return f"@misc{{{key},\n" + ",\n".join(lines) + "\n}"

@@ -1,7 +1,7 @@
-"""The summary of a sweep in few columns, for the terminal. Levels have their labels.
+"""The summary of a sweep in few columns, for the terminal.
 
-It has a row for each setting, and a column for each of the first *headline results*: those that matter most for the
-model, such as the efficiency of a market. Of a long table, it keeps an *excerpt* of the rows.
+It has a row for each setting, and a column for each of the model's main results (its headlines), such as the efficiency
+of a market. A cell has a mean and its interval, as in "0.50 (0.25 to 0.75)". Of a long table, only some rows are shown.
 """
 
 from collections.abc import Sequence
@@ -11,7 +11,7 @@ import pandas as pd
 from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
-from ..runs.headlines import Headlines, find_headlines
+from ..runs.headlines import find_headlines
 from ..runs.outcomes import describe_single_replicate
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.of_result import summarise_result
@@ -25,16 +25,18 @@ _MAX_RESULTS = 4
 
 
 def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
-    """Return the excerpt of the summary as texts, and the sentences that explain them."""
+    """Return the table with its cells as strings, and the notes to print below it."""
     headlines = find_headlines(result)
-    names = _choose_results(headlines)
+    names = _choose_results(headlines.names)
     table = label_summary(result, summarise_result(result, names), names)
-    columns = cells(table, equal=True)
+
+    columns = cells(table, equal=True)  # `equal` gives the numbers of a column equally many decimals
     texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))
-    texts.attrs["is_excerpt"] = True
+    texts.attrs["is_excerpt"] = True  # the rows are chosen, so later steps must not shorten the table again
+
     notes = [
         describe_single_replicate(result).replace("`", "") or "Means with 95 % intervals.",
-        table.attrs.get("padding"),
+        table.attrs.get("padding"),  # a sentence about intervals that were widened
         describe_excerpt(table, noun="settings"),
         *describe_symbols(table, equal=True),
         headlines.note,
@@ -42,15 +44,18 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     return texts, " ".join(filter(None, notes))
 
 
-def _choose_results(headlines: Headlines) -> Sequence[str]:
-    """Return the headline results that fit in the width of a terminal."""
-    names = headlines.names[:_MAX_RESULTS]
-    if "realised_efficiency" in names and "total_gain" in headlines.names:
-        # these two count as one result, so there is room for another
-        names = headlines.names[: _MAX_RESULTS + 1]
-        if any(name.startswith("issue_") for name in names) and not find_price_column(names):
-            # the column of a negotiated issue is an extra too, so that it displaces no other result
-            names = headlines.names[: _MAX_RESULTS + 2]
-    if headlines.names[-2:] == ("revenue", "buyer_surplus"):  # an auction shows the results of both sides
-        names = headlines.names
-    return names
+def _choose_results(names: tuple[str, ...]) -> Sequence[str]:
+    """Return the first four headline results. Auctions and negotiations get more."""
+    is_auction = names[-2:] == ("revenue", "buyer_surplus")
+    if is_auction:
+        return names  # the results of both sides come last, and must not be cut off
+
+    # A negotiation inserts up to two results among its usual ones: the total gain, and the agreed value of an issue
+    # other than the price. Each gets an extra column, so that it displaces no other result.
+    count = _MAX_RESULTS
+    if "realised_efficiency" in names[:count] and "total_gain" in names:
+        count += 1
+        shows_issue = any(name.startswith("issue_") for name in names[:count])
+        if shows_issue and not find_price_column(names[:count]):
+            count += 1
+    return names[:count]

@@ -1,16 +1,14 @@
-"""Sources: the rules, networks and other entries that runs used, their descriptions, and the works that they cite.
+"""The works to cite for a sweep, found from the rules, networks and other objects that its runs used.
 
-Runs with ``rule="w-msr"`` should cite the paper on this rule. `collect_settings` rebuilds the values of the parameters
-from the runs, `find_used_entries` finds their classes, and `describe_class` reads the docstrings of these. An object
-can consist of several *parts* that are joined with "+". An *entry* is a class that users choose by name from a
-*catalogue*, such as that of the rules.
+Runs with ``rule="w-msr"`` should cite the paper on this rule. `collect_references` takes three steps:
+
+1. `collect_settings` turns the texts in the table of runs back into the values of the model's parameters.
+2. `find_used_entries` finds the classes of these values. It skips those that had no effect on the runs.
+3. `describe_class` reads the references in the docstring of each class.
 """
 
-import re
-import sys
 from collections.abc import Iterator, Mapping
-from inspect import cleandoc
-from typing import Any, NamedTuple
+from typing import Any
 
 import pandas as pd
 
@@ -24,7 +22,8 @@ from ..runs.scenarios import described
 from ..runs.setting_columns import list_settings, recorded_model
 from ..runs.stored_scenarios import read_field_values
 from .citation import format_bibtex, format_citation
-from .references import References, list_cited_works
+from .class_descriptions import describe_class
+from .references import References
 
 __all__ = [
     "Settings",
@@ -37,25 +36,21 @@ __all__ = [
 ]
 
 Settings = Mapping[str, Mapping[str, Any]]
-"""The values of each parameter, by their texts. The value of an unknown object is `UNKNOWN`."""
+"""The values that the runs used, as ``{parameter: {text: value}}``, such as ``{"traitors": {"0": 0, "2": 2}}``.
+
+The value is `UNKNOWN` if it needs a user's class that is not loaded.
+"""
 
 _OBJECT_TYPES = (OwnTactics, Table | None)
-"""The types of the parameters that hold objects, although these are not entries of a catalogue."""
+"""The types of the parameters that hold objects, besides those that users choose by name."""
 
-_IDLE_WITHOUT = {
+_ENABLED_BY = {
     "conduct": "traitors",
     "placement": "traitors",
     "client_conduct": "liars",
     "opponent": "trade_off",
 }
-"""Each key is a parameter that has no effect if the parameter after it is 0."""
-
-
-class Description(NamedTuple):
-    """The description of a class in Markdown, and its citations, such as "[2], [5]"."""
-
-    text: str
-    citations: str
+"""For example, the parameter `conduct` has no effect if the parameter `traitors` is 0."""
 
 
 def collect_references(runs: pd.DataFrame) -> References:
@@ -73,36 +68,45 @@ def collect_references(runs: pd.DataFrame) -> References:
 
 
 def collect_settings(kind: type[AgreementModel], runs: pd.DataFrame) -> Settings:
-    """Return the values of each parameter in the runs. The texts of objects show all their parameters."""
+    """Return the values that the runs used for each parameter of the model class `kind`, including the defaults."""
     factors = list_settings(kind, runs.columns)
-    runs = described(runs.drop_duplicates(factors) if factors else runs.head(1))
+    distinct_runs = runs.drop_duplicates(factors) if factors else runs.head(1)
+    table = described(distinct_runs)  # adds a column for each parameter that kept its default
 
     parameters = {}
     for name, field in kind.Scenario.model_fields.items():
-        holds_objects = list_entry_names(field) or field.annotation in _OBJECT_TYPES
-        levels = read_field_values(runs, name) if holds_objects else runs[name]
-        pairs = zip(runs[name], levels, strict=True)
-        parameters[name] = {_format_exact_value(text, value): value for text, value in pairs}
+        is_chosen_by_name = bool(list_entry_names(field))
+        holds_objects = is_chosen_by_name or field.annotation in _OBJECT_TYPES
+        values = read_field_values(table, name) if holds_objects else table[name]
+        pairs = zip(table[name], values, strict=True)
+        parameters[name] = {_format_exact_value(cell, value): value for cell, value in pairs}
     return parameters
 
 
-def _format_exact_value(text: Any, value: Any) -> str:
-    """Return the text of a value, with all digits of a number and all parameters of an object."""
+def _format_exact_value(cell: Any, value: Any) -> str:
+    """Return the text of a value, with all digits of a number and all parameters of an object.
+
+    `cell` is the form in which the table of runs stores the value.
+
+    >>> [_format_exact_value(cell, cell) for cell in (0.123456, 2.0, None)]
+    ['0.123456', '2', 'none']
+    """
     if isinstance(value, OwnTactics):
         return str(value)
-    if isinstance(value, Parameters):
+    if isinstance(value, Parameters):  # the base class of rules, networks and other objects
         all_fields = {get_public_name(type(part)): type(part).model_fields for part in value.joined}
-        return spelled(value, all_fields)
-    is_missing = not number(text)
-    return "none" if is_missing else number(str(text))  # `number` would round a float
+        return spelled(value, also=all_fields)
+    is_missing = number(cell) == ""
+    return "none" if is_missing else number(str(cell))  # as a string, a float is not rounded
 
 
 def has_effect(name: str, parameters: Settings) -> bool:
     """Return whether a parameter can change a run. The conduct of traitors has no effect if there are none."""
-    if name not in _IDLE_WITHOUT:
+    if name not in _ENABLED_BY:
         return True
-    deciding_levels = parameters.get(_IDLE_WITHOUT[name], {})
-    return list(deciding_levels) != ["0"]
+    enabling_levels = parameters.get(_ENABLED_BY[name], {})
+    is_always_zero = list(enabling_levels) == ["0"]
+    return not is_always_zero
 
 
 def find_used_entries(parameters: Settings) -> dict[type[Parameters], dict[str, None]]:
@@ -117,45 +121,15 @@ def find_used_entries(parameters: Settings) -> dict[type[Parameters], dict[str, 
 
 
 def walk_used_parts(value: Any) -> Iterator[Parameters]:
-    """Yield the joined parts of an object, and the objects among their parameters that have an effect."""
+    """Yield all objects in a value that have an effect.
+
+    Users can join objects with "+" and nest them. The value "a + b(inner=c)" yields a, b and c.
+    """
     if not isinstance(value, Parameters):
         return
     for part in value.joined:
         yield part
         for name in type(part).model_fields:
-            is_unused = name in _IDLE_WITHOUT and getattr(part, _IDLE_WITHOUT[name], None) == 0
+            is_unused = name in _ENABLED_BY and getattr(part, _ENABLED_BY[name], None) == 0
             if not is_unused:
                 yield from walk_used_parts(getattr(part, name))
-
-
-def describe_class(kind: type, references: References) -> Description:
-    """Return the description in the docstring of a class, and the numbers of all references that it cites.
-
-    For an entry of a catalogue, the description is in the docstring of its file. Its class can cite more references.
-    """
-    docstrings = _list_docstrings(kind)
-    text = _remove_sections(docstrings[0]) if docstrings else ""
-
-    numbers = [references.number(work) for docstring in docstrings for work in list_cited_works(docstring)]
-    for in_docstring, in_report in enumerate(numbers, start=1):
-        text = text.replace(f"[{in_docstring}]_", f"[{in_report}]")
-    citations = ", ".join(f"[{in_report}]" for in_report in dict.fromkeys(numbers))
-
-    # in Markdown, each heading needs its own paragraph
-    text = re.sub(r"(?<!\n)\n(?=\*\*[A-Z])", "\n\n", text)
-    return Description(text.strip(), citations)
-
-
-def _list_docstrings(cls: type) -> list[str]:
-    """Return the docstring of a class, after that of its file if the file exports nothing else."""
-    module = sys.modules.get(cls.__module__)
-    docstrings = [cls.__doc__]
-    if getattr(module, "__all__", None) == [cls.__name__]:
-        docstrings.insert(0, module.__doc__)
-    return [cleandoc(docstring) for docstring in docstrings if docstring]
-
-
-def _remove_sections(docstring: str) -> str:
-    """Return a docstring without its list of parameters, and up to the next underlined heading."""
-    text = re.sub(r"\n\nParameters\n-+\n.*?(?=\n\n|\Z)", "", docstring, flags=re.DOTALL)
-    return re.split(r"\n\n[A-Z][\w ]*\n---", text)[0]

@@ -1,21 +1,20 @@
-"""The labels of the levels and the titles of the columns, which all forms of a summary share.
+"""The words that readers see in a summary, in place of the stored levels and column names.
 
-Two things change before readers see a summary. A stored level, such as "ring(n=6)", is replaced by the name that the
-user gave it, or else by the label that figures show. A column, such as `tolerated`, gets a title, such as "Agreed and
-stayed valid". The function `heading` later capitalises each title and replaces its underscores.
+A summary has a row for each setting of a sweep. Its columns are the factors, the counts of runs, and the results.
+`label_summary` changes it in three steps:
 
-A *summary* has a row for each setting of a sweep. Its columns are the factors, counts of runs, and the results. A
-result such as `price` has companions with the endings in `ENDS`, such as `price_low` for its interval. They are renamed
-together.
+1. Levels that the user has named with `accord.named` get these names.
+2. Other levels get the labels that figures show. Beside "accusers(q=1)", for example, the level "accusers" becomes
+   "accusers(q=3)".
+3. Columns get titles. For example, `tolerated` becomes "Agreed and stayed valid".
 """
 
 from collections.abc import Mapping, Sequence
-from itertools import chain, count
 from typing import Any
 
 import pandas as pd
 
-from ...experiments.frames.summary_names import ENDS, summary_names
+from ...experiments.frames.summary_names import ENDS, SummaryNames, summary_names
 from ...experiments.result import Result
 from ..labels import heading, headings
 from ..runs.level_names import name_levels
@@ -24,37 +23,57 @@ from ..statistics.endings import find_result_title
 from ..statistics.of_result import list_varied_factors
 from ..sweep_plots.factor_labels import factor_labels
 
-__all__ = ["apply_labels", "build_factor_attrs", "find_changed_labels", "label_summary", "name_factors"]
+__all__ = [
+    "apply_labels",
+    "build_excerpt_attrs",
+    "find_changed_labels",
+    "find_factor_columns",
+    "label_summary",
+    "name_factors",
+]
+
+
+def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
+    """Return a summary with titles, names and labels. The column `failed` is dropped if no run failed.
+
+    `result` is the sweep, and `result_names` are the columns of its runs that `table` summarises, such as "price".
+    """
+    table = name_factors(result, table, result_names)
+    table = apply_labels(table, find_changed_labels(result, table, result_names))
+    if not list_varied_factors(result):
+        table = table.drop(columns="model")  # it only stood in for the missing factors
+    if not table["failed"].any():
+        table = table.drop(columns="failed")
+
+    return _give_titles(result, table, result_names)
 
 
 def name_factors(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
-    """Return a summary of these results, with the names that the user gave to its levels."""
+    """Return a copy of a summary, with the names that the user gave to its levels."""
     table = table.copy()
-    for factor, column in summary_names(list_varied_factors(result), result_names).factors.items():
+    for factor, column in find_factor_columns(result, result_names).items():
         if column in table.columns:
             table[column] = name_levels(result, factor, table[column])
     return table
+
+
+def find_factor_columns(result: Result, result_names: Sequence[str]) -> dict[str, str]:
+    """Return the column of each varied factor in a summary. It has the factor's name, unless this name is taken."""
+    return summary_names(list_varied_factors(result), result_names).factors
 
 
 def find_changed_labels(
     result: Result, table: pd.DataFrame, result_names: Sequence[str]
 ) -> dict[str, dict[str, str]]:
     """Return ``{column: {level: label}}`` for the levels whose label differs from the level itself."""
-    labels = {
-        column: {level: label for level, label in factor_labels(result, factor).items() if label != level}
-        for factor, column in summary_names(list_varied_factors(result), result_names).factors.items()
-        if not pd.api.types.is_numeric_dtype(table[column]) and not result._levels.get_names(factor)
-    }
-    return {column: changed for column, changed in labels.items() if changed}
-
-
-def build_factor_attrs(result: Result, columns: Mapping[str, str]) -> dict[str, Any]:
-    """Return what `select_excerpt` must know about the columns of the factors."""
-    drawn = list_drawn_factors(result)
-    return {
-        "factors": [columns[factor] for factor in list_varied_factors(result) if factor not in drawn],
-        "is_sample": bool(drawn),
-    }
+    labels = {}
+    for factor, column in find_factor_columns(result, result_names).items():
+        if pd.api.types.is_numeric_dtype(table[column]) or result._levels.get_names(factor):
+            continue  # numbers and the user's names are shown as they are
+        changed = {level: label for level, label in factor_labels(result, factor).items() if label != level}
+        if changed:
+            labels[column] = changed
+    return labels
 
 
 def apply_labels(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -> pd.DataFrame:
@@ -65,52 +84,69 @@ def apply_labels(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -
     return table
 
 
-def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
-    """Return a summary with titles, names and labels. The column `failed` is dropped if no run failed.
-
-    All columns get different headings. Only the companions of results keep endings such as `_low`.
-    """
-    table = name_factors(result, table, result_names)
-    table = apply_labels(table, find_changed_labels(result, table, result_names))
-    if not list_varied_factors(result):
-        table = table.drop(columns="model")
-    if not table["failed"].any():
-        table = table.drop(columns="failed")
-
-    return _give_titles(result, table, result_names)
-
-
 def _give_titles(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
-    """Rename the columns. If headings collide, counts have the first claim, then factors, then results."""
+    """Return a summary whose factors and results are renamed to their titles."""
     columns = summary_names(list_varied_factors(result) or ["model"], result_names)
-    count_columns = ("runs", "failed", columns.cut)
+    titles = _choose_titles(table, columns, result.runs)
+    table = table.rename(columns=titles)
+
+    title_by_factor = {factor: titles.get(column, column) for factor, column in columns.factors.items()}
+    table.attrs |= build_excerpt_attrs(result, title_by_factor)
+    return table
+
+
+def _choose_titles(table: pd.DataFrame, columns: SummaryNames, runs: pd.DataFrame) -> dict[str, str]:
+    """Return ``{column: title}``. If titles collide, the counts have the first claim, then factors, then results."""
+    count_columns = ("runs", "failed", columns.cut)  # the last counts the runs that hit the step limit
     present_counts = [column for column in count_columns if column in table.columns]
-    # a count can have another heading alone than beside other columns, so reserve both
-    used_headings = {*map(heading, present_counts), *headings(present_counts)}
+    # reserve both ways to print a count, such as "Cut" and "Stopped at limit"
+    taken = {*map(heading, present_counts), *headings(present_counts)}
 
-    def claim_title(title: str, role: str) -> str:
-        """Return a title with a new heading. Two names can have the same heading, such as "Gini" and "gini"."""
-        title = heading(title) if title.endswith(ENDS) else title
-        options = chain([title, f"{title} ({role})"], (f"{title} ({role} {suffix})" for suffix in count(2)))
-        title = next(option for option in options if heading(option) not in used_headings)
-        used_headings.add(heading(title))
-        return title
+    titles = {}
+    for column in columns.factors.values():
+        if column in table.columns:
+            titles[column] = _claim_title(column, "factor", taken)
 
-    titles = {
-        column: claim_title(column, "factor")
-        for column in columns.factors.values()
-        if column in table.columns
-    }
     for name, column in columns.results.items():
         # a result named "runs" is titled after its column "runs_mean", so that nobody takes it for the count
-        title = claim_title(
-            find_result_title(column if name in count_columns else name, result.runs), "result"
-        )
-        titles |= {
-            f"{column}{end}": f"{title}{end}" for end in ("", *ENDS) if f"{column}{end}" in table.columns
-        }
-    table = table.rename(columns=titles)
-    table.attrs |= build_factor_attrs(
-        result, {factor: titles.get(name, name) for factor, name in columns.factors.items()}
-    )
-    return table
+        wanted = find_result_title(column if name in count_columns else name, runs)
+        title = _claim_title(wanted, "result", taken)
+        for ending in ("", *ENDS):  # with "price", also rename "price_low", "price_high" and so on
+            if column + ending in table.columns:
+                titles[column + ending] = title + ending
+    return titles
+
+
+def _claim_title(wanted: str, role: str, taken: set[str]) -> str:
+    """Return a title whose printed form is not in `taken`, and add this form to the set.
+
+    The printed form is `heading(title)`, which begins with a capital letter and has spaces for underscores.
+
+    >>> taken = set()
+    >>> [_claim_title(wanted, "result", taken) for wanted in ("Gini", "gini", "gini")]
+    ['Gini', 'gini (result)', 'gini (result 2)']
+    """
+    if wanted.endswith(ENDS):
+        wanted = heading(wanted)  # otherwise, "x_low" would be taken for the lower end of the interval of "x"
+
+    title = wanted
+    attempt = 0
+    while heading(title) in taken:
+        attempt += 1
+        title = f"{wanted} ({role})" if attempt == 1 else f"{wanted} ({role} {attempt})"
+    taken.add(heading(title))
+    return title
+
+
+def build_excerpt_attrs(result: Result, column_by_factor: Mapping[str, str]) -> dict[str, Any]:
+    """Return the `attrs` by which the rows of a long summary are chosen for display.
+
+    They list the columns of the factors, except those with randomly drawn levels, and say whether there are such.
+    """
+    drawn = list_drawn_factors(result)
+    return {
+        "factors": [
+            column_by_factor[factor] for factor in list_varied_factors(result) if factor not in drawn
+        ],
+        "is_sample": bool(drawn),
+    }

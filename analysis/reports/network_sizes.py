@@ -1,0 +1,130 @@
+"""The sentence that states the sizes of the networks that a sweep compares.
+
+An example is "Networks: `ring(n=6)` has 6 nodes and 6 links; `petersen` has 10 nodes and 15 links." Without it, readers
+could mistake an effect of size for one of topology. The sizes come from the columns `nodes` and `edges` of the runs.
+If a model does not record them, its networks are built again.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import islice
+
+import pandas as pd
+
+from ...core.errors import InputError
+from ...experiments.result import Result
+from ...models.agreement import AgreementModel
+from ...models.networks.built import build_undirected_network
+from ...models.networks.topologies import Topology
+from ...models.seeds import Purpose, read_seed_of_row
+from ..labels import plural
+from ..runs.frames import group_numbers, select_finished_runs
+from ..runs.setting_columns import list_settings, recorded_model
+from ..runs.stored_scenarios import read_scenario
+from ..statistics.by_factor import MOST as MOST_LEVELS
+from ..statistics.by_factor import list_drawn_factors
+from ..statistics.of_result import list_varied_factors
+from ..sweep_plots.factor_labels import run_labels, setting_name
+from .plain_text import code
+
+__all__ = ["describe_networks"]
+
+_MAX_REBUILT_NETWORKS = 20  # largest number of networks that are built again to find one range of sizes
+
+
+def describe_networks(result: Result) -> list[str]:
+    """Return the line with the numbers of nodes and links. Very many networks are combined, with ranges of sizes."""
+    runs = select_finished_runs(result.runs.reset_index(drop=True))
+    factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
+    if not factors or runs.empty:
+        return []
+    if group_numbers(runs, factors).nunique() > MOST_LEVELS:
+        # there are too many to list, so ignore factors such as "network.n"; a sample of networks forms a single group
+        can_list_names = "network" in factors and "network" not in list_drawn_factors(result)
+        factors = ["network"] if can_list_names else []
+
+    when = " at the end" if _counts_final_links(result) else ""
+    sizes = {}
+    for _, network_runs in runs.groupby(group_numbers(runs, factors)):
+        name = _name_network(result, factors, row=network_runs.index[0])
+        sizes[name] = _describe_size(network_runs) + when
+
+    distinct_sizes = set(sizes.values())
+    if not any(distinct_sizes):
+        return []
+    have_same_size = len(sizes) > 1 and len(distinct_sizes) == 1
+    if not factors or have_same_size:
+        return [f"Networks: each has {distinct_sizes.pop()}."]
+    clauses = [f"{name} has {size}" for name, size in sizes.items() if size]
+    return [f"Networks: {'; '.join(clauses)}."]
+
+
+def _name_network(result: Result, factors: Sequence[str], row: int) -> str:
+    """Return a name such as "`ring` with `network.n = 6`" for the network in one row of the runs."""
+    labels = run_labels(result, factors, [row]).iloc[0].to_dict()
+    network = labels.pop("network", "")
+    parameters = setting_name(labels)
+    return " with ".join(code(text) for text in (network, parameters) if text)
+
+
+def _counts_final_links(result: Result) -> bool:
+    """Return whether the model declares that the column `edges` counts the links at the end of a run."""
+    plan = result.manifest["plan"]
+    if "counts_final_links" in plan:
+        return bool(plan["counts_final_links"])
+    # Older results lack the declaration. Among them, only Mesa models to which accord added a network and traitors
+    # count the final links, and only these have all three columns.
+    return {"model_seed", "traitor_nodes", "edges"} <= set(result.runs.columns)
+
+
+def _describe_size(runs: pd.DataFrame) -> str:
+    """Return a text such as "10 nodes and 12 to 17 links" for some runs; empty if the numbers are unknown."""
+    recorded = runs.reindex(columns=["nodes", "edges"]).apply(pd.to_numeric, errors="coerce")
+    unrecorded = runs[recorded.isna().any(axis=1)]
+    built = list(islice(_rebuild_sizes(unrecorded), _MAX_REBUILT_NETWORKS + 1))
+    is_sample = len(built) > _MAX_REBUILT_NETWORKS
+
+    parts = []
+    for column, noun in (("nodes", "node"), ("edges", "link")):
+        counts = [*recorded[column].dropna().unique(), *(size[column] for size in built)]
+        if counts:
+            least, most = int(min(counts)), int(max(counts))
+            about = "about " if is_sample and recorded[column].hasnans else ""
+            parts.append(plural(most, noun) if least == most else f"{about}{least:,} to {most:,} {noun}s")
+    return " and ".join(parts)
+
+
+def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
+    """Build the networks of runs again, and yield their numbers of nodes and links.
+
+    The networks are built undirected, because the models that do not record these numbers ignore directions.
+    """
+    model = recorded_model(runs)
+    if model is None:
+        return
+
+    for network_runs in _group_by_network(model, runs):
+        with suppress(InputError):  # such as a file that no longer exists
+            scenario = read_scenario(model, network_runs.iloc[0].to_dict())
+            topology = getattr(scenario, "topology", None) or getattr(scenario, "network", None)
+            if not isinstance(topology, Topology):
+                return
+
+            seeds = network_runs.filter(["seed", "replicate", "origin_of_seed"]).drop_duplicates()
+            if not topology.is_random:
+                seeds = seeds.head(1)
+            for row in seeds.to_dict("records"):
+                network = build_undirected_network(topology, read_seed_of_row(row).stream(Purpose.NETWORK))
+                yield {"nodes": network.n, "edges": network.m}
+
+
+def _group_by_network(model: type[AgreementModel], runs: pd.DataFrame) -> Iterator[pd.DataFrame]:
+    """Yield the groups of runs whose networks have the same parameters.
+
+    The caller may stop early. The first and the last group therefore lead, because they often have the extreme sizes.
+    """
+    factors = list_settings(model, runs.columns)
+    network_factors = [factor for factor in factors if factor.startswith(("network", "parties"))]
+    groups = group_numbers(runs, network_factors)
+    for group in dict.fromkeys([*groups.head(1), *groups.tail(1), *groups.unique()]):
+        yield runs[groups == group]

@@ -1,0 +1,141 @@
+"""The sentence that says how the traitors (the faulty parties) of a sweep misbehave.
+
+An example is "Conduct of the traitors: `stubborn` (the default)." Readers need it because the default conduct is a lie
+in some models and silence in others. A model can have several kinds of traitors, such as lying traders and faulty
+servers, and each kind gets a clause.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import chain
+
+import pandas as pd
+
+from ...experiments.user_code.stored_files import without_folders
+from ...models.agreement import AgreementModel
+from ...models.scenario import Traitors
+from ...models.shares import SHARE
+from ..labels import plural
+from ..runs.frames import group_numbers, select_finished_runs
+from ..runs.setting_columns import list_settings, recorded_model
+from ..runs.stored_scenarios import UNKNOWN, read_field_values, sample_scenarios
+from .plain_text import code
+
+__all__ = ["describe_conducts"]
+
+_MAX_DETAILED_CONDUCTS = 4  # more conducts than these are named without their parameters
+
+
+def describe_conducts(runs: pd.DataFrame) -> list[str]:
+    """Return the line that names the conduct of each kind of traitors; empty if no run has any."""
+    model = recorded_model(runs)
+    if model is None:
+        return []
+
+    factors = list_settings(model, runs.columns)
+    distinct_runs = _drop_runs_with_same_traitors(model, runs, factors)
+
+    # a scenario holds all parameters of a run, including the defaults
+    all_kinds = [scenario.traitors_by_kind() for scenario in sample_scenarios(model, distinct_runs)]
+    traitors_by_scenario = [kinds for kinds in all_kinds if kinds]
+    if not traitors_by_scenario:
+        return []
+    traitors_by_scenario += [
+        [Traitors(noun="traitor", conduct=conduct, parameter="conduct")]
+        for conduct in _list_conducts_without_scenario(distinct_runs)
+    ]
+
+    given_parameters = {_get_parameter(factor) for factor in factors}
+    clauses = _describe_kinds_of_traitors(traitors_by_scenario, given_parameters)
+    return [f"Conduct {'; '.join(clauses)}."]
+
+
+def _drop_runs_with_same_traitors(
+    model: type[AgreementModel], runs: pd.DataFrame, factors: Sequence[str]
+) -> pd.DataFrame:
+    """Keep one run for each combination of the factors that affect the traitors."""
+    # if the traitors are given as a share of all parties, any factor may change their number
+    if SHARE not in factors:
+        traitor_parameters = (*model.Scenario.of_traitors, SHARE)
+        factors = [factor for factor in factors if _get_parameter(factor) in traitor_parameters]
+    is_repeat = group_numbers(runs, factors).duplicated().to_numpy()
+    return runs[~is_repeat]
+
+
+def _get_parameter(factor: str) -> str:
+    """Return the model's parameter to which a factor belongs, such as "network" for "network.n"."""
+    return str(factor).partition(".")[0]
+
+
+def _list_conducts_without_scenario(runs: pd.DataFrame) -> list[str]:
+    """Return the conducts of the runs whose scenarios cannot be built again, because they need a user's class."""
+    if not {"conduct", "traitors"} <= set(runs.columns):
+        return []
+    runs = select_finished_runs(runs[runs["traitors"] > 0])
+    fields = [factor for factor in list_settings(recorded_model(runs), runs.columns) if "." not in factor]
+    columns = [read_field_values(runs, field) for field in fields]
+
+    conducts = []
+    for conduct, *values in zip(runs["conduct"], *columns, strict=True):
+        if any(value is UNKNOWN for value in values):
+            conducts.append(str(conduct))
+    return conducts
+
+
+def _describe_kinds_of_traitors(
+    traitors_by_scenario: list[list[Traitors]], given_parameters: set[str]
+) -> Iterator[str]:
+    """Yield a clause such as "of the traitors: `silent`" for each kind of traitors."""
+    by_noun: dict[str, list[Traitors]] = {}
+    for traitors in chain.from_iterable(traitors_by_scenario):
+        by_noun.setdefault(traitors.noun, []).append(traitors)
+
+    for noun in sorted(by_noun, key=lambda noun: noun != "traitor"):  # plain traitors come first
+        occurrences = by_noun[noun]
+        who = _name_traitors(occurrences, scenario_count=len(traitors_by_scenario))
+        clause = f"of {who}: {_name_conducts(occurrences)}"
+        parameter = occurrences[0].parameter
+        if parameter and parameter not in given_parameters:
+            clause += " (the default)"
+        yield clause
+
+
+def _name_traitors(occurrences: Sequence[Traitors], scenario_count: int) -> str:
+    """Return the words for one kind of traitors, such as "the liars".
+
+    `occurrences` has one item for each scenario that has this kind, out of `scenario_count` scenarios.
+
+    A model can add faulty parties by itself: if the user sets `traitors` but not `faulty_servers`, some servers become
+    faulty too. The user has never seen their number, so the words include it.
+    """
+    noun = occurrences[0].noun
+    added_counts = [traitors.implied for traitors in occurrences]  # 0 if the user chose the number
+    if not any(added_counts):
+        return f"the {noun}s"
+
+    is_same_everywhere = len(occurrences) == scenario_count and len(set(added_counts)) == 1
+    prefix = "" if is_same_everywhere else "up to "
+    return f"{prefix}{plural(max(added_counts), noun)} that became faulty with them"
+
+
+def _name_conducts(occurrences: Sequence[Traitors]) -> str:
+    """Return the distinct conducts of one kind of traitors, such as "`silent`, `stubborn`". Shorten a long list."""
+    conducts = list(dict.fromkeys(without_folders(traitors.conduct) for traitors in occurrences))
+    is_long = len(conducts) > _MAX_DETAILED_CONDUCTS
+    # an assignment gives each party its own conduct, as in "{0: silent, 3: stubborn}"
+    has_assignments = any(conduct.startswith("{") for conduct in conducts)
+    if is_long and has_assignments:
+        return f"{len(conducts)} assignments to single parties"
+
+    is_prose = not occurrences[0].parameter  # a conduct that no parameter chooses is described in plain words
+    if is_prose:
+        return ", ".join(conducts)
+
+    bare_names = list(dict.fromkeys(map(_strip_parameters, conducts)))
+    if is_long and len(bare_names) < len(conducts):
+        return f"{', '.join(map(code, bare_names))}, with various parameters"
+    return ", ".join(map(code, conducts))
+
+
+def _strip_parameters(conduct: str) -> str:
+    """Return "name" for "name(x=1)". A combination of conducts, such as "first(x=1) + second", stays whole."""
+    return conduct if " + " in conduct else conduct.partition("(")[0]
