@@ -1,13 +1,16 @@
 """Released functions that read the gains from a whole model."""
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from ...models.deals.base import summarise_gains, tabulate_gains
+from ...models.deals.base import DealingModel, summarise_gains, tabulate_gains
+
+if TYPE_CHECKING:
+    from ...models.catalogue.treaty import Treaty
 
 
-def run_gains(model: Any) -> dict[str, Any]:
+def run_gains(model: "DealingModel[Any] | Treaty") -> dict[str, Any]:
     """Call `summarise_gains` with the data of a model."""
     return summarise_gains(
         model.network,
@@ -19,7 +22,7 @@ def run_gains(model: Any) -> dict[str, Any]:
     )
 
 
-def party_gains(model: Any) -> dict[str, Any]:
+def party_gains(model: "DealingModel[Any] | Treaty") -> dict[str, Any]:
     """Call `tabulate_gains` with the data of a model."""
     return tabulate_gains(
         model.network,

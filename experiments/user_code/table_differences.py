@@ -1,8 +1,8 @@
 """Differences between the tables of stored runs and those of their repeats."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from math import isclose
-from typing import Any
+from typing import Any, NamedTuple
 
 import pyarrow as pa
 
@@ -11,6 +11,15 @@ from ..designs.levels import make_repr_stable
 from ..folders.shard_tables import Tables
 
 __all__ = ["find_difference"]
+
+
+class _CellPair(NamedTuple):
+    """The values of one cell in a stored run and in its repeat."""
+
+    column: str
+    run: int
+    before: Any
+    now: Any
 
 
 def find_difference(
@@ -23,26 +32,43 @@ def find_difference(
     for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
         if len(old) != len(new):
             return -1, f"the runs had {len(old)} rows of {frame}, and now have {len(new)}"
-        columns = [dict(zip(table.column_names, table.columns, strict=True)) for table in (old, new)]
-        for name in (name for name in columns[0] | columns[1] if name not in ignored and len(old)):
-            earlier, later = (known.get(name, pa.chunked_array([pa.nulls(len(old))])) for known in columns)
-            parts = () if earlier == later else (old["run"], earlier, later)
-            for run, before, now in zip(*(part.to_pylist() for part in parts), strict=True):
-                is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
-                if not (is_new or _is_close(before, now)):
-                    return (
-                        run,
-                        f"in run {run}, {name} was {shorten_text(before)} and is now {shorten_text(now)}",
-                    )
+        if len(old) == 0:
+            continue
+        for name, run, before, now in _pair_cells_of_unequal_columns(old, new, ignored):
+            is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
+            if not (is_new or _is_close(before, now)):
+                return run, f"in run {run}, {name} was {shorten_text(before)} and is now {shorten_text(now)}"
     return -1, ""
+
+
+def _pair_cells_of_unequal_columns(
+    old: pa.Table, new: pa.Table, ignored: Collection[str]
+) -> Iterator[_CellPair]:
+    """Yield the cells of each column that differs between two tables. A column that a table lacks counts as empty."""
+    old_columns = dict(zip(old.column_names, old.columns, strict=True))
+    new_columns = dict(zip(new.column_names, new.columns, strict=True))
+    empty = pa.chunked_array([pa.nulls(len(old))])
+
+    for name in old_columns | new_columns:
+        earlier = old_columns.get(name, empty)
+        later = new_columns.get(name, empty)
+        if name in ignored or earlier == later:
+            continue
+        rows = zip(old["run"].to_pylist(), earlier.to_pylist(), later.to_pylist(), strict=True)
+        for run, before, now in rows:
+            yield _CellPair(name, run, before, now)
+
+
+def _is_missing(value: Any) -> bool:
+    return value is None or bool(value != value)  # only NaN differs from itself
 
 
 def _is_close(before: Any, now: Any) -> bool:
     """Return whether two values are equal up to rounding. A column with mixed types stores its values as texts."""
     if isinstance(before, list) and isinstance(now, list):
         return len(before) == len(now) and all(map(_is_close, before, now))
-    if missing := [value for value in (before, now) if value is None or value != value]:
-        return len(missing) == 2
+    if _is_missing(before) or _is_missing(now):
+        return _is_missing(before) and _is_missing(now)
     try:
         return before == now or isclose(float(before), float(now), rel_tol=1e-9, abs_tol=1e-12)
     except (TypeError, ValueError):

@@ -15,7 +15,7 @@ from ..mesa_bridge.versions import MesaScenario
 __all__ = ["find_changed_values", "list_fallback_fields"]
 
 
-def find_changed_values(scenario: Any) -> dict[str, Any]:
+def find_changed_values(scenario: object) -> dict[str, Any]:
     """Return the arguments of a Mesa scenario that differ from the defaults of its class, except for the seed."""
     kind = type(scenario)
     names = vars(scenario).keys() - {"rng"}
