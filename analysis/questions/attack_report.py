@@ -23,7 +23,7 @@ from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import BLACK, BLUE, GREY, VERMILION, axes, style
 from .attack_answer import Attack, answer, describe_event, theory
-from .report_parts import figure_lines, reproduction_lines
+from .report_parts import reproduction_lines, save_report_figure
 
 __all__ = ["answer", "progress", "theory", "write_attack"]
 
@@ -54,7 +54,7 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
         "the runs with new random numbers. [strategies.csv](strategies.csv) lists all strategies."
     )
     with style():
-        figure = figure_lines(progress(found), "Progress of the search", folder, "progress", caption)
+        figure = save_report_figure(progress(found), "Progress of the search", folder, "progress", caption)
     name, (text, *cautions) = code(found.response.name), answer(found)
     gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
     question = f"Which strategy of the traitors is the worst for {name} in {model_name}?"
@@ -64,7 +64,12 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     if "padding" in table.attrs:
         title += f" {table.attrs['padding']}"
     first = FirstScreen(
-        question, [text], figure, table.assign(**gaps), title, [*found.setting_cautions, *cautions]
+        question,
+        [text],
+        figure=figure,
+        table=table.assign(**gaps),
+        title=title,
+        cautions=[*found.setting_cautions, *cautions],
     )
     hint = f"In the browser, click on the cell of the worst strategy, and then on run {found.run}."
     lines: list[str] = [

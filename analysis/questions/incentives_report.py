@@ -14,7 +14,7 @@ from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from ..styles.style import style
 from .incentives import Incentives
-from .report_parts import figure_lines, reproduction_lines, table_lines
+from .report_parts import reproduction_lines, save_report_figure, table_lines
 
 __all__ = ["write_incentives"]
 
@@ -27,7 +27,9 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
     best, lies = without_absolute_paths(found.best.to_frame().T.infer_objects(), found.strategies)
     has_roles = "role" in found.equilibria
     with style():
-        drawn = figure_lines(figure.page(found.sweep), "Incentives", folder, "incentives", figure.caption)
+        drawn = save_report_figure(
+            figure.page(found.sweep), "Incentives", folder, "incentives", figure.caption
+        )
     cautions = ["A more profitable lie can exist."]
     cautions += [
         f"A wider range may pay more: {code(f'conduct={written(wider)}')}." for wider in found.beyond
@@ -52,5 +54,12 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
         lines += [Heading("Equilibria"), "", *table_lines(found.equilibria, caption, folder, "equilibria")]
     lines += [Heading("The curve"), "", *table_lines(table, measure.caption, folder, "incentives")]
     lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
-    first = FirstScreen(question, [answer.answer], drawn, best, title, [*found.setting_cautions, *cautions])
+    first = FirstScreen(
+        question,
+        [answer.answer],
+        figure=drawn,
+        table=best,
+        title=title,
+        cautions=[*found.setting_cautions, *cautions],
+    )
     return write_document(first, lines, folder / "report.md")

@@ -13,24 +13,45 @@ from matplotlib.figure import Figure
 
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.result import Result
-from ..reports import document
-from ..reports.document import table_lines
+from ..reports.exhibits import SavedFigure, save_figure, save_table
 from ..reports.line_kinds import Heading
 from ..reports.methods import provenance
 from ..reports.plain_text import code
 from ..reports.tables import markdown
+from ..statistics.excerpts import select_excerpt
 from ..styles.style import recolour
 from .ranges import Range
 
-__all__ = ["figure_lines", "range_lines", "reproduction_lines", "table_lines"]
+__all__ = ["range_lines", "reproduction_lines", "save_report_figure", "table_lines"]
 
 
-def figure_lines(drawn: Figure | Axes, title: str, folder: Path, name: str, caption: str = "") -> list[str]:
-    """Write a figure in the user's colours to the folder `figures`. Return the figure and its caption, with a link."""
+def save_report_figure(
+    drawn: Figure | Axes, title: str, folder: Path, name: str, caption: str = ""
+) -> SavedFigure:
+    """Save a figure in the user's colours to the subfolder `figures`."""
     recolour(drawn)
     page = drawn.get_figure(root=True) if isinstance(drawn, Axes) else drawn
     assert page is not None, "an Axes that was removed from its figure cannot be saved"
-    return document.figure_lines(page, title, caption, folder / "figures" / f"{name}.png")
+    return save_figure(page, title, caption, folder / "figures" / f"{name}.png")
+
+
+def table_lines(
+    table: pd.DataFrame,
+    caption: str,
+    folder: Path,
+    name: str,
+    *,
+    shown: int = 0,
+    complete: pd.DataFrame | None = None,
+) -> list[str]:
+    """Save a table with `save_table`, and return its Markdown.
+
+    If the first screen has this table too, `shown` is its limit on the rows. A table that fits there is not repeated.
+    """
+    saved = save_table(table, caption, folder, name, complete)
+    if shown and len(select_excerpt(table, shown)) == len(table):
+        return [saved.format_caption(), ""]
+    return saved.to_markdown()
 
 
 def range_lines(ranges: Mapping[str, Range], result: Result) -> list[str]:

@@ -28,7 +28,7 @@ from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import COLUMN, axes, colour_of, marker_of, style
 from .indices import METHODS, Index, Method, Noise
 from .ranges import Range
-from .report_parts import figure_lines, range_lines, reproduction_lines, table_lines
+from .report_parts import range_lines, reproduction_lines, save_report_figure, table_lines
 from .tally import count_undecided, describe_tally
 
 __all__ = ["Sensitivity"]
@@ -214,7 +214,7 @@ class Sensitivity:
             "",
             *(f"- {each}" for each in list_cited_works(doc)),
         ]
-        figure = figure_lines(page, "Sensitivity indices", folder, report.stem)
+        figure = save_report_figure(page, "Sensitivity indices", folder, report.stem)
         write_document(replace(report.first_screen, figure=figure), lines, report)
 
     @property

@@ -15,7 +15,7 @@ from ..reports.line_kinds import Heading
 from ..reports.plain_text import code
 from ..reports.tables import without_absolute_paths, write_csv
 from ..statistics.summary_tables import name_row
-from .report_parts import figure_lines, reproduction_lines, table_lines
+from .report_parts import reproduction_lines, save_report_figure, table_lines
 from .threshold_answer import Threshold
 from .threshold_figure import draw
 
@@ -86,7 +86,7 @@ def write_report(found: Threshold, folder: Path, by: str | None = None) -> Repor
     """Write ``report.md``, the tables and the figure of a search, and return the path of the report."""
     table, shares = without_absolute_paths(found.table, found.shares)
     found = replace(found, table=table, shares=shares)
-    figure = figure_lines(draw(found, by), "Threshold", folder, "threshold")
+    figure = save_report_figure(draw(found, by), "Threshold", folder, "threshold")
     caption = (
         f"Threshold of `{found.factor}`: the level at which the share of runs with {found.response} crosses "
         f"{100 * found.target:g} %. `theory` is the threshold that theory guarantees or predicts."

@@ -6,6 +6,7 @@ the same fields.
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
 import pandas as pd
 
@@ -16,10 +17,13 @@ from .line_kinds import Heading
 from .plain_text import escaped
 from .tables import markdown
 
+if TYPE_CHECKING:
+    from .exhibits import SavedFigure
+
 __all__ = ["MOST_ROWS", "FirstScreen", "describe_symbols"]
 
-MOST_ROWS = 12
-_SYMBOLS = {"≥": "≥ marks a lower bound.", "–": RANGES}
+MOST_ROWS = 12  # a longer table is shortened
+_NOTE_BY_SYMBOL = {"≥": "≥ marks a lower bound.", "–": RANGES}
 
 
 @dataclass(frozen=True)
@@ -29,11 +33,11 @@ class FirstScreen:
     Parameters
     ----------
     question
-        The title.
+        The title of the report.
     answer
         One paragraph, or one line for each result.
     figure
-        The lines of Markdown that show the figure and its caption.
+        The main figure, if there is one.
     table, title
         The table, and one line that says what it compares. A long table is shortened to its `rows`.
     cautions
@@ -41,16 +45,16 @@ class FirstScreen:
     notes
         Short sentences below the table, which say how it was made.
     is_complete
-        Whether the answer has its numbers, so that a terminal need not show the table.
+        Whether the answer can stand alone, so that a terminal need not print the table.
     own_words
-        The answers of users' measures, in Markdown.
+        Further paragraphs of the answer, which the user's own code has written in Markdown.
     circumstances
         The lines with the sizes of the networks and the conduct of the traitors.
     """
 
     question: str
     answer: Sequence[str]
-    figure: Sequence[str] = ()
+    figure: "SavedFigure | None" = None
     table: pd.DataFrame = field(default_factory=pd.DataFrame)
     title: str = ""
     cautions: Sequence[str] = ()
@@ -84,7 +88,8 @@ class FirstScreen:
         for paragraph in (*self.own_words, *cautions, *map(escaped, self.circumstances)):
             lines += [paragraph, ""]
 
-        lines += self.figure
+        if self.figure:
+            lines += self.figure.to_markdown()
         if len(self.table):
             lines += [escaped(self.heading), "", *markdown(self.rows), ""]
         notes = " ".join(map(escaped, [*self.notes, *self.explain_symbols()]))
@@ -94,6 +99,15 @@ class FirstScreen:
 
 
 def describe_symbols(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
-    """Return a note for each symbol in a table, such as "≥". `equal` means equally many decimals in a column."""
-    symbols = find_symbols(table, equal=equal) if len(table) else set()
-    return [sentence for symbol, sentence in _SYMBOLS.items() if symbol in symbols]
+    """Return a note for each symbol that the printed table has.
+
+    A table whose numbers are already formatted can list its symbols in ``attrs["symbols"]``. Pass `equal` if each
+    column is printed with a fixed number of decimals, because rounding can turn a range into a single number.
+
+    >>> describe_symbols(pd.DataFrame({"steps": [3], "steps_unfinished": [2]}))
+    ['≥ marks a lower bound.']
+    """
+    if len(table) == 0:
+        return []
+    symbols = table.attrs["symbols"] if "symbols" in table.attrs else find_symbols(table, equal=equal)
+    return [note for symbol, note in _NOTE_BY_SYMBOL.items() if symbol in symbols]

@@ -1,8 +1,7 @@
-"""The figures that a report shows after its first screen.
+"""The figures that follow the tables of a report.
 
-Figures have two sources. A *study* names figures of the catalogue, and the *overview* draws the model's main results.
-The first screen, at the top of the report, takes the study's first figure, or else that of the overview. This module
-orders the rest, so that none appears twice.
+There are two kinds: those that the study asks for, and the default figures of the model's main outcomes. One of them is
+the main figure at the top of the report. This module orders the rest, so that none appears twice.
 """
 
 from collections.abc import Iterator, Sequence
@@ -10,11 +9,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ...experiments.result import Result
-from ..figures import figures
-from .document import SavedFigure
+from ..figures import figures as figure_catalogue
+from .exhibits import SavedFigure
 from .line_kinds import Heading
 from .methods import describe_random_numbers, describe_replicates
-from .overview import Overview
 from .sections import FigureSection
 
 __all__ = ["FurtherFigures", "choose_further_figures", "explain_figures"]
@@ -24,14 +22,14 @@ class FurtherFigures(NamedTuple):
     """The figures that follow the tables, in the order of the report."""
 
     after_tables: Sequence[SavedFigure]  # these precede the heading "Figures"
-    of_overview: Sequence[SavedFigure]
+    defaults: Sequence[SavedFigure]
     of_study: Sequence[FigureSection]
     earlier: Sequence[str]  # names of the figures that an earlier report left in the folder
 
     @property
     def has_section(self) -> bool:
         """Whether the report needs the section "Figures"."""
-        return bool(self.of_overview or self.of_study or self.earlier)
+        return bool(self.defaults or self.of_study or self.earlier)
 
     def to_markdown(self, notes: Sequence[str]) -> Iterator[str]:
         """Yield the lines of the figures. If they have a section, the `notes` precede those of the study."""
@@ -41,7 +39,7 @@ class FurtherFigures(NamedTuple):
             return
 
         yield from (Heading("Figures"), "")
-        for figure in self.of_overview:
+        for figure in self.defaults:
             yield from figure.to_markdown()
         yield from notes
         for section in self.of_study:
@@ -52,46 +50,50 @@ class FurtherFigures(NamedTuple):
 
 
 def choose_further_figures(
-    sections: list[FigureSection], overview: Overview, main: SavedFigure | None, folder: Path
+    study_sections: list[FigureSection],
+    defaults: Sequence[SavedFigure],
+    main: SavedFigure | None,
+    folder: Path,
 ) -> FurtherFigures:
-    """Return all figures apart from the `main` one, which the first screen shows."""
-    # compare titles too, because different figures of the overview and the study can have the same file name
-    shown = {(figure.title, figure.png) for figure in (main, *overview.figures) if figure}
-    of_study = [
-        section
-        for section in sections
-        if section.figure is None or (section.figure.title, section.figure.png) not in shown
-    ]
-    current = {section.name for section in sections} | {png.stem for _, png in shown}
-    earlier = [
-        name
-        for name in (*figures, *figures.synonyms)
-        if name not in current and (folder / "figures" / f"{name}.png").exists()
-    ]
+    """Return all figures apart from the `main` one."""
+    shown = [main, *defaults] if main else defaults
+    of_study = [section for section in study_sections if not _is_among(section.figure, shown)]
+    current_names = {section.name for section in study_sections} | {figure.png.stem for figure in shown}
+    earlier = [name for name in _list_figures_in(folder) if name not in current_names]
 
-    # If the first screen shows a figure of the study, the overview's first figure still needs a place. It follows
-    # the overview's other figures, or the tables if there are no others.
-    displaced = [figure for figure in overview.figures[:1] if figure is not main]
-    if len(overview.figures) > 1:
+    # The first default figure is meant for the top of the report. If a figure of the study has taken this place, it
+    # follows the other default figures, or the tables if there are no others.
+    displaced = [defaults[0]] if defaults and defaults[0] is not main else []
+    others = defaults[1:]
+    if others:
         return FurtherFigures(
-            after_tables=[],
-            of_overview=[*overview.figures[1:], *displaced],
-            of_study=of_study,
-            earlier=earlier,
+            after_tables=[], defaults=[*others, *displaced], of_study=of_study, earlier=earlier
         )
-    return FurtherFigures(after_tables=displaced, of_overview=[], of_study=of_study, earlier=earlier)
+    return FurtherFigures(after_tables=displaced, defaults=[], of_study=of_study, earlier=earlier)
+
+
+def _is_among(figure: SavedFigure | None, others: Sequence[SavedFigure]) -> bool:
+    if figure is None:
+        return False
+    # compare titles too, because a default figure and a different one of the study can have the same file name
+    return any(figure.png == other.png and figure.title == other.title for other in others)
+
+
+def _list_figures_in(folder: Path) -> list[str]:
+    """Return the names of the catalogue's figures that have a file in the folder of the report."""
+    names = [*figure_catalogue, *figure_catalogue.synonyms]
+    return [name for name in names if (folder / "figures" / f"{name}.png").exists()]
 
 
 def explain_figures(result: Result, sections: list[FigureSection]) -> list[str]:
-    """Return what a reader must know about all figures of a study, including the one on the first screen."""
+    """Return what a reader must know about all figures of a study, including the main one."""
     notes = []
     if sections and result.manifest["plan"]["replicates"] > 1:
-        notes += [
-            f"Each setting has {describe_replicates(result)}. {describe_random_numbers(result)} "
-            + ("" if result.design.own_seeds else "The points of a figure are therefore not independent. ")
-            + "Marks that would hide each other are drawn next to each other.",
-            "",
-        ]
+        sentences = [f"Each setting has {describe_replicates(result)}.", describe_random_numbers(result)]
+        if not result.design.own_seeds:  # the settings share their random numbers
+            sentences.append("The points of a figure are therefore not independent.")
+        sentences.append("Marks that would hide each other are drawn next to each other.")
+        notes += [" ".join(sentences), ""]
     if any(section.hides_levels for section in sections):
         notes += [
             "Some figures show only some levels of a factor, or combine them. To draw others, use "

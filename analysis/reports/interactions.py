@@ -1,17 +1,20 @@
-"""The section of a report with differences of differences, such as the cost of traitors on two networks.
+"""The section of a report that asks whether the effect of one factor depends on another, the moderator.
 
-If traitors raise the price by 5 on a ring and by 2 on a star, the difference of differences is 3. Each of the two
-subtractions needs `Pairs`, which match runs with *baseline* runs that have the same random numbers. Partners differ in
-the `factors` of the pairs, and agree in the `shared` ones.
+If traitors raise the price by 5 on a ring and by 2 on a star, the difference of differences is 3. Both subtractions
+compare runs with the same random numbers. `Pairs` lists such runs: the two runs of a pair differ in `pairs.factors`,
+and agree in `pairs.shared`.
 """
 
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any, NamedTuple
+
+import pandas as pd
 
 from ...core.errors import InputError
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
-from ...models.shares import SHARE
+from ...models.shares import SHARE as TRAITOR_SHARE
 from ..runs.frames import group_numbers
 from ..runs.level_names import name_text_columns
 from ..statistics.endings import read_outcome
@@ -23,7 +26,7 @@ from .plain_text import code, escaped
 from .summary_labels import label_summary
 from .tables import markdown, write_csv
 
-__all__ = ["write_interaction"]
+__all__ = ["InteractionSection", "build_interaction_section"]
 
 _FILE = "tables/differences-of-differences.csv"
 _BRACKETS = (
@@ -32,55 +35,78 @@ _BRACKETS = (
 )
 
 
-def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, folder: Path) -> list[str]:
-    """Return the lines that compare the changes of some results between the levels of a factor. Write their table."""
+class InteractionSection(NamedTuple):
+    """How the effect of `factor` differs between the levels of `moderator`."""
+
+    factor: str
+    moderator: str
+    table: pd.DataFrame
+    notes: Sequence[str]  # sentences that explain the table
+
+    def to_markdown(self) -> list[str]:
+        """Return the lines of the section."""
+        question = f"Does the effect of {code(self.factor)} depend on {code(self.moderator)}?"
+        caption = escaped(" ".join([question, *self.notes]))
+        caption += f" [{_FILE}]({_FILE}) has all rows."
+        return [Heading("Differences of differences"), "", caption, "", *markdown(self.table, equal=True), ""]
+
+
+def build_interaction_section(
+    result: Result, names: Sequence[str], baseline: Pairs, folder: Path
+) -> InteractionSection | None:
+    """Compute and save the differences of differences of the named outcomes; None without two crossed factors."""
     if not baseline.shared:
-        return []
-    effect_pairs, context_pairs = _choose_pairs(result, baseline)
+        return None
+    effect_pairs, moderator_pairs = _choose_pairs(result, baseline)
     outcomes = {name: read_outcome(result.runs, name) for name in names}
     try:
         with watch_padding() as padding:
-            table = summarise_changes(result, outcomes, effect_pairs, context_pairs)
+            table = summarise_changes(result, outcomes, effect_pairs, moderator_pairs)
     except InputError:  # the design does not cross the two factors
-        return []
+        return None
     write_csv(name_text_columns(result, table), folder / _FILE)
 
-    # the caption names the two baselines by the labels of their first runs
-    for option, pairs in (("against", effect_pairs), ("versus", context_pairs)):
-        labels = run_labels(result, pairs.factors, [int(pairs.is_baseline.argmax())])
-        table.attrs[option] = labels.iloc[0].to_dict()
-    shown = label_summary(result, table, names)
-    question = (
-        f"Does the effect of {code(effect_pairs.factors[0])} depend on {code(context_pairs.factors[0])}?"
-    )
-    sentences = [
-        question,
+    # `describe_versus` reads from `attrs` which two levels were subtracted
+    table.attrs["against"] = _label_baseline(result, effect_pairs)
+    table.attrs["versus"] = _label_baseline(result, moderator_pairs)
+    labelled_table = label_summary(result, table, names)
+    notes = [
         describe_versus(table),
         _BRACKETS if result.replicates > 1 else "",
-        padding.note,
-        describe_excerpt(shown),
+        padding.note,  # empty unless intervals were widened to allow for rare outcomes
+        describe_excerpt(labelled_table),
     ]
-    text = f"{escaped(' '.join(filter(None, sentences)))} [{_FILE}]({_FILE}) has all rows."
-    return [Heading("Differences of differences"), "", text, "", *markdown(shown, equal=True), ""]
+    return InteractionSection(
+        factor=effect_pairs.factors[0],
+        moderator=moderator_pairs.factors[0],
+        table=labelled_table,
+        notes=[note for note in notes if note],
+    )
+
+
+def _label_baseline(result: Result, pairs: Pairs) -> dict[Any, Any]:
+    """Return the levels that the pairs compare against, such as ``{"traitors": "0"}``."""
+    first_baseline_run = int(pairs.is_baseline.argmax())
+    return run_labels(result, pairs.factors, [first_baseline_run]).iloc[0].to_dict()
 
 
 def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
-    """Return the pairs for A and for B in the question of whether the effect of A depends on B.
+    """Return the pairs that measure the effect, and those that compare the levels of the moderator.
 
-    If traitors and networks both vary, and the design names no control, these are A and B. Otherwise, A is what the
-    `baseline` compares, and B is one of its shared factors, preferably a network.
+    The first choice is the effect of traitors on different networks, unless the user has named a control. Otherwise,
+    the effect is the change from the report's `baseline`, and the moderator is another factor, preferably the network.
     """
     factors = [
         factor for factor in list_varied_factors(result) if factor in (*baseline.factors, *baseline.shared)
     ]
-    traitors = [factor for factor in factors if factor in ("traitors", SHARE)]
+    traitors = [factor for factor in factors if factor in ("traitors", TRAITOR_SHARE)]
     networks = [factor for factor in factors if factor.partition(".")[0] == "network"]
     if traitors and networks and not result.design.control:
         return _pair_levels(result, traitors[0], baseline), _pair_levels(result, networks[0], baseline)
 
     shared_networks = [factor for factor in networks if factor in baseline.shared]
-    other = shared_networks[0] if shared_networks else baseline.shared[0]
-    return baseline, _pair_levels(result, other, baseline)
+    moderator = shared_networks[0] if shared_networks else baseline.shared[0]
+    return baseline, _pair_levels(result, moderator, baseline)
 
 
 def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
@@ -88,4 +114,4 @@ def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
     levels = group_numbers(result.runs, [factor]).to_numpy()
     first_baseline_run = baseline.is_baseline.argmax()
     has_same_level = levels == levels[first_baseline_run]
-    return pair_runs(result, [factor], has_same_level).complete()
+    return pair_runs(result, [factor], has_same_level).complete()  # drops the runs without a partner

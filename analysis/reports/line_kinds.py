@@ -1,4 +1,7 @@
-"""Lines of Markdown that know their role, so that a document finds its sections and tables without parsing them."""
+"""Subclasses of `str` that mark a line of Markdown as a heading or as a part of a table.
+
+A report replaces a repeated table by "See the table under … above". These marks let it do so without parsing its text.
+"""
 
 from typing import Self
 
@@ -6,7 +9,7 @@ __all__ = ["Heading", "TableLine"]
 
 
 class Heading(str):
-    """The line that begins a section. `section` is its title in Markdown, which references use.
+    """The line that begins a section. The attribute `section` is the title alone.
 
     >>> Heading("Validity", level=3)
     '### Validity'

@@ -1,4 +1,4 @@
-"""Texts from users' files in reports: they stay texts, in Markdown and in spreadsheets.
+"""Escape users' strings for Markdown and CSV files.
 
 The name of a node can contain HTML, a link or a formula. A reader who opens a report must see this name, and no program
 may run it. The function `accord.analysis.reports.tables.tex` does the same for LaTeX.
@@ -19,11 +19,11 @@ __all__ = ["code", "code_block", "csv_text", "escaped", "for_spreadsheets", "ima
 _CODE = re.compile(r"(?<![`\\])(`+)(?!`)(?:.+?)(?<!`)\1(?!`)")
 _MARKUP = re.compile(
     r"""\\(?=[!-/:-@\[-`{-~])           # a backslash before a character that it would escape
-      | [`*$]
+      | [`*$]                           # code, emphasis and formulas
       | (?<![^\W_])_ | _(?![^\W_])      # an underscore at the beginning or the end of a word
-      | ~(?=~) | (?<=~)~
+      | ~(?=~) | (?<=~)~                # strikethrough
       | (?<=\])[(\[:]                   # the second part of a link
-      | <(?=[A-Za-z/!?]) | &(?=\#?\w+;)
+      | <(?=[A-Za-z/!?]) | &(?=\#?\w+;) # HTML tags and entities
     """,
     re.VERBOSE,
 )
@@ -37,12 +37,14 @@ def escaped(text: str) -> str:
     5 \* 3 &lt;b>, [a]\(b), \_c\_, d_e and `<f>`
     """
     parts = []
-    end = 0
+    prose_start = 0
     text = _join_lines(text)
-    for span in _CODE.finditer(text):
-        parts += [_MARKUP.sub(_escape_character, text[end : span.start()]), span[0]]
-        end = span.end()
-    return "".join([*parts, _MARKUP.sub(_escape_character, text[end:])])
+    for code_span in _CODE.finditer(text):
+        prose = text[prose_start : code_span.start()]
+        parts += [_MARKUP.sub(_escape_character, prose), code_span.group()]
+        prose_start = code_span.end()
+    parts.append(_MARKUP.sub(_escape_character, text[prose_start:]))
+    return "".join(parts)
 
 
 def _escape_character(found: re.Match[str]) -> str:
@@ -112,9 +114,8 @@ def for_spreadsheets(table: "pd.DataFrame") -> "pd.DataFrame":
     >>> for_spreadsheets(pd.DataFrame(columns=["step", "@Ann", "step"])).columns.tolist()
     ['step', "'@Ann", 'step (2)']
     """
-    table = table.set_axis(
-        _number_duplicates([_escape_formula(name) for name in table.columns]), axis="columns"
-    ).copy()
+    names = _number_duplicates([_escape_formula(name) for name in table.columns])
+    table = table.set_axis(names, axis="columns").copy()
     if table.empty:
         return table
     for name in table.columns:
@@ -129,23 +130,27 @@ def _number_duplicates(names: list[Any]) -> list[Any]:
     >>> _number_duplicates(["a", "a", "a (2)"])
     ['a', 'a (3)', 'a (2)']
     """
-    given = set(names)
-    distinct = {}
-    numbers = dict.fromkeys(names, 1)
+    taken = set(names)
+    last_numbers: dict[Any, int] = {}  # of the names that have occurred so far
+    distinct = []
     for name in names:
         candidate = name
-        while candidate in distinct or (candidate != name and candidate in given):
-            numbers[name] += 1
-            candidate = f"{name} ({numbers[name]})"
-        distinct[candidate] = name
-    return list(distinct)
+        if name in last_numbers:
+            while candidate in taken:
+                last_numbers[name] += 1
+                candidate = f"{name} ({last_numbers[name]})"
+            taken.add(candidate)
+        else:
+            last_numbers[name] = 1
+        distinct.append(candidate)
+    return distinct
 
 
 def _escape_formula(value: Any) -> Any:
     if not isinstance(value, str) or value[:1] not in ("=", "+", "-", "@", "\t", "\r"):
         return value
     try:
-        float(value)
+        float(value)  # a number with a sign, such as "-2", is harmless
     except ValueError:
         return f"'{value}"
     return value

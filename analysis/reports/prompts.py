@@ -1,9 +1,8 @@
-"""The section of a report that prints the prompts of language models and persons.
+"""The section of a report that prints the prompts of language models and human players.
 
-A party can ask a language model or a person for its decisions. Each request is made from a *set* of templates: a
-built-in one, named "first", "second" or "third", or a user's file. The results folder records the requests with their
-answers. For each set and kind of decision, such as a move in a negotiation, the section shows the templates and one
-real request.
+An agent can ask a language model or a person for its decisions, and the results folder records each request. Requests
+are made from a set of templates, which is built in or comes from a user's file. For each set and each kind of decision,
+such as a move in a negotiation, the section shows the templates and one real request.
 """
 
 import json
@@ -23,10 +22,16 @@ if TYPE_CHECKING:
 
 __all__ = ["prompts"]
 
-_DEFAULT_SET = "first"  # the built-in set of records that name none
+_DEFAULT_SET = "first"  # the name of the built-in set that applies if a record names no set
 
-_KINDS = {"move": "negotiation", "prices": "trade", "quotes": "opinions", "claims": "claim", "keep": "keep"}
-"""The kind of a decision, by the first key of its answer."""
+# an answer is a JSON object, whose first key shows which kind of decision was requested
+_KIND_BY_ANSWER_KEY = {
+    "move": "negotiation",
+    "prices": "trade",
+    "quotes": "opinions",
+    "claims": "claim",
+    "keep": "keep",
+}
 
 
 class _Topic(NamedTuple):
@@ -61,11 +66,13 @@ def _find_shortest_requests(result: "Result") -> dict[_Topic, list[dict[str, Any
     """Return the messages of the shortest recorded request on each topic."""
     shortest: dict[_Topic, list[dict[str, Any]]] = {}
     for _, line in AnswerFiles(result.folder).intact():
-        record = json.loads(line.split(b" ", 2)[2])  # the third field of the line
+        _, _, json_text = line.split(b" ", 2)  # the line begins with two checksums
+        record = json.loads(json_text)
         request = record.get("request", {})
         if messages := request.get("messages"):
             topic = _Topic(str(record.get(PROMPT_SET) or _DEFAULT_SET), _find_decision_kind(request))
-            shortest[topic] = min(shortest.get(topic, messages), messages, key=_rank_by_length)
+            if topic not in shortest or _rank_by_length(messages) < _rank_by_length(shortest[topic]):
+                shortest[topic] = messages
     return shortest
 
 
@@ -73,14 +80,15 @@ def _find_decision_kind(request: dict[str, Any]) -> str:
     """Return the kind of a decision, from the JSON schema that the request prescribes for its answer."""
     schema = request.get("response_format", {}).get("json_schema", {}).get("schema", {})
     first_key = next(iter(schema.get("properties", ())), "")
-    return _KINDS.get(first_key, "")
+    return _KIND_BY_ANSWER_KEY.get(first_key, "")
 
 
 def _format_templates(topic: _Topic, files: StoredFiles) -> Iterator[str]:
     """Yield the heading of a topic, and its templates."""
     name_or_checksum, kind = topic
     path = _find_path_with_checksum(name_or_checksum, files)  # empty for a built-in set
-    label = files.names.get(path, path) or name_or_checksum
+    file_name = files.names.get(path, path)
+    label = file_name or name_or_checksum
     yield from (Heading(f"Set {code(label)}: {kind or 'a question of your own code'}", level=3), "")
 
     prompt_set = _load_prompt_set(name_or_checksum, path, files)
@@ -116,6 +124,6 @@ def _load_prompt_set(name: str, path: str, files: StoredFiles) -> Prompts | None
 
 
 def _rank_by_length(messages: list[dict[str, Any]]) -> tuple[int, str]:
-    """Return a key that does not depend on the order in which the answers arrived."""
+    """Return a sort key. The text breaks ties, so that the order in which the answers arrived does not matter."""
     text = json.dumps(messages)
     return len(text), text

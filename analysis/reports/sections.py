@@ -1,8 +1,7 @@
-"""The section of a report for each measure and figure, with its files. If one fails, its section shows the reason.
+"""Compute the measures and draw the figures that a study names. Each becomes a section of the report.
 
-A *measure* computes a table from the runs. The CSV file gets all of it, and the report shows a *digest*, which is
-condensed for readers. In a *sample*, whose many settings were drawn, the digest has the means by factor.
-`watch_padding` notices intervals that were padded with added values, so that the caption can say so.
+A measure is a function that computes a table from the runs. The CSV file gets the whole table, and the report shows a
+condensed version, the digest. If a measure or figure raises an error, its section shows the reason instead.
 """
 
 import traceback
@@ -10,7 +9,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import pandas as pd
 
@@ -23,12 +22,10 @@ from ..figures import figures
 from ..labels import heading, show_names
 from ..measures import measures
 from ..runs.level_names import list_names, name_columns, name_text_columns
-from ..runs.object_texts import spell_out_texts
-from ..runs.scenarios import described
-from ..runs.setting_columns import list_settings, recorded_model
 from ..statistics import by_factor
 from ..sweep_plots import main_effects
-from .document import SavedFigure, SavedTable, save_figure, save_table
+from .exhibits import SavedFigure, SavedTable, save_figure, save_table
+from .full_labels import FullLabels, find_full_labels
 from .line_kinds import Heading
 from .plain_text import code_block, escaped
 from .side_by_side import side_by_side
@@ -39,7 +36,7 @@ BUG = "because of a bug"
 """A report contains these words where a measure or figure raised an unexpected error."""
 
 _SAMPLE_FIGURE_CAPTION = "Each grey dot is a point of the sample, and blue dots are the means of the table."
-_MAX_ANSWER_LENGTH = 1_000  # for a sample, an answer this long probably lists all points, so it is left out
+_MAX_ANSWER_LENGTH = 1_000  # in characters
 
 
 class Failure(NamedTuple):
@@ -61,10 +58,10 @@ class MeasureSection(NamedTuple):
     name: str
     table: pd.DataFrame | None = None  # with all rows and columns
     digest: SavedTable | None = None  # the table that readers see
-    figure: SavedFigure | None = None  # the effects of the factors of a sample
+    figure: SavedFigure | None = None  # the effect of each factor, if the settings were sampled at random
     answer: str = ""  # the conclusion in words, if a user's measure gives one
-    contradictions: int | None = None  # rows that contradict theory; None if the measure is no check
-    padding_note: str = ""  # empty unless the table has padded intervals
+    contradictions: int | None = None  # rows that contradict theory; None unless the measure tests it
+    padding_note: str = ""  # empty unless intervals were widened to allow for rare outcomes
     failure: Failure | None = None
 
     def to_markdown(self) -> list[str]:
@@ -108,55 +105,48 @@ class Sections(NamedTuple):
 
 def compute_sections(result: Result, study: Study, folder: Path, workers: int) -> Sections:
     """Compute the measures and draw the figures of a study, and save their files."""
-    # load the entries once, so that the processes need not import their files again
-    for entries, names in ((measures, study.measures), (figures, study.figures)):
+    # a lookup imports the code, so that the worker processes need not each do so
+    for catalogue, names in ((measures, study.measures), (figures, study.figures)):
         for name in names:
             with suppress(Exception):  # its section shows the error
-                entries[name]
-    complete_texts = _build_text_completer(result) if study.measures else None
+                catalogue[name]
+    full_labels = find_full_labels(result) if study.measures else None
 
     # figures take longest, so they come first
     tasks: list[Callable[[], MeasureSection | FigureSection]] = []
     tasks += [partial(_write_figure, result, name, folder) for name in study.figures]
-    tasks += [partial(_write_measure, result, name, folder, complete_texts) for name in study.measures]
+    tasks += [partial(_write_measure, result, name, folder, full_labels) for name in study.measures]
     sections = side_by_side(tasks, workers)
-    return Sections(
-        measures=[section for section in sections if isinstance(section, MeasureSection)],
-        figures=[section for section in sections if isinstance(section, FigureSection)],
-    )
+
+    measure_sections = [section for section in sections if isinstance(section, MeasureSection)]
+    figure_sections = [section for section in sections if isinstance(section, FigureSection)]
+    return Sections(measure_sections, figure_sections)
 
 
-def _write_measure(
-    result: Result, name: str, folder: Path, complete_texts: Callable[[pd.DataFrame], pd.DataFrame] | None
-) -> MeasureSection:
+def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLabels | None) -> MeasureSection:
     """Compute a measure, and write its table."""
     try:
         measure = measures[name]
-        level_names = list_names(result)
+        level_names = list_names(result)  # the names that the user has given to levels
         with watch_padding() as padding:
-            table = measure.of(result, named=False)
-        spelled_table = table if complete_texts is None else complete_texts(table)
-        answer = (
-            measure.answer(_escape_texts(name_text_columns(result, spelled_table)))
-            if measure.has_words
-            else ""
-        )
+            table = measure.of(result, named=False)  # without these names, which only readers need
+        labelled_table = table if full_labels is None else full_labels.apply_to(table)
+
+        answer = ""
+        if measure.has_words:
+            answer = measure.answer(_escape_texts(name_text_columns(result, labelled_table)))
         contradictions = None if measure.check is None else int(measure.check(table).sum())
         caption = padding.extend_caption(measure.caption)
 
-        figure = None
-        if by_factor.is_summary_of_sample(result, spelled_table):
-            # the report of a sample shows what each factor changes, and not each point
-            control = {factor: result.factors[factor][-1] for factor in result.design.control}
-            digest = by_factor.summarise_by_factor(spelled_table, control)
+        figure: SavedFigure | None = None
+        if by_factor.is_summary_of_sample(result, labelled_table):
+            digest, figure = _condense_sample(result, labelled_table, name, folder)
             caption = f"{caption} {by_factor.CAPTION}"
-            page = main_effects.draw(spelled_table, control)
-            file = folder / "figures" / f"{name}-by-factor"
-            figure = save_figure(page, f"{heading(name)} by factor", _SAMPLE_FIGURE_CAPTION, file)
-            answer = answer if len(answer) < _MAX_ANSWER_LENGTH else ""
+            if len(answer) >= _MAX_ANSWER_LENGTH:  # it probably lists every setting
+                answer = ""
         else:
             with show_names(level_names):
-                digest = name_columns(measure.digest(spelled_table), level_names)
+                digest = name_columns(measure.digest(labelled_table), level_names)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
@@ -174,37 +164,20 @@ def _write_measure(
     )
 
 
-def _build_text_completer(result: Result) -> Callable[[pd.DataFrame], pd.DataFrame] | None:
-    """Return a function that completes the texts of objects, such as networks, in a table.
-
-    The text of an object can omit parameters that have their defaults. The function adds those that vary in the sweep.
-    If all texts are complete, the result is None.
-    """
-    runs = described(result.runs)
-    model_class = recorded_model(runs)
-    replacements_by_column: dict[str, dict[Any, Any]] = {}
-    for field in list_settings(model_class, runs.columns):
-        texts = spell_out_texts(model_class, field, runs[field].unique())
-        replacements_by_column[field] = {text: spelled for text, spelled in texts.items() if spelled != text}
-    if not any(replacements_by_column.values()):
-        return None
-    all_replacements = {
-        text: spelled for texts in replacements_by_column.values() for text, spelled in texts.items()
-    }
-
-    def complete_texts(table: pd.DataFrame) -> pd.DataFrame:
-        table = table.copy()
-        for column in table.columns:
-            if not pd.api.types.is_numeric_dtype(table[column]):
-                replacements = replacements_by_column.get(column, all_replacements)
-                table[column] = [replacements.get(text, text) for text in table[column]]
-        return table
-
-    return complete_texts
+def _condense_sample(
+    result: Result, table: pd.DataFrame, name: str, folder: Path
+) -> tuple[pd.DataFrame, SavedFigure]:
+    """Return the means by factor and their figure. Randomly sampled settings are too many to show one by one."""
+    # the level of the control runs is the last one of its factor
+    control = {factor: result.factors[factor][-1] for factor in result.design.control}
+    means = by_factor.summarise_by_factor(table, control)
+    page = main_effects.draw(table, control)
+    file = folder / "figures" / f"{name}-by-factor"
+    return means, save_figure(page, f"{heading(name)} by factor", _SAMPLE_FIGURE_CAPTION, file)
 
 
 def _escape_texts(table: pd.DataFrame) -> pd.DataFrame:
-    """Return a table whose texts have no effects in Markdown, for a measure's answer in words."""
+    """Return a table whose strings are escaped, so that a measure can quote them in Markdown."""
     table = table.copy()
     for name in table.columns:
         if not pd.api.types.is_numeric_dtype(table[name]):
@@ -218,7 +191,7 @@ def _write_figure(result: Result, name: str, folder: Path) -> FigureSection:
         figure = figures[name]
         with watch_padding() as padding:
             page = figure.page(result)
-        hides_levels = bool(page.get_suptitle())  # the only text above the panels names these levels
+        hides_levels = bool(page.get_suptitle())  # a figure has a title only to name hidden levels
         saved = save_figure(
             page, heading(name), padding.extend_caption(figure.caption), folder / "figures" / name
         )

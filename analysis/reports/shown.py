@@ -1,8 +1,8 @@
-"""The report of a result, for users of Python: its study and its folder.
+"""What `result.report()` does before it writes a report: it rebuilds the study, and chooses a folder.
 
-`result.report()` calls `report_of`. A report needs a `Study`: a question, the measures and figures to show, and a
-template for the answer. `study_of` rebuilds it from the *manifest*, the file in which a results folder describes its
-sweep. A result in a temporary folder gets its report in a new one, such as ``results/market-report``.
+A `Study` has the question, the measures and figures to show, and a template for the answer. A results folder records
+these in ``manifest.json``. A result in a temporary folder gets its report in a new one, such as
+``results/market-report``.
 """
 
 import re

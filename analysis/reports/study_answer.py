@@ -1,11 +1,12 @@
-"""The answer of a study, filled in from the tables of its results.
+"""Fill in the answer of a study with the numbers of its runs.
 
-An `Answer` has a text with placeholders, such as "{gain:.0%}". Each names a `Cell`, which says where in the tables its
-number is. The text is used only if these numbers meet the answer's condition, `holds`.
+The author of a study writes its answer as a template::
 
-For example, "Traitors gain {gain:.0%}." with the condition "gain > 0" can become "Traitors gain 12 %." A cell selects
-rows by their levels (`row`) or by a condition (`where`). `of_rows` says whether it takes the only value, an extreme or
-the count.
+    Answer("Traitors gain {gain:.0%}.", gain=cell("traitor_gain", traitors=8), holds="gain > 0")
+
+This cell is the value in the column `traitor_gain` and the row with 8 traitors. If it is 0.12, the answer becomes
+"Traitors gain 12 %." If it is negative, the condition `holds` is false, and the answer is refused. With its field
+`of_rows`, a cell can also be the least or the greatest value of several rows, or their count.
 """
 
 from collections.abc import Callable, Mapping
@@ -54,35 +55,32 @@ def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataF
     pieces = []
     for text, name, format_spec, conversion in Formatter().parse(answer.text):
         pieces.append(text)
-        if name:
-            pieces.append(_format_bounds(*bounds_by_cell[name], format_spec or ""))
-            if conversion == "i":  # "{gain!i}" adds the confidence interval
-                cell = answer.cells[name]
-                pieces.append(
-                    _format_interval(name, cell, _find_table(cell, result, tables), format_spec or "")
-                )
+        if not name:  # the text after the last placeholder
+            continue
+        pieces.append(_format_bounds(bounds_by_cell[name], format_spec or ""))
+        if conversion == "i":  # "{gain!i}" adds the confidence interval
+            cell = answer.cells[name]
+            table = _find_table(cell, result, tables)
+            pieces.append(_format_interval(name, cell, table, format_spec or ""))
     return "".join(pieces)
 
 
 def _format_interval(name: str, cell: Cell, table: pd.DataFrame, format_spec: str) -> str:
     """Return the interval of a cell in brackets. There is none if all replicates are equal, for example."""
     try:
-        low, high = (
-            _read_cell(name, cell.but(column=f"{cell.column}_{end}"), table).value for end in ("low", "high")
-        )
+        low = _read_cell(name, cell.but(column=f"{cell.column}_low"), table).value
+        high = _read_cell(name, cell.but(column=f"{cell.column}_high"), table).value
     except InputError:
         return " (no interval)"
     return f" ({span(_format_value(low, format_spec), _format_value(high, format_spec))})"
 
 
 def list_cited_columns(answer: Answer, result: Result) -> list[str]:
-    """Return the results of the runs that the text of an answer names, so that a report can show its evidence."""
-    named = (answer.cells[name].column for _, name, _, _ in Formatter().parse(answer.text) if name)
-    return [
-        name
-        for name in dict.fromkeys(named)
-        if name in (*list_numeric_outcomes(result), *list_properties(result), *quantities)
-    ]
+    """Return the outcomes of the runs that the text of an answer names, so that a report can show its evidence."""
+    placeholders = [name for _, name, _, _ in Formatter().parse(answer.text) if name]
+    columns = dict.fromkeys(answer.cells[name].column for name in placeholders)
+    outcomes = {*list_numeric_outcomes(result), *list_properties(result), *quantities}
+    return [column for column in columns if column in outcomes]
 
 
 def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) -> pd.DataFrame:
@@ -94,7 +92,8 @@ def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) 
         raise InputError(f"the table {cell.table} has no column {quote_value(cell.column)}")
     # a derived column, such as `gain_low`, is in the summary of `gain`
     is_derived = cell.column.endswith(ENDS) and cell.column not in result.runs.columns
-    return summarise_result(result, [cell.column.rpartition("_")[0] if is_derived else cell.column])
+    outcome = cell.column.rpartition("_")[0] if is_derived else cell.column
+    return summarise_result(result, [outcome])
 
 
 def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
@@ -103,12 +102,13 @@ def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
         if column not in table.columns:
             raise InputError(f"the table of its cell {name} has no column {quote_value(column)}")
 
-    fits = _select_cell_rows(name, cell, table)
-    values = table.loc[fits, cell.column]
+    is_selected = _select_cell_rows(name, cell, table)
+    values = table.loc[is_selected, cell.column]
     if cell.of_rows == "count":
         count = int(values.count())
         return _Bounds(count, count)
-    if values.empty or values.isna().any() or (cell.of_rows == "one" and len(values) > 1):
+    is_ambiguous = cell.of_rows == "one" and len(values) > 1
+    if values.empty or values.isna().any() or is_ambiguous:
         raise InputError(
             f"these runs have {len(values)} rows and {values.count()} values for its cell {name}"
         )
@@ -116,32 +116,41 @@ def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
     # with "one", a single row is left, so `min` returns its value
     pick: Callable[[Any], Any] = max if cell.of_rows == "greatest" else min
     upper = table.get(f"{cell.column}_upper", table[cell.column])
-    upper = upper.mask(count_gaps(table, cell.column, "unfinished") > 0, np.inf)
-    return _Bounds(pick(values.tolist()), pick(upper[fits].tolist()))
+    has_unfinished_runs = count_gaps(table, cell.column, "unfinished") > 0
+    upper = upper.mask(has_unfinished_runs, np.inf)
+    return _Bounds(pick(values.tolist()), pick(upper[is_selected].tolist()))
 
 
 def _select_cell_rows(name: str, cell: Cell, table: pd.DataFrame) -> Any:
     """Return whether each row has the levels of a cell and meets its condition."""
-    fits = _match_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
+    is_selected = _match_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
     for column, level in cell.row.items():
         has_level = table[column].isna() if level is None else table[column].isin([level, str(level)])
+        # a level that was never run must not give a count of 0, whereas True or False may simply not have occurred
         if not has_level.any() and not isinstance(level, bool):
-            # otherwise, a count would be 0 without any runs
             raise InputError(f"these runs lack {column}={quote_value(level)} for its cell {name}")
-        fits &= has_level.to_numpy()
-    return fits
+        is_selected &= has_level.to_numpy()
+    return is_selected
 
 
-def _format_bounds(value: Any, upper: Any, format_spec: str) -> str:
-    low = _format_value(value, format_spec)
-    return f"≥ {low}" if upper == np.inf and value != np.inf else span(low, _format_value(upper, format_spec))
+def _format_bounds(bounds: _Bounds, format_spec: str) -> str:
+    """Return a single value, a range or a lower bound.
+
+    >>> [_format_bounds(_Bounds(3, upper), "") for upper in (3, 5, np.inf)]
+    ['3', '3–5', '≥ 3']
+    """
+    low = _format_value(bounds.value, format_spec)
+    if bounds.upper == np.inf and bounds.value != np.inf:
+        return f"≥ {low}"
+    return span(low, _format_value(bounds.upper, format_spec))
 
 
 def _match_rows(condition: str, table: pd.DataFrame) -> Any:
     """Return whether each row meets a condition. The condition may be untrusted, so it is not run as Python code."""
     columns = {str(name): table[name].reset_index(drop=True) for name in table.columns}
+    rows_by_column = dict.fromkeys(columns, np.arange(len(table)))  # use all rows, in their order
     try:
-        found = evaluate_condition(condition, columns, dict.fromkeys(columns, np.arange(len(table))))
+        found = evaluate_condition(condition, columns, rows_by_column)
         return pd.Series(found, index=range(len(table))).fillna(False).to_numpy(dtype=bool, copy=True)
     except Exception as error:  # the type depends on the reason
         raise InputError(f"its condition {condition} cannot be evaluated: {error}") from None
@@ -160,8 +169,11 @@ def _format_value(value: Any, format_spec: str) -> str:
     except ValueError as error:
         raise InputError(f"its format {format_spec} is invalid: {error}") from None
 
-    for digits in range(1, 7):
-        if format_spec.endswith("%") and 1e-9 < value < 1 - 1e-9 and float(text[:-1]) in (0, 100):
+    if format_spec.endswith("%") and 1e-9 < value < 1 - 1e-9:
+        for digits in range(1, 7):
+            rounded_percentage = float(text[:-1])
+            if rounded_percentage not in (0, 100):
+                break
             text = f"{value:.{digits}%}"
     if not text.strip("-0.%"):  # a value that rounds to zero has no sign
         text = text.lstrip("-")

@@ -1,9 +1,7 @@
 """Tables of a report: as Markdown for the report, as LaTeX for a paper, and as CSV for other programs.
 
-Markdown and LaTeX show each value in one column, with its confidence interval and the numbers of runs that lack it.
-
-For example, the columns `share`, `share_low` and `share_high` become "0.5 (0.2 to 0.8)". Of a long table, these two
-forms show only an *excerpt* of the rows, whereas CSV has all.
+Markdown and LaTeX show a value and its confidence interval in one cell. For example, the columns `share`, `share_low`
+and `share_high` become "0.5 (0.2 to 0.8)". They also shorten a long table to an excerpt, whereas CSV has all rows.
 """
 
 import re
@@ -55,6 +53,7 @@ def without_absolute_paths(*tables: pd.DataFrame) -> list[pd.DataFrame]:
         for column in _list_text_columns(table):
             levels.update(map(str, table[column]))
 
+    # look at all tables together, so that a file has the same name in each
     files = StoredFiles.named_in(sorted(levels))
     if not files.names:
         return list(tables)
@@ -113,7 +112,7 @@ def latex(
 ) -> str:
     r"""Return the excerpt of a table in LaTeX, with its caption. The document needs the package booktabs.
 
-    With `equal`, all numbers of a result have equally many decimals. The default `label` is "tab:" and the name.
+    With `equal`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> print(latex(table, "Share of runs that agreed.", "agreement"))
@@ -138,16 +137,16 @@ def latex(
     label = label or f"tab:{name}"
 
     alignments = ""
-    body = []
+    latex_columns = []
     for column, texts in columns.items():
         if _is_numeric(table[column]):
             alignments += "r"
-            body.append([_typeset_numbers(text) for text in texts])
+            latex_columns.append([_typeset_numbers(text) for text in texts])
         else:
-            alignments += (
-                r"p{0.6\linewidth}" if max(map(len, texts), default=0) > _MAX_UNWRAPPED_LENGTH else "l"
-            )
-            body.append([tex(text) for text in texts])
+            needs_wrapping = any(len(text) > _MAX_UNWRAPPED_LENGTH for text in texts)
+            alignments += r"p{0.6\linewidth}" if needs_wrapping else "l"
+            latex_columns.append([tex(text) for text in texts])
+
     return "\n".join(
         [
             r"\begin{table}",
@@ -158,7 +157,7 @@ def latex(
             r"\toprule",
             rf"{' & '.join(map(tex, headings(columns)))} \\",
             r"\midrule",
-            *(rf"{' & '.join(row)} \\" for row in zip(*body, strict=True)),
+            *(rf"{' & '.join(row)} \\" for row in zip(*latex_columns, strict=True)),
             r"\bottomrule",
             r"\end{tabular}",
             r"\end{table}",
@@ -189,5 +188,7 @@ def _typeset_numbers(numbers: str) -> str:
     >>> print(_typeset_numbers("-0.5 (-1.5e-07 to 2)"))
     $-$0.5 ($-$1.5$\cdot 10^{-7}$ to 2)
     """
-    signed = re.sub(r"(?<![\w.])-(?=\d)", "$-$", numbers.replace("≥", r"$\geq$")).replace("–", "--")
-    return re.sub(r"e([+-]\d+)", lambda power: rf"$\cdot 10^{{{int(power[1])}}}$", signed)
+    text = numbers.replace("≥", r"$\geq$")
+    text = re.sub(r"(?<![\w.])-(?=\d)", "$-$", text)  # the sign of a number, but not that of an exponent
+    text = text.replace("–", "--")
+    return re.sub(r"e([+-]\d+)", lambda power: rf"$\cdot 10^{{{int(power[1])}}}$", text)

@@ -67,6 +67,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Equilibria.caveats": Alias("cautions"),
     },
     "analysis.questions.report_parts": {
+        "figure_lines": Wrapper("report_sections:question_figure_lines", "save_report_figure"),
         "write_lines": Wrapper("reports:write_lines", "accord.analysis.reports.document.write_document"),
         "reproduction_lines": Arguments(
             "session", "reports:reproduction_lines", "reproduction_lines(result)"
@@ -118,6 +119,23 @@ NAMES: dict[str, dict[str, Entry]] = {
         "parts_of": Alias("walk_used_parts"),
         "used_entries": Alias("find_used_entries"),
     },
+    "analysis.reports.comparison": {
+        "Comparison.line": Wrapper(
+            "report_sections:comparison_line", "accord.analysis.reports.answer.describe_comparison"
+        ),
+        "Comparison.table": Wrapper(
+            "report_sections:comparison_table", "accord.analysis.reports.comparison_table.tabulate_comparison"
+        ),
+    },
+    "analysis.reports.document": {
+        "figure_lines": Wrapper(
+            "report_sections:figure_lines", "accord.analysis.reports.exhibits.save_figure"
+        ),
+        "table_lines": Alias("analysis.questions.report_parts:table_lines"),
+    },
+    "analysis.reports.interactions": {
+        "write_interaction": Wrapper("report_sections:write_interaction", "build_interaction_section"),
+    },
     "analysis.reports.methods": {
         "provenance": Arguments("session", "reports:provenance", "provenance(result)"),
         "number_of_replicates": Alias("describe_replicates"),
@@ -125,7 +143,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "table_of_factors": Alias("tabulate_factors"),
     },
     "analysis.reports.overview": {
-        "headline_figure": Wrapper("report_sections:headline_figure", "draw_headline_figure"),
+        "headline_figure": Wrapper(
+            "report_sections:headline_figure", "accord.analysis.reports.outcome_figures.draw_headline_figure"
+        ),
         "overview": Wrapper("report_sections:overview", "build_overview"),
     },
     "analysis.reports.report": {

@@ -1,4 +1,4 @@
-"""The sections and the overview of a report as lines of Markdown."""
+"""Released functions that return parts of a report as lines of Markdown. Their successors return the facts."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -6,14 +6,41 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pandas as pd
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
 
+from ...analysis.questions.report_parts import save_report_figure
+from ...analysis.reports.answer import describe_comparison
+from ...analysis.reports.comparison import Comparison
+from ...analysis.reports.comparison_table import tabulate_comparison
+from ...analysis.reports.exhibits import save_figure
 from ...analysis.reports.first_screen import FirstScreen
-from ...analysis.reports.overview import build_overview, draw_headline_figure
+from ...analysis.reports.interactions import build_interaction_section
+from ...analysis.reports.outcome_figures import draw_headline_figure
+from ...analysis.reports.overview import build_overview
 from ...analysis.reports.sections import compute_sections
+from ...analysis.statistics.of_result import Pairs
 from ...experiments.result import Result
 from ...experiments.study import Study
 
-__all__ = ["Section", "headline_figure", "overview", "sections"]
+__all__ = [
+    "Section",
+    "comparison_line",
+    "comparison_table",
+    "figure_lines",
+    "headline_figure",
+    "overview",
+    "question_figure_lines",
+    "sections",
+    "write_interaction",
+]
+
+
+class _FigureLines(list[str]):
+    """The lines of a figure, which a `FirstScreen` also accepts in place of a `SavedFigure`."""
+
+    def to_markdown(self) -> list[str]:
+        return list(self)
 
 
 class Section(NamedTuple):
@@ -34,7 +61,9 @@ def sections(result: Result, study: Study, folder: Path, workers: int) -> tuple[
     for part in computed.measures:
         digest = part.digest.rows if part.digest else None
         measured.append(Section(part.to_markdown(), part.table, digest, part.answer, part.contradictions))
-    drawn = [Section(part.to_markdown(), is_drawn=bool(part.figure)) for part in computed.figures]
+    drawn = [
+        Section(_FigureLines(part.to_markdown()), is_drawn=bool(part.figure)) for part in computed.figures
+    ]
     return measured, drawn
 
 
@@ -42,9 +71,11 @@ def overview(
     result: Result, folder: Path, columns: Sequence[str] = (), against: Mapping[str, Any] | None = None
 ) -> tuple[FirstScreen, list[str]]:
     """Return the first screen, and the lines with further tables and figures."""
-    first, lines, figures = build_overview(result, folder, columns, against)
+    first, table_sections, figures = build_overview(result, folder, columns, against)
+    lines = [line for section in table_sections for line in section.to_markdown()]
     if figures:
-        first = replace(first, figure=figures[0].to_markdown())
+        main_figure: Any = _FigureLines(figures[0].to_markdown())
+        first = replace(first, figure=main_figure)
     further = [line for figure in figures[1:] for line in figure.to_markdown()]
     heading = ["## Figures", ""] if further else []
     return first, [*lines, *heading, *further]
@@ -53,4 +84,32 @@ def overview(
 def headline_figure(result: Result, folder: Path, cited: Sequence[str] = ()) -> list[str]:
     """Return the lines of the figure of the first headline result."""
     figure = draw_headline_figure(result, folder, cited)
-    return figure.to_markdown() if figure else []
+    return _FigureLines(figure.to_markdown()) if figure else []
+
+
+def figure_lines(page: Figure, title: str, caption: str, file: Path) -> list[str]:
+    """Save a figure, and return its lines."""
+    return _FigureLines(save_figure(page, title, caption, file).to_markdown())
+
+
+def question_figure_lines(
+    drawn: Figure | Axes, title: str, folder: Path, name: str, caption: str = ""
+) -> list[str]:
+    """Save a figure in the user's colours, and return its lines."""
+    return _FigureLines(save_report_figure(drawn, title, folder, name, caption).to_markdown())
+
+
+def write_interaction(result: Result, names: Sequence[str], baseline: Pairs, folder: Path) -> list[str]:
+    """Save the differences of differences, and return their lines."""
+    section = build_interaction_section(result, names, baseline, folder)
+    return [] if section is None else section.to_markdown()
+
+
+def comparison_line(comparison: Comparison) -> str:
+    """Return a comparison in words."""
+    return describe_comparison(comparison)
+
+
+def comparison_table(comparison: Comparison) -> tuple[pd.DataFrame, str]:
+    """Return the table of a comparison, and its title."""
+    return tabulate_comparison(comparison)

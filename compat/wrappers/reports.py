@@ -1,4 +1,7 @@
-"""Released functions that write parts of reports and pages."""
+"""Released functions that write parts of reports and pages.
+
+A wrapper of a function that still exists gets this function as its first argument, even if it has no use for it.
+"""
 
 import re
 import shlex
@@ -6,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
 from ...analysis.reports import methods
+from ...analysis.reports.line_kinds import Heading
 from ...analysis.reports.plain_text import code_block
 from ...experiments.frames.column_page import pages
 from ...experiments.result import Result
@@ -17,12 +21,12 @@ def provenance(_: Callable[..., Iterator[str]], result: Result, session: int) ->
     yield code_block(shlex.join([Path(program).name, *arguments]))
     lines = list(methods.provenance(result))
     last_blank = max(place for place, line in enumerate(lines) if not line)
-    yield from lines[last_blank:]
+    yield from lines[last_blank:]  # the last paragraph has the versions
 
 
-def reproduction_lines(today: Callable[..., list[str]], result: Result, session: int) -> list[str]:
+def reproduction_lines(_: Callable[..., list[str]], result: Result, session: int) -> list[str]:
     """Return the section with the command of one session, and with the versions."""
-    return [*today(result)[:2], *provenance(methods.provenance, result, session)]
+    return [Heading("How to reproduce"), "", *provenance(methods.provenance, result, session)]
 
 
 def write_lines(lines: Iterable[str], path: Path) -> Path:
@@ -33,5 +37,6 @@ def write_lines(lines: Iterable[str], path: Path) -> Path:
 
 def page() -> str:
     """Return the columns of all models as one page of Markdown."""
+    # drop the list of links to the models, and turn the title of each page into a section heading
     text = re.sub(r"## Models\n\n(- .*\n)+\n", "", "\n".join(pages().values()))
     return re.sub(r"# Columns of the model (.*)\n\n.*", r"## \1", text)

@@ -11,11 +11,12 @@ from ....core.shell import format_shell_command
 from ....experiments.result import Result
 from ...labels import plural
 from ...reports.document import Report, write_document
+from ...reports.exhibits import SavedFigure
 from ...reports.first_screen import MOST_ROWS, FirstScreen
 from ...reports.line_kinds import Heading
 from ...reports.plain_text import code, code_block, escaped
 from ...reports.tables import without_absolute_paths, write_csv
-from ..report_parts import figure_lines, range_lines, reproduction_lines, table_lines
+from ..report_parts import range_lines, reproduction_lines, save_report_figure, table_lines
 from .diagnosis import FITS, UNBIASED
 from .figures import check_figure, persons_figure
 from .fit import Fit
@@ -32,7 +33,7 @@ _SETTINGS = (
 class _Exhibit(NamedTuple):
     """A figure of a setting, with the table that follows it."""
 
-    figure: list[str]
+    figure: SavedFigure
     table: pd.DataFrame
     caption: str  # of the table
     name: str  # of the table's files
@@ -89,7 +90,7 @@ def _format_conclusion(fit: Fit) -> list[str]:
 
 def _write_exhibit(exhibit: _Exhibit, main: _Exhibit, folder: Path) -> list[str]:
     """Save the table of an exhibit. Return its lines, without what the first screen shows as the `main` exhibit."""
-    figure = [] if exhibit.figure is main.figure else exhibit.figure
+    figure = [] if exhibit.figure is main.figure else exhibit.figure.to_markdown()
     shown = MOST_ROWS if exhibit.table is main.table else 0
     return [*figure, *table_lines(exhibit.table, exhibit.caption, folder, exhibit.name, shown=shown)]
 
@@ -143,7 +144,12 @@ def _build_first_screen(found: Fit, chosen: Fit, main: _Exhibit) -> FirstScreen:
     question = f"Which setting of {model} fits {data} best?" if found.rivals else f"{asked} reproduce {data}?"
     answer = f"{found.comparison} {chosen.conclusion}".lstrip()
     return FirstScreen(
-        question, [answer], main.figure, main.table, main.caption, [*chosen.warnings, *chosen.notes]
+        question,
+        [answer],
+        figure=main.figure,
+        table=main.table,
+        title=main.caption,
+        cautions=[*chosen.warnings, *chosen.notes],
     )
 
 
@@ -170,7 +176,7 @@ def _draw_check(found: Fit, folder: Path, suffix: str) -> _Exhibit:
         drawn = check_figure(found.check, found.observed)
         caption = "The observed means, and the predicted means with their 95 % ranges."
         marks = "The fitted model expects each observed mean in its range with a probability of 95 %."
-    figure = figure_lines(drawn, "Observed and predicted values", folder, name, marks)
+    figure = save_report_figure(drawn, "Observed and predicted values", folder, name, marks)
     return _Exhibit(figure, _attach_interval(table, "predicted"), caption, name)
 
 
@@ -182,7 +188,7 @@ def _draw_posterior(found: Fit, folder: Path, suffix: str) -> _Exhibit:
         "Probability of each value before (prior) and after (posterior) the data are known. For pairs of parameters, "
         f"darker cells are more probable. [tables/{name}.csv](tables/{name}.csv) has the draws."
     )
-    figure = figure_lines(found.plot(), "Posterior of the parameters", folder, name, marks)
+    figure = save_report_figure(found.plot(), "Posterior of the parameters", folder, name, marks)
     caption = "Medians with 95 % credible intervals. `determined` is the share of the range that the interval excludes."
     if not found.fits:
         caption += " The setting does not fit, so these numbers are not reliable."

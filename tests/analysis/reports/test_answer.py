@@ -7,7 +7,9 @@ import accord
 import mesa
 import numpy as np
 import pytest
-from accord.analysis.reports.answer import Comparison
+from accord.analysis.reports.answer import describe_comparison
+from accord.analysis.reports.comparison import Comparison
+from accord.analysis.reports.comparison_table import tabulate_comparison
 from accord.analysis.reports.study_answer import fill_in_answer
 from accord.analysis.statistics.directions import choose_baseline, compute_directions
 from accord.analysis.statistics.endings import read_outcome
@@ -43,8 +45,10 @@ def cells_of(result: accord.Result, name: str = "y") -> Any:
 
 def test_opposite_directions_do_not_cancel() -> None:
     result = accord.sweep(Known, {"shape": "match", "a": [0, 1], "b": [0, 1]}, replicates=7)
-    assert "higher in 1 setting (+2; significant), lower in 1 (-2; significant)" in compared(result).line()
-    table, _ = compared(result, b=1).table()
+    assert "higher in 1 setting (+2; significant), lower in 1 (-2; significant)" in describe_comparison(
+        compared(result)
+    )
+    table, _ = tabulate_comparison(compared(result, b=1))
     assert [*table.columns] == ["a", "B = 1", "B = 0"]
     assert table.to_numpy().tolist() == [["0", "-1", "1 (+2)*"], ["1", "1", "-1 (-2)*"]]
 
@@ -56,18 +60,18 @@ def test_means_and_changes_are_those_of_the_summary_in_an_uneven_grid() -> None:
     assert cells["mean"].tolist() == result.summary("y")["y"].tolist()
     for end in ("", "_low", "_high"):
         assert cells[f"change{end}"].dropna().tolist() == changes[f"y{end}"].tolist()
-    assert (compared(result).table()[0] == "not run").sum().sum() == 3
+    assert (tabulate_comparison(compared(result))[0] == "not run").sum().sum() == 3
 
 
 def test_the_control_is_the_baseline() -> None:
     result = accord.sweep(Known, {"b": [0, 1], "a": [1, 3]}, control={"a": 2})
     assert cells_of(result)["change"].dropna().tolist() == [2, -2, 2, -2]
-    assert "significant" not in compared(result).line()  # one replicate
+    assert "significant" not in describe_comparison(compared(result))  # one replicate
 
 
 def test_paired_levels_are_not_told_apart() -> None:
     result = accord.sweep(Known, {"a": [0, 1], "b": [0, 2]}, design="paired")
-    assert "`a = 1, b = 2`, compared with `a = 0, b = 0`: lower (-2)" in compared(result).line()
+    assert "`a = 1, b = 2`, compared with `a = 0, b = 0`: lower (-2)" in describe_comparison(compared(result))
 
 
 def test_holm_corrects_for_the_number_of_settings() -> None:
@@ -87,11 +91,11 @@ def test_equal_changes_need_six_replicates(shape: str, replicates: int) -> None:
 
 def test_a_long_table_keeps_the_baseline_the_extreme_changes_and_all_levels() -> None:
     result = accord.sweep(Known, {"a": [7, *range(7), *range(8, 15)]})
-    table, title = compared(result).table()
+    table, title = tabulate_comparison(compared(result))
     assert table["a"].astype(int).tolist() == [7, *range(7), *range(8, 15)]
     assert "Of 15 rows" not in title
     result = accord.sweep(Known, {"a": [7, *range(7), *range(8, 15)], "c": range(7)})
-    table, title = compared(result).table()
+    table, title = tabulate_comparison(compared(result))
     assert (table["a"][0], table["a"].nunique(), table["c"].nunique()) == ("7", 15, 7)
     counts = table["a"].value_counts()
     assert (counts["0"], counts["14"], len(table)) == (6, 6, 12 + 13)  # and one row for each other level
@@ -101,8 +105,14 @@ def test_a_long_table_keeps_the_baseline_the_extreme_changes_and_all_levels() ->
 def test_undecided_runs_give_ranges_and_bounds() -> None:
     factors = {"network": ["ring(n=12)", "complete(n=12)"], "max_steps": [5, 6]}
     result = accord.sweep("averaging", factors, replicates=3, record=())
-    assert compared(result, "tolerated").table()[0].iloc[0].tolist() == ["5", "0–100 %", "100 %"]
-    assert compared(result, "steps").table()[0].iloc[0].tolist() == ["5", "≥ 5", "2 (-3 or lower)"]
+    assert tabulate_comparison(compared(result, "tolerated"))[0].iloc[0].tolist() == ["5", "0–100 %", "100 %"]
+    assert tabulate_comparison(compared(result, "steps"))[0].iloc[0].tolist() == [
+        "5",
+        "≥ 5",
+        "2 (-3 or lower)",
+    ]
+    for name, symbol in (("tolerated", "–"), ("steps", "≥")):
+        assert tabulate_comparison(compared(result, name)).table.attrs["symbols"] == [symbol]
     assert cells_of(result, "tolerated")["way"].dropna().tolist() == ["open"] * 2
     changes = result.summary("tolerated", against={"network": "ring(n=12)"})
     assert changes[["tolerated", "tolerated_upper"]].to_numpy().tolist() == [[0, 1]] * 2
@@ -113,7 +123,7 @@ def test_undecided_runs_give_ranges_and_bounds() -> None:
 def test_failed_runs_leave_the_mean_visibly() -> None:
     result = accord.sweep(Known, {"a": [0, 1]}, replicates=3)
     result.runs.loc[5, "status"] = "failed"
-    assert compared(result).table()[0]["y"].tolist() == ["10", "8 [2 runs] (-2)"]
+    assert tabulate_comparison(compared(result))[0]["y"].tolist() == ["10", "8 [2 runs] (-2)"]
 
 
 def test_errors_of_convergence_are_no_change() -> None:
@@ -161,8 +171,8 @@ def test_a_certain_change_stays_clear_next_to_noisy_ones() -> None:
 
 def test_settings_without_a_partner_are_counted() -> None:
     result = accord.sweep(Known, {"c": [0, 1], "a": [0, 1, 2]}, where="c == 1 or a < 2")
-    assert (
-        compared(result).line().endswith("the same as with `c = 0`. No pair has values in 1 other setting.")
+    assert describe_comparison(compared(result)).endswith(
+        "the same as with `c = 0`. No pair has values in 1 other setting."
     )
 
 
@@ -175,7 +185,7 @@ def test_a_baseline_with_one_level_of_another_factor_names_it() -> None:
 def test_ranges_and_bounds_stay_visible_in_lines_answers_and_estimates() -> None:
     factors = {"network": "ring(n=12)", "traitors": [1, 0], "max_steps": 3, "conduct": "stubborn(value=50)"}
     result = accord.sweep("averaging", factors, replicates=2, until={"agreement": 0.9}, most=4, record=())
-    assert "from 0 % to 0–100 %" in Comparison(result, "tolerated", None).line()
+    assert "from 0 % to 0–100 %" in describe_comparison(Comparison(result, "tolerated", None))
     cells = {"share": cell("agreement", traitors=0), "steps": cell("steps", traitors=0)}
     assert (
         fill_in_answer(Answer("{share:.0%} after {steps}", holds="share == 0", **cells), result, {})

@@ -36,7 +36,8 @@ def test_the_report_has_each_setting_and_a_run_of_the_most_probable_one(compared
     first = report.first_screen
     assert first.answer == [f"{compared.comparison} {compared.rivals[0].conclusion}"]
     assert first.table.equals(compared.settings)
-    assert "posterior-2.png" in first.figure[0]
+    assert first.figure is not None
+    assert first.figure.png.name == "posterior-2.png"
     assert all(f"**Caution:** {each}" in text for each in compared.warnings)
     assert text.count("## The setting") == 2
     links = {folder / each for each in re.findall(r"\]\((.*?)\)", text)}

@@ -1,0 +1,130 @@
+"""The mean of one outcome at each setting of a sweep, and its change from the baseline.
+
+Take a sweep with 0, 1 and 2 traitors on two networks. It has six settings, and the two without traitors are the
+baseline. Every other run is paired with the baseline run that has the same network and random numbers. The change of a
+setting is the mean difference within its pairs.
+
+`answer` puts these numbers into words, and `comparison_table` into a table.
+"""
+
+from collections.abc import Sequence
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from ...experiments.frames.interval_choice import watch_padding
+from ...experiments.result import Result
+from ..labels import number, share, span
+from ..runs.outcomes import has_shared_seeds
+from ..statistics.by_factor import list_drawn_factors
+from ..statistics.directions import compute_directions
+from ..statistics.endings import find_result_title, has_converged, read_outcome
+from ..statistics.of_result import Pairs, list_varied_factors
+from ..sweep_plots.factor_labels import run_labels, setting_name
+from .plain_text import code
+
+__all__ = ["Comparison"]
+
+_COLUMN_NAMES = {
+    "counted": "runs_if_incomplete",
+    "least": "min_change",
+    "most": "max_change",
+    "way": "direction",
+    "is_clear": "is_significant",
+}
+
+
+class Comparison:
+    """The means and changes of the outcome `name`. Without `pairs`, there is no baseline, so there are only means.
+
+    Attributes
+    ----------
+    settings
+        One row for each setting. If runs ended before their outcome was known, a mean or a change is a range of
+        possible values. Otherwise, both ends of this range are equal. The main columns are:
+
+        - `mean` and `mean_upper`: the range of the mean.
+        - `min_change` and `max_change`: the range of the change.
+        - `mean_low`, `mean_high`, `change_low` and `change_high`: the 95 % confidence intervals.
+        - `mean_unfinished`: the number of durations that had not ended. They make the mean a lower bound.
+        - `runs_if_incomplete`: the number of runs in the mean if some were left out, and otherwise 0.
+        - `direction`: "higher", "lower", "same", or "open" if the range leaves it open. It is missing without a pair.
+        - `is_significant`: whether the change is significant.
+    levels
+        The same rows, with the label of each factor's level.
+    is_baseline
+        For each row, whether it belongs to the baseline.
+    compared_factors
+        The factors in which the two runs of a pair can differ, such as `traitors`.
+    differs
+        Whether any setting differs from its baseline, or may do so.
+    """
+
+    def __init__(self, result: Result, name: str, pairs: Pairs | None) -> None:
+        runs = result.runs
+        outcome = read_outcome(runs, name)
+        self.has_converged = has_converged(runs, outcome)
+        if self.has_converged:  # the values are only the tiny errors that remain, so they count as 0
+            outcome = outcome._replace(values=outcome.values * 0 + 0.0)  # keeps NaN, and avoids -0.0
+
+        self.name = name
+        self.title = find_result_title(name, runs)
+        self.pairs = pairs
+        self.is_share = outcome.is_share
+        self.replicates = result.replicates
+        self.has_independent_replicates = result.replicates > 1 and not has_shared_seeds(result)
+        with watch_padding() as padding:
+            self.settings = compute_directions(result, outcome, pairs).rename(columns=_COLUMN_NAMES)
+        self.interval_note = padding.note  # empty unless intervals were widened to allow for rare outcomes
+
+        factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
+        first_runs = self.settings.index  # the position of each setting's first run
+        self.levels = run_labels(result, factors, first_runs.tolist())
+        self.sampled_factors = list_drawn_factors(result)
+        if pairs is None:
+            self.compared_factors = factors
+            self.is_baseline = pd.Series(False, first_runs)
+            self.differs = False
+        else:
+            self.compared_factors = [factor for factor in factors if factor in pairs.factors]
+            self.is_baseline = pd.Series(pairs.is_baseline[first_runs], first_runs)
+            self.differs = bool(self.settings["direction"].isin(["higher", "lower", "open"]).any())
+
+    def name_settings(self, factors: Sequence[str]) -> "pd.Series[str]":
+        """Return each setting's levels of some factors, such as "network = ring, traitors = 2"."""
+        levels = self.levels[list(factors)]
+        return pd.Series([setting_name(row) for row in levels.to_dict("records")], levels.index)
+
+    def name_baseline(self) -> str:
+        """Return the levels of the baseline, such as "`traitors = 0`"."""
+        first_baseline = self.is_baseline.argmax()
+        levels = self.levels[self.compared_factors].iloc[first_baseline]
+        return code(setting_name(levels.to_dict()))
+
+    def format_number(self, value: float) -> str:
+        """Return a value of the outcome, as a percentage if it is a share of runs."""
+        return share(value) if self.is_share else number(value, short=True)
+
+    def format_mean(self, setting: "pd.Series[Any]") -> str:
+        """Return the mean in a row of `settings`, such as "3", the range "3–5" or the lower bound "≥ 3"."""
+        lower = self.format_number(setting["mean"])
+        if setting["mean_unfinished"] > 0:
+            return f"≥ {lower}"
+        return span(lower, self.format_number(setting["mean_upper"]))
+
+    def format_change(self, low: float, high: float, share_unit: str = " points") -> str:
+        """Return a range of changes, such as "+2", "+2 to +5", or "+2 or higher" if `high` is infinite."""
+        if not (np.isfinite(low) and np.isfinite(high)):
+            bound = self._format_with_sign(high if np.isfinite(high) else low)
+            return f"{bound} or higher" if high == np.inf else f"{bound} or lower"
+
+        first = self._format_with_sign(low)
+        last = self._format_with_sign(high)
+        text = first if first == last else f"{first} to {last}"
+        return text + share_unit if self.is_share else text
+
+    def _format_with_sign(self, change: float) -> str:
+        scale = 100 if self.is_share else 1  # shares change by percentage points
+        sign = "+" if change > 0 else ""
+        return sign + number(scale * change, short=True)

@@ -1,0 +1,212 @@
+"""A table with the mean of one outcome at each setting of a sweep, and its change from the baseline.
+
+For example::
+
+    Network  Traitors = 0  Traitors = 1
+    ring     50            55 (+5; +3 to +7)*
+    star     48            49 (+1; -1 to +3)
+
+Each cell is one setting, that is, one combination of levels. The brackets have the change and its 95 % interval, and a
+star marks a significant change. Here, `traitors` is the compared factor, whereas `network` is shared by a setting and
+its baseline. If runs ended before their outcome was known, a mean or a change is a range of possible values.
+"""
+
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ..labels import heading, plural
+from ..runs.frames import group_numbers
+from ..statistics.excerpts import add_missing_levels
+from .comparison import Comparison
+from .first_screen import MOST_ROWS
+
+__all__ = ["TitledTable", "format_cell", "tabulate_comparison"]
+
+_MAX_COLUMNS = 6  # largest number of columns with means
+_MAX_COLUMNS_WITH_INTERVALS = 3
+
+
+class TitledTable(NamedTuple):
+    """A table of strings, and a title that explains them."""
+
+    table: pd.DataFrame
+    title: str
+
+
+class _Layout(NamedTuple):
+    """The place of each setting in the table."""
+
+    row_of_setting: "pd.Series[int]"
+    column_of_setting: "pd.Series[str]"
+    row_labels: pd.DataFrame  # the levels at the beginning of each row, indexed by its number
+
+
+def tabulate_comparison(comparison: Comparison) -> TitledTable:
+    """Return the table of a comparison. A long table keeps the extreme values, and a row for every level."""
+    layout = _lay_out_settings(comparison)
+    shown_rows = _choose_rows(comparison, layout)
+    shown_settings = comparison.settings[layout.row_of_setting.isin(shown_rows)]
+    settings = [setting for _, setting in shown_settings.iterrows()]
+    shows_interval = layout.column_of_setting.nunique() <= _MAX_COLUMNS_WITH_INTERVALS
+
+    cells = {
+        setting.name: format_cell(comparison, setting, shows_interval=shows_interval) for setting in settings
+    }
+    table = _arrange_cells(cells, layout, shown_rows, comparison.is_baseline)
+    labels = [*table.columns, *layout.row_labels.loc[shown_rows].to_numpy().flat]
+    table.attrs = {
+        "is_excerpt": True,  # the report must not shorten it again
+        "symbols": _list_symbols(comparison, settings, labels),
+    }
+
+    title = _explain_cells(comparison, shows_interval=shows_interval)
+    if any(map(_has_star, settings)):
+        title += " A star marks a significant change, which needs more evidence if there are more settings."
+    if len(shown_rows) < len(layout.row_labels):
+        extreme = "changes" if comparison.differs else "values"
+        title += f" Of {len(layout.row_labels):,} rows, these include the lowest and the highest {extreme}."
+    return TitledTable(table, title)
+
+
+def _lay_out_settings(comparison: Comparison) -> _Layout:
+    column_factors = _choose_column_factors(comparison)
+    if column_factors:
+        column_of_setting = comparison.name_settings(column_factors)
+    else:  # a single column, which is named after the outcome
+        column_of_setting = pd.Series(comparison.title, comparison.levels.index)
+
+    row_factors = [factor for factor in comparison.levels.columns if factor not in column_factors]
+    row_of_setting = group_numbers(comparison.levels, row_factors)
+    is_first_in_row = ~row_of_setting.duplicated().to_numpy()
+    row_labels = comparison.levels[row_factors].set_axis(row_of_setting)[is_first_in_row]
+
+    # a shortened table keeps every level of these factors; randomly sampled factors have too many
+    listed_factors = [factor for factor in row_factors if factor not in comparison.sampled_factors]
+    row_labels.attrs = {"factors": listed_factors}
+    return _Layout(row_of_setting, column_of_setting, row_labels)
+
+
+def _choose_column_factors(comparison: Comparison) -> list[str]:
+    """Return the factors whose levels are the columns: the compared ones if they fit, or else the shared ones."""
+    if comparison.pairs is None or not comparison.pairs.shared:
+        return []
+    shared_factors = comparison.pairs.shared
+    compared_count = comparison.name_settings(comparison.compared_factors).nunique()
+    shared_count = comparison.name_settings(shared_factors).nunique()
+
+    is_compact = compared_count <= _MAX_COLUMNS_WITH_INTERVALS or compared_count <= shared_count
+    if is_compact and compared_count <= _MAX_COLUMNS:
+        return comparison.compared_factors
+    return shared_factors if shared_count <= _MAX_COLUMNS else []
+
+
+def _choose_rows(comparison: Comparison, layout: _Layout) -> list[int]:
+    """Return the numbers of the rows to show. A baseline that fits in one row comes first."""
+    baseline: list[int] = []
+    if comparison.is_baseline.sum() <= layout.column_of_setting.nunique():
+        baseline = layout.row_of_setting[comparison.is_baseline].unique().tolist()
+    others = [row for row in _rank_rows(comparison, layout) if row not in baseline]
+
+    if len(layout.row_labels) > MOST_ROWS:
+        baseline = baseline[:1]
+        lowest = others[: MOST_ROWS // 2 - len(baseline)]
+        highest = others[-MOST_ROWS // 2 :]
+        chosen = layout.row_labels.loc[[*baseline, *lowest, *highest]]
+        chosen = add_missing_levels(layout.row_labels, chosen)
+        others = chosen.index[len(baseline) :].tolist()
+    return [*baseline, *sorted(others)]
+
+
+def _rank_rows(comparison: Comparison, layout: _Layout) -> list[int]:
+    """Return the numbers of the rows, sorted by their most extreme change, or by their mean if nothing changes."""
+    if comparison.differs:
+        values = comparison.settings[["change", "change_upper"]].mean(axis=1)  # the middle of a range
+    else:
+        values = comparison.settings["mean"]
+    extremes = values.fillna(0).groupby(layout.row_of_setting).agg(lambda row: max(row, key=abs))
+    return extremes.sort_values(kind="stable").index.tolist()
+
+
+def _arrange_cells(
+    cell_of_setting: dict[Any, str], layout: _Layout, rows: list[int], is_baseline: "pd.Series[bool]"
+) -> pd.DataFrame:
+    """Return a table with the labels of each row, followed by its cells. The baseline's columns come first."""
+    cell_at = {
+        (layout.row_of_setting[setting], layout.column_of_setting[setting]): cell
+        for setting, cell in cell_of_setting.items()
+    }
+    table = layout.row_labels.loc[rows].reset_index(drop=True)
+    table.columns = pd.Index([heading(factor) for factor in table.columns])
+
+    baseline_columns = layout.column_of_setting[is_baseline]
+    for column in dict.fromkeys([*baseline_columns, *layout.column_of_setting]):
+        name = heading(column)
+        while name in table.columns:  # different names can have the same heading
+            name += "′"
+        table[name] = [cell_at.get((row, column), "not run") for row in rows]
+    return table
+
+
+def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_interval: bool) -> str:
+    """Return the mean of a setting, with its change in brackets. Without a baseline, they have the mean's interval."""
+    is_unfinished = setting["mean_unfinished"] > 0
+    if pd.isna(setting["mean"]):
+        return "unfinished" if is_unfinished else "no value"
+
+    text = comparison.format_mean(setting)
+    if setting["runs_if_incomplete"]:
+        text += f" [{plural(int(setting['runs_if_incomplete']), 'run')}]"
+
+    if _has_changed(setting):
+        change = comparison.format_change(setting["min_change"], setting["max_change"])
+        is_exact = setting["min_change"] == setting["max_change"]
+        if shows_interval and is_exact and pd.notna(setting["change_low"]):
+            interval = comparison.format_change(setting["change_low"], setting["change_high"], share_unit="")
+            change += f"; {interval}"
+        text += f" ({change})"
+    elif comparison.pairs is None and pd.notna(setting["mean_low"]) and not is_unfinished:
+        low = comparison.format_number(setting["mean_low"])
+        high = comparison.format_number(setting["mean_high"])
+        text += f" ({low} to {high})"
+    return f"{text}*" if _has_star(setting) else text
+
+
+def _has_changed(setting: "pd.Series[Any]") -> bool:
+    return setting.get("direction") in ("higher", "lower")  # without a baseline, there is no such column
+
+
+def _has_star(setting: "pd.Series[Any]") -> bool:
+    return bool(_has_changed(setting) and pd.notna(setting["mean"]) and setting["is_significant"])
+
+
+def _list_symbols(comparison: Comparison, settings: "list[pd.Series[Any]]", labels: list[str]) -> list[str]:
+    """Return the symbols that a note must explain: "≥" for a lower bound, and "–" for a range."""
+    symbols = {"≥", "–"} & set("".join(labels))  # users choose the labels, which can have them too
+    for setting in settings:
+        if pd.isna(setting["mean"]):
+            continue
+        if setting["mean_unfinished"] > 0:
+            symbols.add("≥")
+        elif comparison.format_number(setting["mean"]) != comparison.format_number(setting["mean_upper"]):
+            symbols.add("–")
+    return sorted(symbols)
+
+
+def _explain_cells(comparison: Comparison, *, shows_interval: bool) -> str:
+    """Return a sentence that says what the numbers and brackets of the table are."""
+    statistic = "share of runs" if comparison.is_share else "mean"
+    subject = f"{comparison.title}: {statistic} at each setting"
+    change = "" if comparison.pairs is None else f"change from {comparison.name_baseline()}"
+    if shows_interval and _has_intervals(comparison):
+        brackets = f"{change}; its 95 % interval" if change else "95 % interval"
+        return f"{subject} ({brackets}). {comparison.interval_note}".strip()
+    return f"{subject} ({change})." if change else f"{subject}."
+
+
+def _has_intervals(comparison: Comparison) -> bool:
+    settings = comparison.settings
+    if comparison.pairs is None:
+        return bool(settings["mean_low"].notna().any())
+    is_exact = settings["min_change"] == settings["max_change"]
+    return bool((is_exact & settings["change_low"].notna()).any())

@@ -1,0 +1,68 @@
+"""The figures and tables of a report: their files, and the Markdown that shows them."""
+
+from pathlib import Path
+from typing import NamedTuple
+
+from matplotlib.figure import Figure
+from pandas import DataFrame
+
+from ..statistics.excerpts import describe_excerpt
+from ..styles.style import save
+from .plain_text import escaped, image, link
+from .tables import markdown, write_csv, write_latex
+
+__all__ = ["SavedFigure", "SavedTable", "save_figure", "save_table"]
+
+
+class SavedFigure(NamedTuple):
+    """A figure that has been saved as PNG and PDF."""
+
+    title: str
+    caption: str  # can contain code and links, so it is not escaped
+    note: str  # the text that was above the panels
+    png: Path
+    pdf: Path
+
+    def to_markdown(self) -> list[str]:
+        """Return the lines with the picture and its caption."""
+        parts = f"**{escaped(self.title)}.**", self.caption, escaped(self.note), f"({link('PDF', self.pdf)})"
+        return [image(self.title, self.png), "", " ".join(filter(None, parts)), ""]
+
+
+class SavedTable(NamedTuple):
+    """A table that has been saved as CSV and LaTeX."""
+
+    rows: DataFrame
+    caption: str
+    name: str  # of both files, without their suffixes
+    is_condensed: bool  # whether the CSV file has a more detailed table
+
+    def to_markdown(self) -> list[str]:
+        """Return the lines with the table and its caption."""
+        lines = [*markdown(self.rows), ""] if len(self.rows) else []
+        return [*lines, self.format_caption(), ""]
+
+    def format_caption(self) -> str:
+        """Return the caption, with a sentence about any omitted rows, and links to the files."""
+        omission = escaped(f" {describe_excerpt(self.rows)}".rstrip())
+        csv = "complete table as CSV" if self.is_condensed else "CSV"
+        links = f"[{csv}](tables/{self.name}.csv), [LaTeX](tables/{self.name}.tex)"
+        return f"{self.caption}{omission} ({links})"
+
+
+def save_figure(page: Figure, title: str, caption: str, file: Path) -> SavedFigure:
+    """Save a figure as PNG and PDF. The note above its panels moves to the caption."""
+    note = " ".join(page.get_suptitle().split())
+    if note:
+        page.suptitle("")
+    png, pdf = save(page, file)
+    return SavedFigure(title, caption, note, png, pdf)
+
+
+def save_table(
+    table: DataFrame, caption: str, folder: Path, name: str, complete: DataFrame | None = None
+) -> SavedTable:
+    """Save a table as CSV and LaTeX in the subfolder `tables`. The CSV file has the `complete` table, if given."""
+    write_csv(table if complete is None else complete, folder / "tables" / f"{name}.csv")
+    write_latex(table, caption, folder / "tables" / f"{name}.tex")
+    return SavedTable(table, caption, name, is_condensed=complete is not None)

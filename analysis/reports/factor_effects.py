@@ -1,0 +1,116 @@
+"""The section "Which factor changes what", for a sweep whose settings were sampled at random.
+
+Such a sweep has too many settings to read one by one. Its report therefore gives the share of each outcome's variance
+that each factor explains, and the means at each level of each factor.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ...experiments.result import Result
+from ..labels import heading
+from ..runs.level_names import list_names
+from ..statistics import by_factor
+from ..statistics.effects import compute_effects
+from ..statistics.endings import read_outcome
+from ..statistics.of_result import list_varied_factors, summarise_result
+from .exhibits import SavedTable, save_table
+from .first_screen import FirstScreen
+from .line_kinds import Heading
+from .plain_text import code
+from .summary_labels import label_summary
+from .tables import markdown
+
+__all__ = ["EffectsSection", "answer_with_effects", "build_effects_section"]
+
+_MAX_OUTCOMES = 4  # largest number of outcomes in the table of means
+_EFFECTS_CAPTION = (
+    "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance. "
+    "`least` and `most` are the smallest and the largest mean over the levels of the factor, without the runs that "
+    "lack the result."
+)
+
+
+class EffectsSection(NamedTuple):
+    """The effects of the factors on the outcomes."""
+
+    effects: SavedTable  # a row for each outcome and factor, with an outcome's strongest factor first
+    level_means: pd.DataFrame | None = None  # a row for each level of each factor
+
+    def to_markdown(self) -> list[str]:
+        """Return the lines of the section."""
+        lines: list[str] = [Heading("Which factor changes what"), "", *self.effects.to_markdown()]
+        if self.level_means is not None:
+            lines += [by_factor.CAPTION, "", *markdown(self.level_means), ""]
+        return lines
+
+
+def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path) -> EffectsSection | None:
+    """Compute the effects of the factors, and save their table. Return None if it would be empty."""
+    values = {}
+    for outcome in outcomes:
+        lower_bounds, _ = read_outcome(result.runs, outcome).ends()
+        values[outcome] = lower_bounds  # so an inconclusive run counts as a failure
+    effects = compute_effects(result.runs, list_varied_factors(result), values)
+    if effects.empty:
+        return None
+
+    # use the user's names for the levels with the smallest and the largest mean
+    level_names = list_names(result)
+    for column in ("least_at", "most_at"):
+        levels = zip(effects["factor"], effects[column], strict=True)
+        effects[column] = [level_names.get(factor, {}).get(level) or level for factor, level in levels]
+    return EffectsSection(save_table(effects, _EFFECTS_CAPTION, folder, "effects"))
+
+
+def answer_with_effects(
+    first_screen: FirstScreen, section: EffectsSection, result: Result, outcomes: Sequence[str]
+) -> tuple[FirstScreen, EffectsSection]:
+    """Return the top of the report with the strongest factors and the means by level, and the updated section.
+
+    The answer of `first_screen` has one line for each outcome. If there are many levels, the section gets their means
+    too, with the numbers of runs.
+    """
+    strongest = _find_strongest_factors(section.effects.rows, setting_count=len(result.design))
+    answer = [
+        f"{line} The strongest factor is {code(strongest[outcome])}." if outcome in strongest else line
+        for outcome, line in zip(outcomes, first_screen.answer, strict=True)
+    ]
+    first_screen = replace(first_screen, answer=answer)
+
+    level_means = _compute_level_means(result, outcomes[:_MAX_OUTCOMES])
+    if level_means.empty:
+        return first_screen, section
+    level_means = _sort_by_effect(level_means, section.effects.rows, outcomes)
+    level_means.attrs = {"is_excerpt": True}  # the report must not shorten it, or levels would be missing
+
+    first_screen = replace(first_screen, table=level_means.drop(columns="runs"), title=by_factor.CAPTION)
+    if len(level_means) > by_factor.MOST:
+        section = section._replace(level_means=level_means)
+    return first_screen, section
+
+
+def _find_strongest_factors(effects: pd.DataFrame, setting_count: int) -> "pd.Series[Any]":
+    """Return the strongest factor of each outcome that has a clear one."""
+    # a factor without any effect rarely explains more than this by chance
+    by_chance = min(10 / setting_count, 0.9)
+    return effects[effects["explains"] > by_chance].groupby("outcome")["factor"].first()
+
+
+def _compute_level_means(result: Result, outcomes: Sequence[str]) -> pd.DataFrame:
+    setting_means = label_summary(result, summarise_result(result, outcomes), outcomes)
+    return by_factor.summarise_by_factor(setting_means)
+
+
+def _sort_by_effect(
+    level_means: pd.DataFrame, effects: pd.DataFrame, outcomes: Sequence[str]
+) -> pd.DataFrame:
+    """Return the means with the strongest factors of the first outcome at the top."""
+    effects = effects.sort_values("outcome", key=lambda names: names.map(outcomes.index), kind="stable")
+    # the two tables can spell a factor differently, so match them by its heading
+    ranks = {heading(factor): rank for rank, factor in enumerate(effects["factor"].unique())}
+    return level_means.sort_values("factor", key=lambda names: names.map(heading).map(ranks), kind="stable")

@@ -1,0 +1,100 @@
+"""The section "Means" of a report: the mean of each outcome at each setting, and the definitions of the outcomes.
+
+It also counts the runs in which a property of the model, such as agreement, did not hold. The verdict of a run on such
+a property is "inconclusive" if the run ended too early to tell.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+import pandas as pd
+
+from ...experiments.result import Result
+from ...models.records import Column
+from ..labels import axis_label, heading
+from ..runs.frames import select_finished_runs
+from ..runs.outcomes import describe_single_replicate, list_properties
+from ..statistics.excerpts import describe_excerpt
+from ..statistics.of_result import summarise_result
+from .latex_summary import format_latex_table
+from .line_kinds import Heading
+from .plain_text import code, escaped
+from .summary_labels import label_summary, name_factors
+from .tables import markdown, write_csv
+
+__all__ = ["MeansSection", "build_means_section", "write_means_csv"]
+
+
+class MeansSection(NamedTuple):
+    """The table of means, and the facts that are listed below it."""
+
+    table: pd.DataFrame
+    interval_note: str
+    definitions: Sequence[tuple[str, Column]]  # each outcome, with its meaning and unit
+    verdict_counts: "Mapping[str, pd.Series[int]]"  # for each property, the number of runs with each verdict
+    run_count: int
+
+    def to_markdown(self) -> list[str]:
+        """Return the lines of the section."""
+        caption = f"The values are those at the end of each run. {self.interval_note}".strip()
+        lines: list[str] = [Heading("Means"), "", caption, "", *markdown(self.table, equal=True), ""]
+        bullets = [*self._format_definitions(), *self._format_verdicts()]
+        if bullets:
+            lines += [*bullets, ""]
+
+        omitted_rows = escaped(describe_excerpt(self.table))
+        links = (
+            "For papers, this table is also in [tables/means.tex](tables/means.tex). "
+            "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts."
+        )
+        return [*lines, f"{omitted_rows} {links}".lstrip(), ""]
+
+    def _format_definitions(self) -> Iterator[str]:
+        for outcome, column in self.definitions:
+            if column.meaning != outcome:  # an undocumented column has its name as its meaning
+                label = axis_label(heading(outcome), column.unit)
+                yield f"- **{escaped(label)}**: {escaped(column.meaning)}."
+
+    def _format_verdicts(self) -> Iterator[str]:
+        for name, counts in self.verdict_counts.items():
+            if violated := counts.get("violated"):
+                yield f"- {violated:,} of {self.run_count:,} runs violated {code(name)}."
+            if inconclusive := counts.get("inconclusive"):
+                yield f"- {inconclusive:,} of {self.run_count:,} runs were inconclusive about {code(name)}."
+
+
+def write_means_csv(result: Result, outcomes: Sequence[str], folder: Path) -> None:
+    """Write ``tables/means.csv``, with the outcomes, the properties and the number of steps."""
+    columns = [*outcomes, *list_properties(result), "steps"]
+    means = name_factors(result, summarise_result(result, columns), columns)
+    write_csv(means, folder / "tables" / "means.csv")
+
+
+def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -> MeansSection:
+    """Compute the means of the outcomes, and save them as ``tables/means.tex``."""
+    means = summarise_result(result, outcomes)
+    latex = format_latex_table(result, means, outcomes) + "\n"
+    (folder / "tables").mkdir(parents=True, exist_ok=True)
+    (folder / "tables" / "means.tex").write_text(latex, encoding="utf-8", newline="\n")
+
+    columns = result.columns["runs"]
+    definitions = [(outcome, columns[outcome]) for outcome in outcomes if outcome in columns]
+    runs = select_finished_runs(result.runs)
+    return MeansSection(
+        interval_note=_explain_intervals(result, means),
+        table=label_summary(result, means, outcomes),
+        definitions=definitions,
+        verdict_counts={name: runs[name].value_counts() for name in list_properties(result)},
+        run_count=len(runs),
+    )
+
+
+def _explain_intervals(result: Result, means: pd.DataFrame) -> str:
+    has_one_run_per_setting = bool(describe_single_replicate(result))
+    if has_one_run_per_setting:
+        return ""
+    note = "Brackets contain 95 % confidence intervals, and the numbers of runs that a mean leaves out."
+    if "padding" in means.attrs:  # a sentence about intervals that were widened to allow for rare outcomes
+        note += f" {means.attrs['padding']}"
+    return note

@@ -1,0 +1,174 @@
+"""The shell command or Python code with which the reader of a report can repeat its runs.
+
+A results folder records each process that worked on it as a session, with its command line and its runs. There are
+several sessions if the sweep was resumed or enlarged. A notebook has no useful command line, so its call is rebuilt
+from the arguments of the sweep, which are in ``manifest["plan"]``.
+"""
+
+import math
+import re
+import shlex
+from collections.abc import Iterator
+from itertools import pairwise
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ...core.shell import format_shell_command
+from ...experiments.folders.identities import get_seed_argument
+from ...experiments.user_code.provenance import is_launcher
+from .plain_text import code, code_block
+
+if TYPE_CHECKING:
+    from ...experiments.result import Result
+
+__all__ = ["describe_commands"]
+
+_Command = tuple[str, ...]  # the program and its arguments
+
+
+def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
+    """Yield the lines of Markdown that say how to repeat all runs of a folder.
+
+    The last command is usually enough, because a folder accepts only its own sweep or a larger one. `of_question` means
+    that the sweep is one step of a larger analysis, so that the script of this analysis is worth naming in any case.
+    """
+    commands = _list_commands(result)
+    last_command = commands[-1]
+    if _find_subcommand(last_command):
+        yield from _describe_accord_commands(result, commands)
+        return
+
+    is_interactive = is_launcher(last_command[0])  # such as a notebook or a console
+    may_have_only_resumed = len(commands) > 1 and not of_question
+    if is_interactive or may_have_only_resumed:
+        yield from _describe_python_session(result)
+    else:
+        yield code_block(format_shell_command(*last_command))
+
+
+def _list_commands(result: "Result") -> list[_Command]:
+    """Return each command that made runs once, and end with the last command. Ignore `accord resume`."""
+    last_command: _Command = ("python",)
+    commands_with_runs = []
+    for session in result.sessions:
+        command = _split_command(session["command"])
+        if not result.manifest.get("part"):  # the folder has the whole sweep, even if it was run in parts
+            command = _drop_part_option(command)
+        if _find_subcommand(command) == "resume":
+            continue
+        last_command = command
+        if session["runs"]:
+            commands_with_runs.append(command)
+
+    earlier = [command for command in dict.fromkeys(commands_with_runs) if command != last_command]
+    return [*earlier, last_command]
+
+
+def _split_command(line: str) -> _Command:
+    """Return the words of a command line, without `--overwrite`, which does not affect the results.
+
+    >>> _split_command("/bin/accord sweep chain --overwrite --seed 3")
+    ('accord', 'sweep', 'chain', '--seed', '3')
+    """
+    program, *arguments = shlex.split(line)
+    return (Path(program).name, *(word for word in arguments if word != "--overwrite"))
+
+
+def _drop_part_option(command: _Command) -> _Command:
+    """Return a command without `--part` and its value.
+
+    >>> _drop_part_option(("accord", "sweep", "--part", "1/2", "chain", "--part=1/2"))
+    ('accord', 'sweep', 'chain')
+    """
+    kept = []
+    for previous, word in pairwise(["", *command]):
+        is_option = word == "--part" or word.startswith("--part=")
+        is_its_value = previous == "--part"
+        if not (is_option or is_its_value):
+            kept.append(word)
+    return tuple(kept)
+
+
+def _find_subcommand(words: _Command) -> str:
+    """Return the name of a command of accord, such as "sweep"; empty for other programs."""
+    if words[:3] == ("python", "-m", "accord"):
+        words = words[2:]
+    if Path(words[0]).stem != "accord":
+        return ""
+    return next((word for word in words[1:] if not word.startswith("-")), "")
+
+
+def _describe_accord_commands(result: "Result", commands: list[_Command]) -> Iterator[str]:
+    # `--until` adds replicates until the intervals are narrow. It keeps those of earlier commands, even if it would
+    # have stopped sooner, so these commands matter too.
+    needs_all_commands = "until" in result.manifest and all(map(_find_subcommand, commands))
+    needed = commands if needs_all_commands else commands[-1:]
+    if len(needed) > 1:
+        yield from ("These commands made the runs. Run them in this order, with a new folder:", "")
+    yield code_block("\n".join(format_shell_command(*command) for command in needed))
+
+
+def _describe_python_session(result: "Result") -> Iterator[str]:
+    """Yield a call of `accord.sweep` if possible, and otherwise the instruction to resume a copy of the folder."""
+    if _has_literal_arguments(result):
+        yield code_block(_format_sweep_call(result))
+        return
+
+    copy_instruction = (
+        "A Python session made these runs. To repeat them, copy this folder without its `.parquet` files to a new "
+        "folder `again`."
+    )
+    module, _, name = result.manifest["plan"]["model"].partition(":")
+    if module == "__main__":
+        yield from (f"{copy_instruction} Define the model {code(name)} as in this session, and call:", "")
+        yield code_block(f"from accord.experiments import resume\n\nresult = resume('again', model={name})")
+    else:
+        yield from (f"{copy_instruction} Then run:", "", code_block("accord resume again"))
+
+
+def _has_literal_arguments(result: "Result") -> bool:
+    """Return whether the sweep is a grid that strings and numbers alone can describe."""
+    manifest = result.manifest
+    plan = manifest["plan"]
+    is_grid = not plan.get("side_by_side")
+    has_own_model = ":" in plan["model"]  # as in "module:Class"
+    needs_user_files = any(manifest.get(key) for key in ("files", "parts", "answers"))
+    # a level that is a Python object is recorded with its checksum
+    has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"])) or plan.get("networks")
+    return is_grid and not (has_own_model or needs_user_files or has_objects)
+
+
+def _format_sweep_call(result: "Result") -> str:
+    """Return the Python code that repeats a sweep."""
+    plan = result.manifest["plan"]
+    until = result.manifest.get("until")
+    factors = plan["factors"]
+    options: dict[str, Any] = {}
+    if plan.get("where"):
+        options["where"] = plan["where"]
+    if plan.get("control"):  # the level of the control runs is the last one of its factor
+        options["control"] = {name: factors[name][-1] for name in plan["control"]}
+    options["replicates"] = until["first"] if until else plan["replicates"]
+    options["seed"] = get_seed_argument(plan)
+    if until:
+        options.update(until=until["widths"], most=until["most"])
+    if plan["record"] != ["steps"]:  # the default
+        options["record"] = plan["record"]
+
+    arguments = [repr(plan["model"]), _format_literal(factors)]
+    arguments += [f"{name}={_format_literal(value)}" for name, value in options.items()]
+    argument_lines = "".join(f"    {argument},\n" for argument in arguments)
+    return f"import accord\n\nresult = accord.sweep(\n{argument_lines})"
+
+
+def _format_literal(value: Any) -> str:
+    """Return a value of a manifest as Python code.
+
+    >>> _format_literal({"deadline": [3, math.inf]})
+    "{'deadline': [3, float('inf')]}"
+    """
+    if isinstance(value, dict):
+        return "{" + ", ".join(f"{name!r}: {_format_literal(item)}" for name, item in value.items()) + "}"
+    if isinstance(value, list):
+        return f"[{', '.join(map(_format_literal, value))}]"
+    return f"float('{value}')" if isinstance(value, float) and not math.isfinite(value) else repr(value)
