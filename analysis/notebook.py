@@ -13,11 +13,12 @@ from ..models.verdict import Status, Verdict
 from .browser.address import Address
 from .labels import heading
 from .reports.circumstances import describe_circumstances
-from .reports.short_summary import short_summary
+from .reports.short_summary import build_short_summary
 from .run_plots.picture import picture
 from .runs.cautions import format_caution
-from .runs.deal_results import build_tiles, describe_tiles, repeat_without_lies
-from .runs.outcomes import describe_equal_replicates
+from .runs.deal_results import build_tiles, describe_tiles
+from .runs.honest_repeat import repeat_without_lies
+from .runs.replicates import describe_equal_replicates
 from .sweep_plots.factor_labels import factor_labels
 
 __all__ = ["html", "of_model", "of_result", "of_verdict"]
@@ -63,7 +64,7 @@ def of_result(result: Result) -> str:
     name = escape(result.manifest["identity"]["model"])
     body = _write_paragraphs(map(format_caution, result.cautions)) + _write_traceback(result)
     if "ok" in result.counts:
-        texts, notes = short_summary(result)
+        texts, notes = build_short_summary(result)
         setting = _write_paragraphs(line.replace("`", "") for line in describe_circumstances(result))
         body = texts.to_html(index=False, border=0) + _write_paragraphs([notes]) + body + setting
     elif len(result.failed):

@@ -15,7 +15,7 @@ import accord
 import numpy as np
 import pandas as pd
 from accord.analysis.statistics.endings import Outcome, read_outcome
-from accord.analysis.statistics.of_result import pair_with_baseline
+from accord.analysis.statistics.pairs import pair_with_baseline
 from accord.analysis.statistics.summary import summarise
 from accord.experiments.designs.precision import Precision
 from accord.experiments.frames.outcomes import outcome_ends
@@ -135,10 +135,15 @@ def resample_pool(pool: Pool, rng: np.random.Generator) -> Iterator[dict[str, An
 
     for share in pool.shares:
         outcome = read_outcome(result.runs, share)
-        change = against.difference(outcome)
-        kinds = {"mean": outcome, "against": change, "versus": versus.difference(change), "until": outcome}
+        change = against.subtract_partners(outcome)
+        kinds = {
+            "mean": outcome,
+            "against": change,
+            "versus": versus.subtract_partners(change),
+            "until": outcome,
+        }
         for kind, shown in kinds.items():
-            known = result.runs.loc[shown.ends()[0].dropna().index]
+            known = result.runs.loc[shown.compute_range()[0].dropna().index]
             for setting, runs in known.groupby(["traitors", pool.factor]):
                 for size in SIZES:
                     if kind == "until":
@@ -159,7 +164,7 @@ def resample_summary(
     outcome: Outcome, index: pd.Index, size: int, rng: np.random.Generator
 ) -> dict[str, float]:
     """Score the intervals of summaries, for samples of the runs in an index. A range counts with its lower end."""
-    pool = outcome.ends()[0].loc[index]
+    pool = outcome.compute_range()[0].loc[index]
     drawn = rng.choice(index, SAMPLES * size)
     plain = Outcome(pool.loc[drawn].reset_index(drop=True), bounds=outcome.bounds)
     ours = plain._replace(is_share=outcome.is_share, padding=outcome.padding)

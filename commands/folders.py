@@ -139,7 +139,7 @@ def compare(
     accord compare results/linear results/w-msr --out differences.csv
     """
     from accord.analysis.labels import plural
-    from accord.analysis.reports.tables import without_absolute_paths, write_csv
+    from accord.analysis.reports.tables import shorten_paths, write_csv
     from accord.experiments import Result
     from accord.experiments import compare as compare_
     from accord.experiments.folders.questions import is_question, sweeps_in
@@ -161,7 +161,7 @@ def compare(
             typer.echo(f"{name:<20}  {line}")
             name = ""
     if out is not None:
-        write_csv(without_absolute_paths(table)[0], out)
+        write_csv(shorten_paths(table)[0], out)
         typer.echo(f"{'table':<20}  {out}")
     if len(table):
         raise typer.Exit(1)
@@ -207,7 +207,7 @@ def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, secon
     if len(rows):
         row = rows.iloc[int(rows["difference"].abs().to_numpy().argmax())]
         # the sweeps of a question can have different factors, so the name has only the sweep
-        place = row[SUBFOLDER] if SUBFOLDER in row else name_row(table, row, but=["column"])
+        place = row[SUBFOLDER] if SUBFOLDER in row else name_row(table, row, omit=["column"])
         ends = f" [{number(row['low'])}, {number(row['high'])}]" if row["low"] == row["low"] else ""
         yield (
             f"mean {number(row['mean_a'])} | {number(row['mean_b'])}, difference {number(row['difference'])}{ends}"

@@ -29,9 +29,9 @@ def study_of(result: "Result") -> "Study | None":
     """Return the study that the manifest of a folder describes; None if the sweep belongs to no study."""
     if not result.manifest.get("study"):
         return None
-    from accord.analysis.reports import shown
+    from accord.analysis.reports import result_report
 
-    return shown.study_of(result)
+    return result_report.rebuild_study(result)
 
 
 def write_report(
@@ -60,12 +60,12 @@ def write_report(
 
 def show_report(report: "Report") -> None:
     """Show the first screen of a report as plain text, and name its files."""
-    from accord.analysis.reports.tables import plain
+    from accord.analysis.statistics.cells import format_plain_table
 
     first = report.first_screen
     # users' measures answer in Markdown, whose escapes and bold marks a terminal does not need
-    words = [unescape(re.sub(r"\\(.)|\*\*", r"\1", text)) for text in first.own_words]
-    has_table = not first.is_complete and len(first.table)
+    words = [unescape(re.sub(r"\\(.)|\*\*", r"\1", text)) for text in first.measure_answers]
+    has_table = not first.answer_stands_alone and len(first.table)
     if "?" in first.question:
         _show_paragraphs("question", [first.question])
     _show_paragraphs("answer", [*first.answer, *(line for text in words for line in text.split("\n"))])
@@ -74,7 +74,9 @@ def show_report(report: "Report") -> None:
 
     notes = [*first.notes]
     if has_table:
-        _show_lines("table", "\n".join([*_wrap_paragraphs([first.heading]), plain(first.rows)]))
+        _show_lines(
+            "table", "\n".join([*_wrap_paragraphs([first.table_caption]), format_plain_table(first.rows)])
+        )
         notes += first.explain_symbols()
     _show_paragraphs("note", [" ".join(notes)])
     typer.echo(f"report   {report}")
@@ -84,11 +86,11 @@ def show_report(report: "Report") -> None:
 def show_summary(result: "Result") -> None:
     """Show the means of the headline results, if some runs of a whole sweep have finished."""
     from accord.analysis.reports.circumstances import describe_circumstances
-    from accord.analysis.reports.short_summary import short_summary
+    from accord.analysis.reports.short_summary import build_short_summary
 
     if "ok" in result.counts and not result.manifest.get("part"):
         result = result.without_absolute_paths()
-        texts, notes = short_summary(result)
+        texts, notes = build_short_summary(result)
         _show_lines(
             "summary",
             "\n".join([texts.to_string(index=False), *wrap(notes, _WIDTH, break_on_hyphens=False)]),

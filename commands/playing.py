@@ -51,7 +51,7 @@ def play(
     """
     from accord.agents.bargaining.turns import played_by
     from accord.agents.language.speaker import find_language_model_parts
-    from accord.analysis.reports.games import describe_results
+    from accord.analysis.reports.game_results import describe_results
     from accord.analysis.subjects.model_types import has_tables
     from accord.experiments import sweep
     from accord.experiments.frames.unanswered import status_by_ending

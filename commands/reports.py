@@ -82,13 +82,13 @@ def plot(
     """
     check_sweep(folder)
     import_libraries()
-    from accord.analysis.reports import shown
+    from accord.analysis.reports import result_report
     from accord.analysis.runs.renamed_columns import find_meant_column
     from accord.experiments import Result
     from accord.experiments.frames.interval_choice import use_interval
 
     result = Result.open(folder, model)
-    study = shown.study_of(result)
+    study = result_report.rebuild_study(result)
     measures = load_catalogue("measure")
     measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure or ()]
 
@@ -114,19 +114,20 @@ def plot(
             levels_of(against, None) or None,
         )
     if not study.measures and not study.figures:
-        from accord.analysis.reports.report import fitting
+        from accord.analysis.reports.suggestions import find_suitable_entries
 
-        for kind, fit in fitting(result).items():
+        for kind, fit in find_suitable_entries(result).items():
             if fit:
                 typer.echo(f"{kind + 's':<8} available: {', '.join(fit)}; select one with --{kind} NAME")
 
 
 def _is_column(result: "Result", kind: str, name: str) -> bool:
     """Return whether a name is a result of the runs, and not a measure or figure. Raise InputError if it is neither."""
-    from accord.analysis.reports.report import fitting
+    from accord.analysis.reports.suggestions import find_suitable_entries
     from accord.analysis.runs.outcomes import list_numeric_outcomes, list_properties
     from accord.analysis.runs.quantities import quantities
-    from accord.analysis.runs.reporters import add_reporter_advice, find_reporters
+    from accord.analysis.runs.reporter_names import find_reporters
+    from accord.analysis.runs.reporters import add_reporter_advice
     from accord.analysis.statistics.of_result import summarise_result
     from accord.experiments.frames.outcomes import issues
     from accord.experiments.frames.trade_names import add_trade_names
@@ -143,7 +144,7 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
         combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
             known = {
-                *fitting(result)[kind],
+                *find_suitable_entries(result)[kind],
                 *list_properties(result),
                 *list_numeric_outcomes(result),
                 *combined,

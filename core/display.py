@@ -399,5 +399,5 @@ class Summarised(Displayed):
         interval
             "t" for tables, figures and tests of significance without padding, as in `summary`.
         """
-        path: Path = _analysis("reports.shown").report_of(self, folder, against, interval)
+        path: Path = _analysis("reports.result_report").write_result_report(self, folder, against, interval)
         return path

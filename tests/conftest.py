@@ -131,9 +131,11 @@ def blank_figures(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def no_suggestions(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let a report suggest no other measures and figures. It would try all of them, which takes a second."""
-    monkeypatch.setattr(
-        "accord.analysis.reports.report.fitting", lambda result: {"measure": (), "figure": ()}
-    )
+    for module in ("report", "suggestions"):
+        monkeypatch.setattr(
+            f"accord.analysis.reports.{module}.find_suitable_entries",
+            lambda result: {"measure": (), "figure": ()},
+        )
 
 
 @cache

@@ -16,7 +16,7 @@ from ..labels import heading, number
 from ..runs.headlines import find_headlines
 from ..runs.level_names import name_levels
 from ..runs.outcomes import list_properties
-from ..statistics.endings import find_result_title
+from ..statistics.result_titles import find_result_title
 from .address import Address
 from .cell_texts import run_texts
 from .reopening import reopened

@@ -311,7 +311,7 @@ def _place_runs(result: Result, selection: Selection, runs: pd.DataFrame, outcom
     indices = places(result, runs)
     without_factor = np.zeros(len(runs), dtype=np.intp)
     is_latency = selection.shown.startswith("latency") and "unanswered" in runs
-    lower, upper = outcome.ends()
+    lower, upper = outcome.compute_range()
     return {
         "row": indices.get(selection.rows, without_factor),
         "column": indices.get(selection.columns, without_factor),

@@ -15,7 +15,7 @@ from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.catalogue.generals import Generals
 from ...models.files.safe_names import file_name
 from ...models.records import Detail
-from ..reports.plain_text import csv_text
+from ..reports.escaping import format_csv
 from ..subjects.held_values import held, quantity
 from ..subjects.mesa_model import is_society
 from ..subjects.model_types import has_deals
@@ -69,7 +69,7 @@ def frames_of(playback: Playback) -> bytes:
     with ZipFile(whole, "w", ZIP_DEFLATED) as archive:
         for name, columns in named:
             if columns:
-                archive.writestr(_new_file(archive, name), csv_text(pd.DataFrame(columns)))
+                archive.writestr(_new_file(archive, name), format_csv(pd.DataFrame(columns)))
         for name, values_of in _tables(model).items():
             try:
                 with guard_repeat(type(model), model.scenario):
@@ -141,7 +141,7 @@ def _write_values(archive: ZipFile, name: str, values_of: _Reader, playback: Pla
         values = values_of(run.model)
         parties = range(0 if values is None else len(values))
         keys = ["step", "coordinate"] if np.ndim(values) == 2 else ["step"]
-        text.write(csv_text(pd.DataFrame(columns=[*keys, *map(run.model.label, parties)])))
+        text.write(format_csv(pd.DataFrame(columns=[*keys, *map(run.model.label, parties)])))
         while values is not None:
             for coordinate, row in enumerate(np.atleast_2d(values.T).tolist()):
                 write([*(run.step, coordinate)[: len(keys)], *("" if each != each else each for each in row)])

@@ -11,7 +11,8 @@ from typing import Any
 
 from ... import __version__
 from ..labels import heading
-from ..runs.deal_results import build_tiles, repeat_without_lies
+from ..runs.deal_results import build_tiles
+from ..runs.honest_repeat import repeat_without_lies
 from .curves import thinned
 from .playback import Playback
 from .scenes import side_of, views_in

@@ -12,14 +12,8 @@ from ...agents.bargaining.points import shown, value_points
 from ...agents.bargaining.turns import LONGEST_TEXT, Reply, Turn
 from ...agents.bargaining.view import Answer
 from ...core.errors import InputError
-from ..reports.games import (
-    describe_decision,
-    describe_rules,
-    describe_worth,
-    find_persons,
-    format_points,
-    review_session,
-)
+from ..reports.game_results import review_session
+from ..reports.games import describe_decision, describe_rules, describe_worth, find_persons, format_points
 from ..subjects.model_types import has_tables
 from .address import Address
 from .choice import Choice

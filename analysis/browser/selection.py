@@ -15,10 +15,10 @@ from ...experiments.user_code.loading import find_known_model
 from ..figures import Overview, figures
 from ..labels import heading
 from ..runs.headlines import find_headlines
-from ..runs.object_texts import spell_out_texts
 from ..runs.outcomes import list_properties
 from ..runs.quantities import quantities
-from ..statistics.endings import find_result_title
+from ..runs.spelling import spell_out_texts
+from ..statistics.result_titles import find_result_title
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

@@ -34,9 +34,10 @@ from ...models.shares import RIVALS, SHARE, has_traitor_share
 from ...models.verdict import Status
 from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
-from ..runs.cautions import find_explained_cuts, list_frame_cautions
+from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
 from ..runs.quantities import quantities
-from ..statistics.endings import find_result_title, read_outcome
+from ..statistics.endings import read_outcome
+from ..statistics.result_titles import find_result_title
 from ..statistics.summary import summarise
 from .address import Address
 from .allowance import without_answers
@@ -299,7 +300,7 @@ class SmallSweep:
         """Return the cells of the map, which also provide the points of a curve."""
         runs, places = self._frame()
         outcome = read_outcome(runs, shown)
-        marks, (lower, upper), items = marks_of(runs, outcome), outcome.ends(), []
+        marks, (lower, upper), items = marks_of(runs, outcome), outcome.compute_range(), []
         for cell, own in sorted(places.items()):
             known, counts = lower.loc[own].dropna(), tally_of(marks.loc[own])
             mean = float(known.mean()) if len(known) else 0.0

@@ -15,7 +15,8 @@ from ...models.catalogue.exchange import Exchange
 from ...models.catalogue.price_ledger import PriceLedger
 from ...models.verdict import Kind, Status
 from ..run_plots.diagrams.accusations import Accusations, has_accusations
-from ..runs.deal_results import Tile, build_tiles, describe_tiles, find_honest_settings, repeat_without_lies
+from ..runs.deal_results import Tile, build_tiles, describe_tiles
+from ..runs.honest_repeat import find_honest_settings, repeat_without_lies
 from .costs import list_cost_tiles
 from .own_runs import runs_user_code
 from .playback import Playback

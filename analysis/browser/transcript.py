@@ -8,7 +8,7 @@ import solara
 from ...agents.bargaining.turns import Turn
 from ...models.bargaining.session import Table
 from ..labels import party_name
-from ..reports.games import Line, describe_moves, find_persons, name_parties
+from ..reports.games import MoveText, describe_moves, find_persons, name_parties
 from ..run_plots.diagrams.plots import Axis, Mark, Plot
 from ..styles.style import BLUE, GREY, VERMILION
 from .drawing import Drawing
@@ -30,7 +30,7 @@ def _session(playback: Playback) -> Table | None:
     return found
 
 
-def said(playback: Playback, most: int | None = None) -> list[Line]:
+def said(playback: Playback, most: int | None = None) -> list[MoveText]:
     """Return the moves of a session so far, or its `most` latest moves. Other models than negotiations have none."""
     with playback.lock:
         table = _session(playback)
@@ -50,7 +50,7 @@ def said(playback: Playback, most: int | None = None) -> list[Line]:
         return describe_moves(moves, table.space, name_parties(table.transcript, reader), utilities)
 
 
-def as_html(moves: list[Line]) -> str:
+def as_html(moves: list[MoveText]) -> str:
     """Return moves as a list in HTML."""
     items = (
         f"<li>{escape(move)} <small>{escape(worth)}</small>{f'<q>{escape(text)}</q>' if text else ''}</li>"

@@ -202,14 +202,15 @@ class Figure:
     def _of_frame(
         self, frame: "DataFrame", ax: "Axes | None", width: float | None, options: Mapping[str, Any]
     ) -> "Axes":
-        from ..runs.frames import require
-        from ..runs.object_texts import merge_object_texts, spell_out_objects
+        from ..runs.frames import require_rows_and_columns
+        from ..runs.object_texts import merge_object_texts
         from ..runs.separation import describe_shown_levels, select_unmixed_runs
         from ..runs.setting_columns import explain_missing_columns
+        from ..runs.spelling import spell_out_objects
         from ..styles.fitting import fit
         from ..styles.style import COLUMN, PAGE, axes, style
 
-        require(frame, self.needs, f"figure {self._name}")
+        require_rows_and_columns(frame, self.needs, f"figure {self._name}")
         if ax is None:
             ax = axes(width or (PAGE if self._wide else COLUMN), self.aspect)
         # `cases` returns settings as categories, which have no smallest value
@@ -281,20 +282,21 @@ class Figure:
         """Return the frame that a page shows, and sentences that name the runs that are shown."""
         from pandas import DataFrame
 
-        from ..runs.frames import require, require_model, select_finished_runs
-        from ..runs.object_texts import spell_out_objects
+        from ..runs.frames import require_model_declarations, require_rows_and_columns, select_finished_runs
         from ..runs.scenarios import described, join_run_settings
         from ..runs.separation import describe_shown_levels, select_unmixed_runs
         from ..runs.setting_columns import explain_missing_columns
-        from ..statistics.endings import describe_endings, is_cut
+        from ..runs.spelling import spell_out_objects
+        from ..statistics.ending_notes import describe_endings
+        from ..statistics.endings import is_cut
 
         name = f"figure {self._name}"
-        require_model(result, self.features, self.theory, name)
+        require_model_declarations(result, self.features, self.theory, name)
         every = select_finished_runs(result.runs)
-        require(every, (), name)
+        require_rows_and_columns(every, (), name)
         with explain_missing_columns(result.runs, name):
             runs = self._cases(result) if self._cases else described(every)
-            require(runs, (), name)
+            require_rows_and_columns(runs, (), name)
             runs = spell_out_objects(runs.reset_index(drop=True))
             panels = [each for each in (self.rows, self.columns) if each in runs.columns]
             places = runs[panels].join(self._places(runs).drop(columns=panels, errors="ignore"))
@@ -307,7 +309,7 @@ class Figure:
                 frame = self._record(result, runs)
             elif self.frame != "runs":
                 frame = join_run_settings(result, self.frame, runs)
-        require(frame, self.needs, name)
+        require_rows_and_columns(frame, self.needs, name)
         numbers = [*runs["run"], *(runs["control"] if self._compares and "control" in runs.columns else ())]
         shown = every[every["run"].isin(numbers)]
         counts = {
@@ -322,13 +324,13 @@ class Figure:
 
     def _places(self, frame: "DataFrame") -> "DataFrame":
         """Return the place of each row in a panel, with a column for each coordinate."""
-        from ..runs.setting_columns import list_settings, recorded_model
+        from ..runs.setting_columns import find_model_class, list_settings
 
         if callable(self.separates):
             return self.separates(frame)
         names = self.separates
         if names is None:
-            names = [*list_settings(recorded_model(frame), self.needs), "nodes"]
+            names = [*list_settings(find_model_class(frame), self.needs), "nodes"]
         return frame[[each for each in names if each in frame.columns]]
 
     def page(self, result: "Result", *, width: float | None = None, **options: Any) -> "Page":
@@ -372,9 +374,9 @@ class Figure:
 
 def _show_names_of(result: "Result") -> AbstractContextManager[None]:
     from ..labels import show_names
-    from ..runs.level_names import list_names
+    from ..runs.level_names import find_level_names
 
-    return show_names(list_names(result))
+    return show_names(find_level_names(result))
 
 
 def figure(**options: Unpack[FigureOptions]) -> Callable[[Callable[..., None]], Figure]:

@@ -8,7 +8,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.frames import require
+from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import GREY, colour_of, marker_of
@@ -24,7 +24,7 @@ def _cases(result: Result) -> DataFrame:
     """Return the runs with one seller. The column `lie` has the place of each conduct in the legend of all panels."""
     asker = "figure alternatives"
     runs = require_finished_runs(result, ("rival_offers",), asker)
-    require(result.parties, ("side", "gain"), asker)
+    require_rows_and_columns(result.parties, ("side", "gain"), asker)
     runs = with_seller(runs, result.parties, asker)
     lies = runs["conduct"].astype(str).where(runs["traitors"] > 0, _HONEST)
     return runs.assign(lie=lies.map([*dict.fromkeys([_HONEST, *lies])].index))

@@ -7,7 +7,7 @@ from pandas import DataFrame
 
 from ...core.errors import InputError
 from ..labels import level_labels
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 from ..subjects.opinions import with_clusters
 from . import Overview, figure

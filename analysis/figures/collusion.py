@@ -8,7 +8,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import level_labels, plural
-from ..runs.frames import require
+from ..runs.frames import require_rows_and_columns
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.market import is_last, last_prices
 from . import Overview, figure
@@ -22,7 +22,7 @@ _SAMPLE = 20_000  # about so many periods of the longest run are drawn
 def _sample_periods(result: Result, runs: DataFrame) -> DataFrame:
     """Return evenly spaced periods and the last ones, because the settings of all periods would fill the memory."""
     steps = result.only(runs["run"]).steps
-    require(steps, ("step", "price"), "figure collusion")
+    require_rows_and_columns(steps, ("step", "price"), "figure collusion")
     kept = is_last(steps) | (steps["step"] % max(steps["step"].max() // _SAMPLE, 1) == 0)
     sample: DataFrame = steps.loc[kept, ["run", "step", "price"]]
     return sample.merge(runs[["run", "institution"]], on="run")

@@ -12,7 +12,7 @@ from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...experiments.result import Result
 from ..labels import plural
 from ..runs.scenarios import require_finished_runs
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.endings import read_outcome
 from ..styles.undecided import cover_cells, note
 from ..subjects.tournaments import require_two_sides
@@ -69,7 +69,7 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "deals"
     settled = read_outcome(runs, "settled")
     shown = {
-        "deals": settled.ends()[0],
+        "deals": settled.compute_range()[0],
         "share-of-the-first": runs["share"],
         "time-of-the-deal": (runs["round"] + 1) / runs["deadline"].astype(float),
     }[quantity].astype(float)

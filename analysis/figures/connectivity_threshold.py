@@ -8,10 +8,10 @@ from pandas import DataFrame, to_numeric
 from ...experiments.result import Result
 from ..labels import level_labels
 from ..runs.scenarios import described, require_finished_runs
-from ..runs.verdicts import HARM, JUDGED
+from ..runs.verdicts import ADVERSE_FACTORS, JUDGED
+from ..statistics.ending_notes import describe_gaps
 from ..statistics.endings import read_outcome
 from ..statistics.summary import summarise
-from ..statistics.tallies import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import mark_range, mark_undecided, note
 from ..subjects.messages import needed_connectivity
@@ -34,9 +34,9 @@ def _select_relayed_runs(result: Result) -> DataFrame:
     cases=_select_relayed_runs,
     columns="traitors",
     separates=("protocol", "connectivity"),
-    combines=("network", *HARM),
+    combines=("network", *ADVERSE_FACTORS),
     shared="xy",
-    overview=Overview("solved", columns="network", rows="protocol", worst=HARM),
+    overview=Overview("solved", columns="network", rows="protocol", worst=ADVERSE_FACTORS),
 )
 def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     """Share of solved runs under the most harmful settings, with 95 % intervals.
@@ -57,7 +57,7 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     runs = described(runs)
     faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
     point = ["protocol", "connectivity"]
-    by = [*point, *(each for each in HARM if each in runs.columns)]
+    by = [*point, *(each for each in ADVERSE_FACTORS if each in runs.columns)]
     attacks = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})
     points = [attacks[each] for each in point]
     if "solved_upper" in attacks.columns:  # another attack can be the worst if its inconclusive runs succeed

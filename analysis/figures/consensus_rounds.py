@@ -9,8 +9,9 @@ from pandas import DataFrame, to_numeric
 from ...experiments.result import Result
 from ..labels import level_labels
 from ..runs.scenarios import require_finished_runs
+from ..statistics.ending_notes import describe_gaps
 from ..statistics.summary import summarise
-from ..statistics.tallies import build_duration, count_gaps, describe_gaps
+from ..statistics.tallies import build_duration, count_gaps
 from ..styles.style import BLACK, GREY, colour_of, marker_of
 from ..styles.undecided import mark_undecided, note
 from ..subjects.messages import rounds as predicted

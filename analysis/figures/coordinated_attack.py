@@ -5,8 +5,9 @@ from typing import Any
 from matplotlib.axes import Axes
 from pandas import DataFrame, to_numeric
 
+from ..statistics.ending_notes import describe_gaps
 from ..statistics.summary import summarise
-from ..statistics.tallies import describe_gaps, judge_awaited_event
+from ..statistics.tallies import judge_awaited_event
 from ..styles.levels import log_axis
 from ..styles.style import BLACK, BLUE, VERMILION
 from ..styles.undecided import mark_range, note
@@ -50,7 +51,7 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
             "together": judge_awaited_event(part, part["attackers"] == 2),
             "alone": judge_awaited_event(part, part["attackers"] == 1),
         }
-        points = summarise(part, ["rounds"], shares=shares, chance=True)
+        points = summarise(part, ["rounds"], shares=shares, is_known_random=True)
         expected = predicted.of(part.drop_duplicates("rounds"))
         shade = _SHADES[place % len(_SHADES)]
         at = points["rounds"].astype(float) * 1.06 ** (place - (len(copies) - 1) / 2)

@@ -7,7 +7,7 @@ from pandas import DataFrame, isna
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import level_labels, plural
-from ..runs.delay_bounds import stability
+from ..runs.delay_bounds import find_stability
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, GREY, colour_of, marker_of
@@ -28,7 +28,7 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
 
     The column `waits` marks the runs in which some honest party had not decided. They have no `last_decision`.
     """
-    runs = runs.assign(stable=[each.since for each in stability.of(runs)])
+    runs = runs.assign(stable=[each.since for each in find_stability.of(runs)])
     waits = runs["termination"] != "held" if "termination" in runs.columns else runs["last_decision"].isna()
     runs = runs.assign(waits=waits, last_decision=runs["last_decision"].astype(float).mask(waits))
     runs = runs[np.isfinite(runs["stable"]) & (runs["last_decision"].notna() | runs["waits"])]
@@ -43,7 +43,7 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
 def _places(runs: DataFrame) -> DataFrame:
     """Return the stabilisation time, which is the position on the horizontal axis, and the settings of the marks."""
     kinds = [each for each in ("traitors", "conduct") if each in runs.columns]
-    return runs[kinds].assign(stable=[each.since for each in stability.of(runs)])
+    return runs[kinds].assign(stable=[each.since for each in find_stability.of(runs)])
 
 
 @figure(
@@ -123,7 +123,7 @@ def _predict_faultless_time(runs: DataFrame) -> float | None:
     settings = runs.drop_duplicates(["protocol", "nodes", "f", "traitors", "channel"])
     points = zip(
         *(settings[each] for each in ("protocol", "nodes", "f", "traitors")),
-        stability.of(settings),
+        find_stability.of(settings),
         strict=True,
     )
     known = [

@@ -12,10 +12,11 @@ from pandas import DataFrame, Series, concat
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import level_labels, plural
-from ..runs.object_texts import spell_out_objects
 from ..runs.scenarios import require_finished_runs
-from ..runs.stored_scenarios import UNKNOWN, read_field_values
-from ..statistics.summary import compute_ratio_terms, summarise
+from ..runs.spelling import spell_out_objects
+from ..runs.stored_fields import UNKNOWN, read_field_values
+from ..statistics.intervals import compute_ratio_terms
+from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, named_defences, with_lies
 from . import Overview, figure

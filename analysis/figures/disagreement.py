@@ -13,7 +13,7 @@ from ...models.declarations import Theory
 from ..labels import axis_label, plural
 from ..runs.frames import select_marked_rows
 from ..runs.scenarios import join_run_settings, require_finished_runs
-from ..runs.setting_columns import list_origin_columns, recorded_model
+from ..runs.setting_columns import find_model_class, list_origin_columns
 from ..runs.starts import generate_starts
 from ..styles.style import BLACK, colour_of
 from ..subjects.opinions import Decay, decay
@@ -36,7 +36,7 @@ def _cases(result: Result) -> DataFrame:
 
 def _steps(result: Result, runs: DataFrame) -> DataFrame:
     """Return the steps of the runs with their settings. Millions of rows are usual, so the settings are categories."""
-    settings = runs[list_origin_columns(runs.columns, recorded_model(runs))].set_index("run")
+    settings = runs[list_origin_columns(runs.columns, find_model_class(runs))].set_index("run")
     steps = result.only(runs["run"]).steps_with(["disagreement", *settings.columns])
     if "disagreement" not in steps.columns:
         return join_run_settings(result, "steps", runs)  # the error then lists all columns
@@ -97,7 +97,7 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
             limits = limits[0], max(limits[1], 2 * slowest[0])
     ax.set_ylim(limits)
     ax.set_xlabel("Step")
-    kind = recorded_model(steps)
+    kind = find_model_class(steps)
     column = None if kind is None else kind.step_outcomes.get("disagreement")
     ax.set_ylabel(axis_label("Disagreement", column.unit if column else "1"))
 
@@ -131,7 +131,7 @@ def _theory(steps: DataFrame) -> list[Decay]:
 
     The list is empty if the theory does not apply, or if the frame lacks columns that are needed to repeat the runs.
     """
-    kind = recorded_model(steps)
+    kind = find_model_class(steps)
     made = {"seed", "replicate"} <= set(steps.columns)
     if kind is None or Theory.SPECTRUM not in kind.theory or not made:
         return []

@@ -13,8 +13,8 @@ from ..labels import level_labels, plural
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import require_finished_runs
 from ..runs.separation import select_unmixed_runs
-from ..runs.stored_scenarios import read_field_values
-from ..runs.verdicts import ATTACK
+from ..runs.stored_fields import read_field_values
+from ..runs.verdicts import ATTACK_FACTORS
 from ..styles.style import BLACK, VALUES, VERMILION
 from . import Overview, figure
 
@@ -35,7 +35,7 @@ def _cases(result: Result) -> DataFrame:
     last rule on the last network.
     """
     runs = require_finished_runs(result, ("excess_cost", "replicate"), "figure dispatch-rounds")
-    runs, _ = select_unmixed_runs(runs, runs[["traitors", "rule", "network"]], ATTACK)
+    runs, _ = select_unmixed_runs(runs, runs[["traitors", "rule", "network"]], ATTACK_FACTORS)
     honest, attacked = runs[runs["traitors"] == 0], runs[runs["traitors"] > 0]
     prices = attacked[[not isinstance(each, Misreport) for each in read_field_values(attacked, "conduct")]]
     attacked = attacked if prices.empty else prices

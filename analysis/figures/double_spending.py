@@ -6,8 +6,9 @@ from matplotlib.ticker import MaxNLocator
 from pandas import DataFrame
 
 from ..labels import number
+from ..statistics.ending_notes import describe_gaps
 from ..statistics.summary import summarise
-from ..statistics.tallies import describe_gaps, judge_awaited_event
+from ..statistics.tallies import judge_awaited_event
 from ..styles.levels import draw_means
 from ..styles.style import GREY, colour_of
 from ..styles.undecided import mark_range, note
@@ -44,7 +45,7 @@ def double_spending(runs: DataFrame, *, ax: Axes) -> None:
             part,
             ["confirmations"],
             shares={"spent": judge_awaited_event(part, part["double_spent"])},
-            chance=True,
+            is_known_random=True,
         )
         mark_range(ax, points["confirmations"], points, "spent", colour_of(place))
         points = points[points["spent"] > 0]

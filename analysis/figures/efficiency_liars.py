@@ -7,9 +7,10 @@ from pandas import DataFrame, concat
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.object_texts import spell_out_objects
 from ..runs.scenarios import require_finished_runs
-from ..statistics.summary import compute_ratio_terms, summarise
+from ..runs.spelling import spell_out_objects
+from ..statistics.intervals import compute_ratio_terms
+from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import Overview, figure
 

@@ -89,7 +89,9 @@ def _by_keys(runs: DataFrame) -> list[tuple[int, DataFrame]]:
 def _draw(runs: DataFrame, ax: Axes, *, color: str, **look: Any) -> None:
     """Draw the shares with their intervals, and the theoretical probability."""
     accepted = {"accepted": quantities["deceived"].of(runs)}
-    points = summarise(runs.sort_values("bits"), ["bits"], shares=accepted, means=["law"], chance=True)
+    points = summarise(
+        runs.sort_values("bits"), ["bits"], shares=accepted, means=["law"], is_known_random=True
+    )
     low = points["accepted_low"].clip(lower=0.3 * points["law"].min())
     ax.vlines(points["bits"], low, points["accepted_high"], color=color, linewidth=1.2)
     shares = points["accepted"].where(points["accepted"] > 0)

@@ -6,7 +6,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..runs.scenarios import join_run_settings
-from ..statistics.tallies import tabulate_steps
+from ..statistics.step_values import tabulate_steps
 from ..styles.levels import draw_curve
 from ..styles.style import BLACK, colour_of
 from ..subjects.exchange import economies, runs_with_wealth, wealth

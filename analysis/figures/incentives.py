@@ -6,8 +6,8 @@ from numpy import linspace
 from pandas import DataFrame
 
 from ...experiments.result import Result
-from ..runs.frames import group_numbers, require, select_finished_runs
-from ..runs.object_texts import spell_out_objects
+from ..runs.frames import number_groups, require_rows_and_columns, select_finished_runs
+from ..runs.spelling import spell_out_objects
 from ..statistics.summary_tables import name_row
 from ..styles.style import BLACK, BLUE, GREY, VERMILION, font_size
 from ..subjects.incentives import average_over_liars, equilibria, estimate, has_roles, pairs_of, settings_of
@@ -18,13 +18,15 @@ __all__ = ["incentives"]
 
 def _cases(result: Result) -> DataFrame:
     """Return the pairs of runs. The column `game` names their settings."""
-    require(result.runs, ("traitors", "traitor_gain"), "figure incentives")
-    require(result.parties, ("party", "traitor", "gain"), "figure incentives (frame of parties)")
+    require_rows_and_columns(result.runs, ("traitors", "traitor_gain"), "figure incentives")
+    require_rows_and_columns(
+        result.parties, ("party", "traitor", "gain"), "figure incentives (frame of parties)"
+    )
     pairs = spell_out_objects(pairs_of(select_finished_runs(result.runs), result.parties))
     by = settings_of(pairs)
     games = pairs[by].drop_duplicates().assign(runs=0)
     names = [name_row(games, game) for _, game in games.iterrows()]
-    return pairs.assign(game=[names[game] for game in group_numbers(pairs, by)])
+    return pairs.assign(game=[names[game] for game in number_groups(pairs, by)])
 
 
 @figure(

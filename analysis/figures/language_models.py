@@ -8,7 +8,7 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import level_labels
-from ..runs.frames import require, select_finished_runs
+from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..statistics.summary import summarise
 from ..styles.style import GREY, colour_of, marker_of
 from ..subjects.language import spoken
@@ -20,7 +20,7 @@ _MODEL = "language-model(model="
 
 
 def _cases(result: Result) -> DataFrame:
-    require(result.runs, ("ended", "rival_utility"), "figure language-models")
+    require_rows_and_columns(result.runs, ("ended", "rival_utility"), "figure language-models")
     runs = select_finished_runs(spoken(result.runs))
     return runs.assign(look=runs["speaker"].factorize()[0])  # a model has the same mark in all panels
 

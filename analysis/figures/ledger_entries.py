@@ -9,8 +9,8 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
-from ..runs.object_texts import spell_out_objects
 from ..runs.scenarios import require_finished_runs
+from ..runs.spelling import spell_out_objects
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.price_ledger import mechanism_names, topology_names

@@ -10,7 +10,7 @@ from ...experiments.result import Result
 from ...models.bargaining.domains.random import Random
 from ..labels import plural
 from ..runs.scenarios import require_finished_runs
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.summary import summarise
 from ..styles.style import colour_of, marker_of
 from ..subjects.tournaments import require_two_sides

@@ -14,7 +14,7 @@ from matplotlib.ticker import MaxNLocator, PercentFormatter
 from numpy.typing import NDArray
 from pandas import DataFrame
 
-from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
+from ..runs.verdicts import ATTACK_FACTORS, JUDGED, is_unsafe
 from ..statistics.endings import read_outcome
 from ..styles.style import BLACK, GREY, VERMILION
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, cover_cells, note
@@ -65,11 +65,11 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     needs=("protocol", "nodes", "traitors", *JUDGED),
     columns="protocol",
     separates=("nodes", "traitors"),
-    combines=ATTACK,
+    combines=ATTACK_FACTORS,
     key=_explain,
     aspect=0.75,
     shared="xy",
-    overview=Overview("solved", columns="network.n", rows="traitors", worst=ATTACK),
+    overview=Overview("solved", columns="network.n", rows="traitors", worst=ATTACK_FACTORS),
 )
 def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     """Share of solved runs under the conduct and placement that did most harm, by numbers of parties and traitors.
@@ -89,12 +89,12 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         needed.
     """
     outcome = read_outcome(runs, "solved")
-    lower, upper = outcome.ends()
+    lower, upper = outcome.compute_range()
     runs = runs.assign(solved=lower, at_best=upper, unsafe=is_unsafe(runs))
     ns = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)
     fs = np.arange(runs["traitors"].min(), runs["traitors"].max() + 1)
     cell = ["traitors", "nodes"]
-    attacks = runs.groupby([*cell, *(each for each in ATTACK if each in runs.columns)])
+    attacks = runs.groupby([*cell, *(each for each in ATTACK_FACTORS if each in runs.columns)])
     cells = attacks[["solved", "at_best", "unsafe"]].mean().groupby(cell)
     solved, at_best, unsafe = (
         each.unstack("nodes").reindex(index=fs, columns=ns)

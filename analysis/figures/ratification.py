@@ -10,10 +10,11 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import plural, share
-from ..runs.frames import require, select_finished_runs
+from ..runs.frames import require_rows_and_columns, select_finished_runs
+from ..statistics.ending_notes import describe_gaps
 from ..statistics.endings import Outcome
 from ..statistics.summary import summarise
-from ..statistics.tallies import describe_gaps, judge_awaited_event
+from ..statistics.tallies import judge_awaited_event
 from ..styles.style import BLACK, VALUES, colour_of, marker_of
 from ..styles.undecided import mark_range, note
 from ..subjects.treaties import approval, ratified, treaties
@@ -31,7 +32,7 @@ _APART = 0.1  # horizontal distance between marks with the same number of traito
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs on the first network. Those without traitors are repeated for each kind of liars."""
-    require(result.runs, ("needed", "deals", "traitor_nodes"), "figure ratification")
+    require_rows_and_columns(result.runs, ("needed", "deals", "traitor_nodes"), "figure ratification")
     runs: DataFrame = treaties(select_finished_runs(result.runs))
     runs = runs[runs["network"] == runs["network"].iloc[0]]  # larger networks can have more traitors
     approvals = zip(runs["domain"], approval.of(runs), strict=True)

@@ -9,8 +9,8 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..labels import plural, share
-from ..runs.frames import require, select_finished_runs
-from ..runs.verdicts import ATTACK
+from ..runs.frames import require_rows_and_columns, select_finished_runs
+from ..runs.verdicts import ATTACK_FACTORS
 from ..styles.fitting import spread_apart
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, font_size
 from ..subjects.reputation import kept_gains, rule_names, with_rules, worst
@@ -27,7 +27,7 @@ _GAP = 0.1  # least distance between two labels, as a share of the height
 def _cases(result: Result) -> DataFrame:
     """Return the runs of the first market."""
     runs = select_finished_runs(result.runs)
-    require(runs, ("honest_gain", "honest_due"), "figure reputation")
+    require_rows_and_columns(runs, ("honest_gain", "honest_due"), "figure reputation")
     runs = with_rules(runs)
     return runs[runs["market"].isin(runs["market"].iloc[:1])]
 
@@ -51,7 +51,7 @@ def _title(points: DataFrame) -> str:
     needs=("reputation", "escrow", "traitors", "honest_gain", "honest_due"),
     cases=_cases,
     separates=("reputation", "escrow", "traitors"),
-    combines=ATTACK,
+    combines=ATTACK_FACTORS,
     compares=True,
     aspect=0.5,
     wide=True,
@@ -69,7 +69,7 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `reputation`, `escrow`, `traitors`, `honest_gain` and `honest_due`.
     """
-    by = ["rule", "traitors", *(each for each in ATTACK if each in runs.columns)]
+    by = ["rule", "traitors", *(each for each in ATTACK_FACTORS if each in runs.columns)]
     points = worst(kept_gains(runs.assign(rule=rule_names(runs)), by))
     gains = [0, 1, *points["gain"]]
     bottom, top = max(min(gains) - 0.04, min(_LOWEST, points["gain"].max() - 0.04)), max(gains) + 0.04

@@ -10,7 +10,7 @@ from ...experiments.result import Result
 from ..labels import heading, level_labels
 from ..measures.scaling import scaling as measured
 from ..runs.scenarios import require_finished_runs
-from ..statistics.tallies import describe_gaps
+from ..statistics.ending_notes import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import mark_range, note
 from . import Overview, figure

@@ -65,7 +65,7 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     tolerated = read_outcome(runs, "tolerated")
     share, upper, undecided = (
         each.groupby([networks, runs["traitors"]]).mean().unstack("traitors").reindex(list(labels))
-        for each in (*tolerated.ends(), tolerated.values.isna())
+        for each in (*tolerated.compute_range(), tolerated.values.isna())
     )
     percent = 100 * np.array([share, upper], dtype=float)
     percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent).round()

@@ -7,7 +7,7 @@ from pandas import DataFrame, concat
 
 from ...experiments.result import Result
 from ..labels import party_name, plural, shortened
-from ..runs.frames import require
+from ..runs.frames import require_rows_and_columns
 from ..statistics.summary import summarise
 from ..styles.style import BLACK, colour_of
 from ..subjects.legislature import final_shares
@@ -26,7 +26,7 @@ _LINES = {
 def _members(result: Result, runs: DataFrame) -> DataFrame:
     """Return the final shares of the groups of members, from the heaviest group to the lightest one."""
     parties = result.only(runs["run"]).parties
-    require(parties, ("weight", "share", "expected_share"), "figure voting-power")
+    require_rows_and_columns(parties, ("weight", "share", "expected_share"), "figure voting-power")
     members = final_shares(runs, parties)
     expected = members.pivot_table("expected_share", ["weight", "party"], "needed").round(6).fillna(-1)
     alike: dict[tuple[float, ...], list[int]] = {}

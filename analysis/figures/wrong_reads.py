@@ -9,7 +9,7 @@ from pandas import DataFrame
 
 from ..labels import level_labels
 from ..measures.wrong_reads import wrong_reads as measured
-from ..statistics.tallies import describe_gaps
+from ..statistics.ending_notes import describe_gaps
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, PURPLE, VERMILION
 from ..styles.undecided import note
 from . import Overview, figure

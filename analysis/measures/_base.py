@@ -98,11 +98,11 @@ class Measure:
             If the model of the result does not declare a feature or theory that the measure needs, or if a frame lacks
             a column or has no rows to which the measure applies.
         """
-        from ..runs.frames import require_model
+        from ..runs.frames import require_model_declarations
         from ..runs.level_names import name_text_columns
         from ..runs.scenarios import add_default_settings
 
-        require_model(result, self.features, self.theory, f"measure {self._name}")
+        require_model_declarations(result, self.features, self.theory, f"measure {self._name}")
         constant = [each for each in self.needs if each not in result.factors]
         runs = self._used(add_default_settings(result.runs if runs is None else runs, constant))
         table = self._table(runs, getattr(result.only(runs["run"]), self.beside) if self.beside else None)
@@ -125,7 +125,7 @@ class Measure:
 
     def _table(self, runs: "DataFrame", beside: "DataFrame | None") -> "DataFrame":
         from ...core.errors import InputError
-        from ..runs.frames import require
+        from ..runs.frames import require_rows_and_columns
         from ..runs.setting_columns import explain_missing_columns
 
         others = []
@@ -136,17 +136,17 @@ class Measure:
                     f'use measures["{self._name}"].of(result)'
                 )
             needs = {"steps": self.needs_steps, "parties": self.needs_parties}.get(self.beside, ())
-            require(beside, needs, f"measure {self._name} (frame of {self.beside})")
+            require_rows_and_columns(beside, needs, f"measure {self._name} (frame of {self.beside})")
             others = [beside]
         with explain_missing_columns(runs, f"measure {self._name}"):
             return self._take(runs, *others)
 
     def _used(self, runs: "DataFrame") -> "DataFrame":
         """Return the runs that the measure uses."""
-        from ..runs.frames import require
+        from ..runs.frames import require_rows_and_columns
         from ..runs.setting_columns import explain_missing_columns
 
-        require(runs, self.needs, f"measure {self._name}")
+        require_rows_and_columns(runs, self.needs, f"measure {self._name}")
         with explain_missing_columns(runs, f"measure {self._name}"):
             return self._cases(runs)
 
@@ -156,11 +156,11 @@ class Measure:
         If the measure has its own words, return these instead; they are empty if no run has finished. Their last
         sentence says how many runs failed or were cut, if there are any.
         """
-        from ..statistics.cells import plain
-        from ..statistics.endings import describe_endings
+        from ..statistics.cells import format_plain_table
+        from ..statistics.ending_notes import describe_endings
 
         if self._answer is None:
-            return f"{self.title}\n{plain(self.digest(table))}"
+            return f"{self.title}\n{format_plain_table(self.digest(table))}"
         if "runs" not in table.columns:
             return self._answer(table)
         text = self._answer(table) if table["runs"].any() else ""

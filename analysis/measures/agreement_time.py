@@ -7,8 +7,8 @@ from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import rebuild_models
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
-from ..runs.stored_scenarios import read_field_values
-from ..runs.verdicts import ATTACK
+from ..runs.stored_fields import read_field_values
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.digests import build_digest
 from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
@@ -46,7 +46,7 @@ def agreement_time(runs: DataFrame) -> DataFrame:
         runs. All four have intervals. `theory` is missing if no result of theory applies.
     """
     runs = select_honest_runs(described(runs))
-    by = factors(runs, "network", pooled=ATTACK)
+    by = factors(runs, "network", pooled=ATTACK_FACTORS)
     unfinished = runs["agreement"] != "held"
     is_timed = runs["agreement"] != "violated"  # other runs never agree
     meetings = Series(

@@ -5,7 +5,7 @@ from math import inf
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..runs.verdicts import ATTACK
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.digests import build_digest, drop_implied_settings
 from ..statistics.summary import factors, summarise
 from ..subjects.negotiation import with_seller
@@ -38,7 +38,7 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """
     runs = with_seller(described(runs), parties, "measure alternatives")
     by = factors(runs, "buyers", "rival_offers", "conduct", "traitors", named=("network",))
-    same = [runs[each] for each in (*by, "replicate") if each not in ATTACK]
+    same = [runs[each] for each in (*by, "replicate") if each not in ATTACK_FACTORS]
     is_honest = (runs["traitors"] == 0) | (runs["conduct"] == "honest")
     honest = runs["seller_gain"].where(is_honest).groupby(same, dropna=False).transform("mean")
     runs = runs.assign(change=runs["seller_gain"] - honest)

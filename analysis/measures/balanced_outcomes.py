@@ -14,7 +14,7 @@ from ...models.networks.network import Network
 from ...models.networks.topologies.given import Given
 from ..runs.frames import select_last_steps
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from . import measure

@@ -6,7 +6,12 @@ from math import inf
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.digests import build_digest, drop_implied_settings, select_settings, split_into_parameters
+from ..statistics.digests import (
+    build_digest,
+    drop_implied_settings,
+    select_representative_rows,
+    split_into_parameters,
+)
 from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals
@@ -27,7 +32,10 @@ def _digest(table: DataFrame) -> DataFrame:
     for setting in ("tactic", "rivals", "domain"):
         table = split_into_parameters(table, setting)
     shown = drop_intervals(
-        select_settings(drop_implied_settings(table, "rivals")), "agreed", "utility", "rival_utility"
+        select_representative_rows(drop_implied_settings(table, "rivals")),
+        "agreed",
+        "utility",
+        "rival_utility",
     )
     shown = shown.rename(columns=lambda name: re.sub(r"^efficiency", "efficiency_of_deals", name))
     return build_digest(shown, "agreed", "utility", "rival_utility", "efficiency_of_deals")

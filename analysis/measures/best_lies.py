@@ -13,7 +13,7 @@ from ...experiments.frames.controls import honest_gains
 from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import rebuild_models
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.digests import build_digest
 from ..statistics.endings import is_cut
 from ..statistics.summary import factors

@@ -8,7 +8,7 @@ from ...core.errors import InputError
 from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
 from ..runs.starts import Start, generate_starts
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
 from ..subjects.opinions import decay, rate, stubborn_value

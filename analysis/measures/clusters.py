@@ -5,7 +5,7 @@ from math import nan
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.opinions import with_clusters

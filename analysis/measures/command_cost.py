@@ -3,11 +3,11 @@
 import numpy as np
 from pandas import DataFrame, Series, concat
 
-from ..runs.frames import group_numbers, require
+from ..runs.frames import number_groups, require_rows_and_columns
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
 from ..runs.sizes import separate_sizes
-from ..runs.verdicts import ATTACK
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.endings import Outcome
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns
@@ -61,7 +61,7 @@ def command_cost(runs: DataFrame) -> DataFrame:
     """
     runs = select_honest_runs(described(runs))
     waits = (runs["answered"] < runs["asked"]).fillna(False).astype(bool)
-    require(
+    require_rows_and_columns(
         runs[~waits],
         ("f",),
         "measure command-cost (runs without traitors in which all commands were answered)",
@@ -70,10 +70,10 @@ def command_cost(runs: DataFrame) -> DataFrame:
         f=runs["f"].astype("Int64").fillna(0).astype(int),
         waited=runs["latency"] * runs["answered"],
     )
-    by = factors(runs, "protocol", "nodes", "f", pooled=["commands", *ATTACK])
+    by = factors(runs, "protocol", "nodes", "f", pooled=["commands", *ATTACK_FACTORS])
     same = [*by, "replicate"]
     # a replicate has no costs only if each of its runs left a command unanswered
-    left = runs[waits & waits.groupby(group_numbers(runs, same)).transform("all")].drop_duplicates(same)
+    left = runs[waits & waits.groupby(number_groups(runs, same)).transform("all")].drop_duplicates(same)
     endings = left.filter([*same, "status", "termination", "ended"]).assign(waits=True)
     marginal = concat([_marginal(runs[~waits], same).assign(waits=False), endings], ignore_index=True)
     family = marginal["protocol"].str.partition("(")[0]

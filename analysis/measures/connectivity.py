@@ -5,7 +5,7 @@ from pandas import DataFrame, to_numeric
 from ...core.errors import InputError
 from ..labels import level_labels
 from ..runs.scenarios import described
-from ..runs.verdicts import HARM, JUDGED
+from ..runs.verdicts import ADVERSE_FACTORS, JUDGED
 from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns
@@ -29,7 +29,11 @@ def _digest(table: DataFrame) -> DataFrame:
 
 def _cases(table: DataFrame) -> list[str]:
     """Return the settings that have their own threshold."""
-    return [name for name in list_key_columns(table) if name.partition(".")[0] not in ("network", *HARM)]
+    return [
+        name
+        for name in list_key_columns(table)
+        if name.partition(".")[0] not in ("network", *ADVERSE_FACTORS)
+    ]
 
 
 @measure(

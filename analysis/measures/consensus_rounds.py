@@ -2,11 +2,11 @@
 
 from pandas import DataFrame
 
-from ..runs.frames import require
+from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
 from ..runs.sizes import separate_sizes
-from ..runs.verdicts import ATTACK, JUDGED
+from ..runs.verdicts import ATTACK_FACTORS, JUDGED
 from ..statistics.comparisons import mark_significant_rows
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns, spread_levels
@@ -57,9 +57,9 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
         random inputs, or missing if they are unknown. `within` is true or false.
     """
     runs = select_honest_runs(described(runs))
-    require(runs, ("f", "scheduler"), "measure consensus-rounds (runs without traitors)")
+    require_rows_and_columns(runs, ("f", "scheduler"), "measure consensus-rounds (runs without traitors)")
     runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
-    by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK)
+    by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK_FACTORS)
     undecided = runs["undecided"].gt(0).fillna(False).astype(bool)
     means = {"rounds": build_duration(runs["rounds"].mask(undecided), undecided)}
     table = summarise(

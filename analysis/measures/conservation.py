@@ -6,7 +6,7 @@ from pandas import DataFrame, Series
 from ...core.errors import InputError
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
-from ..runs.verdicts import ATTACK
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
 from . import measure
@@ -40,7 +40,7 @@ def conservation(runs: DataFrame) -> DataFrame:
     """
     runs = select_honest_runs(described(runs))
     # if a rule does not conserve the mean, the property `average` is "inconclusive" in every run
-    by = factors(runs, "network", pooled=ATTACK)
+    by = factors(runs, "network", pooled=ATTACK_FACTORS)
     conserving = (
         runs["average"]
         .isin(["held", "violated"])
@@ -56,7 +56,7 @@ def conservation(runs: DataFrame) -> DataFrame:
     low, high = runs["initial_low"], runs["initial_high"]
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)
     departure: Series[float] = (runs["mean_error"] / scale).fillna(0.0).where(runs["mean_error"].notna())
-    by = factors(runs, "network", pooled=ATTACK)
+    by = factors(runs, "network", pooled=ATTACK_FACTORS)
     table = summarise(
         runs, by, shares={"conserved": judge_properties(runs, "average", fails=departure > _LIMIT)}
     )

@@ -9,8 +9,8 @@ from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
 from ..runs.starts import Start, generate_starts
-from ..runs.stored_scenarios import read_field_values
-from ..runs.verdicts import ATTACK
+from ..runs.stored_fields import read_field_values
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.summary import factors, summarise
 from ..subjects.opinions import decay
 from ..subjects.opinions import rate as spectral_rate
@@ -74,7 +74,7 @@ def contraction(runs: DataFrame, steps: DataFrame) -> DataFrame:
         index=ended.index,
         columns=["rate", "measured", "steps", "allowed", "mismatch", "is_bound"],
     )
-    by = factors(runs, "network", pooled=ATTACK)
+    by = factors(runs, "network", pooled=ATTACK_FACTORS)
     table = summarise(
         runs,
         by,

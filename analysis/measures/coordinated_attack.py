@@ -3,7 +3,7 @@
 from pandas import DataFrame, to_numeric
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.comparisons import mark_contradictions, mark_significant_rows
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
@@ -26,7 +26,8 @@ def _digest(table: DataFrame) -> DataFrame:
     needs=("attackers", "depth"),
     digest=_digest,
     check=lambda table: (
-        contradicts(table, "together", "together_theory") | contradicts(table, "alone", "alone_theory")
+        mark_contradictions(table, "together", "together_theory")
+        | mark_contradictions(table, "alone", "alone_theory")
     ),
 )
 def coordinated_attack(runs: DataFrame) -> DataFrame:
@@ -53,7 +54,9 @@ def coordinated_attack(runs: DataFrame) -> DataFrame:
             "together": judge_awaited_event(runs, attackers == 2),
             "alone": judge_awaited_event(runs, attackers == 1),
         }
-        return summarise(runs, by, shares=shares, means=["depth"], confidence=confidence, chance=True)
+        return summarise(
+            runs, by, shares=shares, means=["depth"], confidence=confidence, is_known_random=True
+        )
 
     points = runs.drop_duplicates(by)
     theory = DataFrame(predicted.of(points).tolist(), columns=["together_theory", "alone_theory"])

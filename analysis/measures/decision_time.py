@@ -4,8 +4,8 @@ import numpy as np
 from pandas import DataFrame
 
 from ..labels import level_labels
-from ..runs.delay_bounds import stability
-from ..runs.frames import group_numbers
+from ..runs.delay_bounds import find_stability
+from ..runs.frames import number_groups
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
 from ..runs.sizes import separate_sizes
@@ -23,7 +23,7 @@ def _digest(table: DataFrame) -> DataFrame:
     """Return the worst results of any scheduler and stabilisation time. Networks that never stabilise have a column."""
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     by = [name for name in list_key_columns(table) if name not in ("stable_from", "scheduler")]
-    groups, is_stable = group_numbers(table, by), np.isfinite(table["stable_from"])
+    groups, is_stable = number_groups(table, by), np.isfinite(table["stable_from"])
     safety, decisions = (table.filter([name, f"{name}_upper"]) for name in ("safe", "decided"))
     never = decisions.rename(columns=lambda name: name.replace("decided", "decided_if_never_stable"))
     shares = safety.join(decisions.where(is_stable)).join(never.mask(is_stable)).groupby(groups).min()
@@ -65,7 +65,7 @@ def decision_time(runs: DataFrame) -> DataFrame:
         guaranteed termination.
     """
     runs = separate_sizes(described(runs))
-    runs = runs.assign(stable_from=[each.since for each in stability.of(runs)])
+    runs = runs.assign(stable_from=[each.since for each in find_stability.of(runs)])
     waits = runs["termination"] != "held"
     runs = runs.assign(after=quantities["after"].of(runs))
     by = factors(runs, "protocol", "nodes", "traitors", "conduct", "stable_from", named=["channel"])

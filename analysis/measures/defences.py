@@ -6,7 +6,8 @@ from math import inf
 from pandas import DataFrame, Series
 
 from ..runs.scenarios import described
-from ..statistics.summary import compute_ratio_terms, factors, summarise
+from ..statistics.intervals import compute_ratio_terms
+from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns, spread_levels
 from ..subjects.settlement import BY_NAME, DEFENCES, harms, with_lies
 from . import measure

@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.comparisons import mark_contradictions, mark_significant_rows
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..statistics.tallies import judge_awaited_event
@@ -17,7 +17,7 @@ __all__ = ["double_spending"]
     theory=("mining",),
     needs=("share", "double_spent"),
     digest=lambda table: build_digest(table, "double_spent", across="share"),
-    check=lambda table: contradicts(table, "double_spent", "rosenfeld"),
+    check=lambda table: mark_contradictions(table, "double_spent", "rosenfeld"),
 )
 def double_spending(runs: DataFrame) -> DataFrame:
     """Share of runs with a double spend, by the attacker's share of the computing power and by confirmations.
@@ -36,7 +36,7 @@ def double_spending(runs: DataFrame) -> DataFrame:
 
     def summary(confidence: float) -> DataFrame:
         shares = {"double_spent": judge_awaited_event(runs, runs["double_spent"])}
-        return summarise(runs, by, shares=shares, confidence=confidence, chance=True)
+        return summarise(runs, by, shares=shares, confidence=confidence, is_known_random=True)
 
     theory = DataFrame(predicted.of(runs.drop_duplicates(by)).tolist(), columns=["rosenfeld", "nakamoto"])
     table = summary(0.95).assign(**theory)

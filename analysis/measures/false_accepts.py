@@ -5,7 +5,7 @@ from pandas import DataFrame, Series, concat
 from ...core.errors import InputError
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.comparisons import mark_contradictions, mark_significant_rows
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import spread_levels
 from ..subjects import stores
@@ -29,7 +29,7 @@ def _digest(table: DataFrame) -> DataFrame:
 def _contradicts(table: DataFrame) -> "Series[bool]":
     """Mark large differences. The law assumes independent levels, so with very few bits it is an upper bound."""
     is_bound = (table["cut"] == "every-level") & (table["bits"] < 4)
-    return contradicts(table, "believed", "law") & ~(is_bound & (table["believed"] < table["law"]))
+    return mark_contradictions(table, "believed", "law") & ~(is_bound & (table["believed"] < table["law"]))
 
 
 @measure(
@@ -72,7 +72,7 @@ def false_accepts(runs: DataFrame) -> DataFrame:
     def summary(confidence: float) -> DataFrame:
         # hashes collide by chance, even if no replicate has a collision
         shares = {"believed": quantities["deceived"].of(runs)}
-        return summarise(runs, by, shares=shares, confidence=confidence, chance=True)
+        return summarise(runs, by, shares=shares, confidence=confidence, is_known_random=True)
 
     table = summary(0.95).merge(runs.groupby(by, sort=False, dropna=False)["law"].mean().reset_index(), on=by)
     return table.assign(within=~mark_significant_rows(summary, "believed", table["law"], table["law"]))

@@ -4,9 +4,9 @@ import numpy as np
 from pandas import DataFrame
 
 from ..labels import number
-from ..runs.frames import require
+from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import described
-from ..statistics.digests import build_digest, drop_implied_settings, select_settings
+from ..statistics.digests import build_digest, drop_implied_settings, select_representative_rows
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals
 from ..subjects.bargaining import division, is_equilibrium
@@ -16,7 +16,7 @@ __all__ = ["first_share"]
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    shown = drop_intervals(select_settings(drop_implied_settings(table, "domain")))
+    shown = drop_intervals(select_representative_rows(drop_implied_settings(table, "domain")))
     deadlines = [number(deadline) or "none" for deadline in shown["deadline"]]
     return build_digest(shown.assign(deadline=deadlines), "share", "theory", "within", keep="second")
 
@@ -49,7 +49,7 @@ def first_share(runs: DataFrame) -> DataFrame:
     runs = runs[is_equilibrium.of(runs).astype(bool)]
     found = division.of(runs)
     runs, divisions = runs[found.notna()], found[found.notna()]
-    require(runs, (), "measure first-share (runs in which a pie is divided in equilibrium)")
+    require_rows_and_columns(runs, (), "measure first-share (runs in which a pie is divided in equilibrium)")
     runs = runs.assign(
         first=[each.discounts[0] for each in divisions],
         second=[each.discounts[1] for each in divisions],

@@ -15,8 +15,8 @@ from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
-from ..runs.stored_scenarios import read_field_values
-from ..runs.verdicts import ATTACK
+from ..runs.stored_fields import read_field_values
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals
@@ -116,7 +116,7 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
             "the measure gode-sunder needs runs of the paper's markets without traitors, but there are none; "
             "sweep valuation='gode-sunder(market=1)' and traitors=0"
         )
-    by = factors(runs, "market", "trader", named=["valuation"], pooled=ATTACK)
+    by = factors(runs, "market", "trader", named=["valuation"], pooled=ATTACK_FACTORS)
     table = summarise(
         runs,
         by,

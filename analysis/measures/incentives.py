@@ -2,7 +2,7 @@
 
 from pandas import DataFrame
 
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from ..statistics.digests import build_digest
 from ..statistics.summary_tables import list_key_columns
 from ..subjects.incentives import by_role, equilibria, estimate, has_roles, pairs_of, settings_of, too_few
@@ -18,7 +18,7 @@ _EQUILIBRIA = ["share", "share_low", "share_high", "welfare", "welfare_low", "we
 def _digest(table: DataFrame) -> DataFrame:
     """Return all equilibria. Their settings keep only the gain of the first liar."""
     is_measured = table["kind"] == _MEASURED
-    has_no_equilibria = is_measured.groupby(group_numbers(table, list_key_columns(table)[:-2])).transform(
+    has_no_equilibria = is_measured.groupby(number_groups(table, list_key_columns(table)[:-2])).transform(
         "all"
     )
     rows = table[~is_measured | has_no_equilibria | (table["others"] == 0)]
@@ -61,7 +61,7 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """
     pairs = pairs_of(runs, parties)
     by, rows = settings_of(pairs), []
-    for _, game in pairs.groupby(group_numbers(pairs, by)):
+    for _, game in pairs.groupby(number_groups(pairs, by)):
         settings, roles = {name: game[name].iloc[0] for name in by}, by_role(game)
         note = _BY_ROLE if has_roles(game) else None
         for traitors in sorted({*game["traitors"]}):

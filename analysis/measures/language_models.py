@@ -6,7 +6,7 @@ from pandas import DataFrame, Series
 
 from ...models.bargaining.domains.pie import Pie
 from ...models.deals.deal import UNANSWERED
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.digests import build_digest, drop_implied_settings
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals

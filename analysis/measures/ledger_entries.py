@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ..labels import plural, share
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns
@@ -37,7 +37,7 @@ def _digest(table: DataFrame) -> DataFrame:
             f" ({plural(cut, 'run')} hit the step limit)" if cut else "" for cut in named["cut"]
         ]
     rows = [mechanism, *(name for name in list_key_columns(table) if name not in _SETTINGS)]
-    named["row"] = group_numbers(named, rows)
+    named["row"] = number_groups(named, rows)
     wide = named.pivot(index="row", columns="topology", values="shares")[named["topology"].unique()]
     shown: DataFrame = named.drop_duplicates("row").set_index("row")[rows].join(wide)
     return shown.reset_index(drop=True)

@@ -78,7 +78,7 @@ def liars(runs: DataFrame) -> DataFrame:
         name: column for name, column in means.items() if column in runs.columns
     }
     if "caught_share" in runs.columns:
-        known["caught"] = Outcome(runs["caught_share"].astype(float), bounds=(0, 1)).declare_share()
+        known["caught"] = Outcome(runs["caught_share"].astype(float), bounds=(0, 1)).pad_as_fraction()
     table = summarise(runs, by, means=known, ranges={"breached": (0, inf)})
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
     for change in changes:

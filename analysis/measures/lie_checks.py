@@ -4,7 +4,8 @@ from pandas import DataFrame
 
 from ...models.settlement.lies import Check
 from ..runs.scenarios import described
-from ..statistics.summary import compute_ratio_terms, factors, summarise
+from ..statistics.intervals import compute_ratio_terms
+from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals
 from ..subjects.settlement import DEFENCES, with_lies
 from . import measure

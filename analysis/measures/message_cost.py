@@ -4,11 +4,11 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ..labels import level_labels
-from ..runs.frames import require
+from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
 from ..runs.sizes import separate_sizes
-from ..runs.verdicts import ATTACK
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.endings import Outcome
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns
@@ -78,13 +78,15 @@ def message_cost(runs: DataFrame) -> DataFrame:
     """
     runs = select_honest_runs(described(runs))
     waits = runs["undecided"].fillna(0).astype(int) > 0
-    require(runs[~waits], ("f",), "measure message-cost (runs without traitors in which all parties decided)")
+    require_rows_and_columns(
+        runs[~waits], ("f",), "measure message-cost (runs without traitors in which all parties decided)"
+    )
     runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
     formula = runs[["protocol", "nodes", "f"]].apply(lambda row: _formula(*row), axis=1).astype(float)
     runs = runs.assign(
         formula=formula, formula_applies=formula.notna() & is_lockstep(runs, initial="bits(p=1.0)")
     )
-    by = factors(runs, "protocol", "nodes", "f", pooled=ATTACK)
+    by = factors(runs, "protocol", "nodes", "f", pooled=ATTACK_FACTORS)
     exact = runs["messages"] == runs["formula"]
     table = summarise(
         runs,

@@ -9,7 +9,7 @@ from ..labels import level_labels, number
 from ..runs.frames import select_finished_runs
 from ..runs.scenarios import described
 from ..runs.sizes import separate_sizes
-from ..runs.verdicts import ATTACK, JUDGED, is_unsafe
+from ..runs.verdicts import ATTACK_FACTORS, JUDGED, is_unsafe
 from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns, spread_levels
@@ -65,7 +65,7 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
         solved, and `safe_from` the smallest such that none of them violated safety.
     """
     runs = separate_sizes(described(runs))
-    by = factors(runs, "protocol", "traitors", "nodes", pooled=ATTACK)
+    by = factors(runs, "protocol", "traitors", "nodes", pooled=ATTACK_FACTORS)
     solved = read_outcome(runs, "solved")
     table = summarise(runs, by, shares={"solved": solved, "unsafe": negate_share(judge_safety(runs))})
     points = runs.assign(solved=solved.values).groupby(by, sort=False, dropna=False)
@@ -85,7 +85,7 @@ def _details(point: DataFrame) -> dict[str, Any]:
     ended = select_finished_runs(point)
     covered = ended[ended["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
-    attacks = ended["solved"].groupby([ended[each] for each in ATTACK], sort=False).mean()
+    attacks = ended["solved"].groupby([ended[each] for each in ATTACK_FACTORS], sort=False).mean()
     return {
         "worst": attacks.min(),
         "worst_attack": ", ".join(attacks.sort_values(kind="stable").index[0]) if (attacks < 1).any() else "",

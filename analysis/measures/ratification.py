@@ -6,7 +6,12 @@ from pandas import DataFrame
 
 from ..runs.sizes import separate_sizes
 from ..statistics.comparisons import mark_significant_rows
-from ..statistics.digests import LONG, build_digest, drop_implied_settings, split_into_parameters
+from ..statistics.digests import (
+    MAX_UNSHORTENED_ROWS,
+    build_digest,
+    drop_implied_settings,
+    split_into_parameters,
+)
 from ..statistics.endings import read_outcome
 from ..statistics.excerpts import add_missing_levels
 from ..statistics.summary import factors, summarise
@@ -23,7 +28,7 @@ _ROUNDING = 1e-9
 
 
 def _digest(table: DataFrame) -> DataFrame:
-    if len(table) > LONG:
+    if len(table) > MAX_UNSHORTENED_ROWS:
         fewest = table[table["nodes"] == table["nodes"].min()]
         table = add_missing_levels(
             table, fewest[fewest["traitors"] == median_low(fewest["traitors"].unique())]

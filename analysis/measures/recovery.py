@@ -4,7 +4,7 @@ import numpy as np
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.comparisons import mark_contradictions, mark_significant_rows
 from ..statistics.digests import build_digest
 from ..statistics.excerpts import add_missing_levels
 from ..statistics.summary import factors, summarise
@@ -25,7 +25,7 @@ def _digest(table: DataFrame) -> DataFrame:
     theory=("deadlock",),
     needs=("recovery", "ended", "recovery_time", "restarts"),
     digest=_digest,
-    check=lambda table: contradicts(table, "recovery_time", "rounds_theory"),
+    check=lambda table: mark_contradictions(table, "recovery_time", "rounds_theory"),
 )
 def recovery(runs: DataFrame) -> DataFrame:
     """Share of runs that recovered from a deadlock, mean time in rounds, and restarts, by recovery.

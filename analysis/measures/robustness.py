@@ -13,7 +13,7 @@ from ..runs.frames import select_finished_runs
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
 from ..runs.setting_columns import Row
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..statistics.endings import read_outcome
 from ..statistics.summary import factors, summarise
 from ..subjects.robustness import SAME_TO_ALL, is_covered, tolerated_with

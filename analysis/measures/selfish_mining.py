@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.comparisons import mark_contradictions, mark_significant_rows
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.chains import revenue as predicted
@@ -16,7 +16,7 @@ __all__ = ["selfish_mining"]
     theory=("mining",),
     needs=("share", "revenue", "income"),
     digest=lambda table: build_digest(table, "revenue", across="gamma"),
-    check=lambda table: contradicts(table, "revenue", "revenue_theory"),
+    check=lambda table: mark_contradictions(table, "revenue", "revenue_theory"),
 )
 def selfish_mining(runs: DataFrame) -> DataFrame:
     """Share of the blocks that miner 0 gets, by its share of the computing power and its support in ties (gamma).

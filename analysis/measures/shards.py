@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ..runs.scenarios import described
-from ..statistics.comparisons import contradicts, mark_significant_rows
+from ..statistics.comparisons import mark_contradictions, mark_significant_rows
 from ..statistics.digests import build_digest
 from ..statistics.summary import factors, summarise
 from ..subjects.shards import division as predicted
@@ -20,7 +20,7 @@ _VALUES = ("throughput", "unsafe", "any_unsafe")
     digest=lambda table: build_digest(
         table.set_index("shards").reset_index(), "any_unsafe", across="traitors"
     ),
-    check=lambda table: contradicts(table, "unsafe", "unsafe_theory"),
+    check=lambda table: mark_contradictions(table, "unsafe", "unsafe_theory"),
 )
 def shards(runs: DataFrame) -> DataFrame:
     """Share of epochs in which some shard has too many liars, by the numbers of shards and of liars (traitors).

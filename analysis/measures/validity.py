@@ -3,7 +3,7 @@
 from pandas import DataFrame
 
 from ...core.errors import InputError
-from ..runs.frames import require
+from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import described
 from ..statistics.digests import build_digest
 from ..statistics.endings import judge_properties
@@ -32,7 +32,7 @@ def validity(runs: DataFrame) -> DataFrame:
         `valid` is the share, with its interval.
     """
     runs = described(runs)
-    require(runs, ("traitors", "rule"), "measure validity")
+    require_rows_and_columns(runs, ("traitors", "rule"), "measure validity")
     runs = runs[runs["traitors"] > 0]
     if runs.empty:
         raise InputError("measure validity needs runs with traitors, but there are none; sweep traitors=1")

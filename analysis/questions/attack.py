@@ -30,7 +30,7 @@ from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
-from ..runs.level_names import name_columns
+from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
 from .repeated_sweeps import claim, notes_once, overwritable
@@ -165,9 +165,9 @@ def attack(
     return Attack(
         response=runs.response,
         smallest=smallest,
-        strategies=name_columns(_tabulate_strategies(known, tried), names),
+        strategies=name_levels_in_table(_tabulate_strategies(known, tried), names),
         check=runs.last,
-        table=name_columns(_tabulate_check(runs.response, final), names),
+        table=name_levels_in_table(_tabulate_check(runs.response, final), names),
         run=int(np.argmax(np.nan_to_num(sign * final[0].values, nan=-np.inf))),
         beyond=space.beyond(winner.strategy),
         proven=tuple(runs.proven or ()),

@@ -12,7 +12,7 @@ from ...core.printing import escape_unprintable_text
 from ...core.text_form import written
 from ...experiments.result import Result
 from ..labels import number, share
-from ..reports.plain_text import code
+from ..reports.escaping import format_code
 from ..statistics.comparisons import compute_sign_test
 from .response import Response
 from .tally import count_undecided, describe_tally
@@ -90,7 +90,7 @@ def answer(found: Attack) -> list[str]:
     cautions = [theory(found) if found.broken or is_proven else "A better attack can exist."]
     if found.response.name == "traitor_gain" and not found.smallest:
         cautions.append("These traitors may gain as much without lies; see `accord incentives`.")
-    wider = [code(f"conduct={written(conduct)}") for conduct in found.beyond]
+    wider = [format_code(f"conduct={written(conduct)}") for conduct in found.beyond]
     cautions += [f"A wider range may do more damage: {setting}." for setting in wider]
     cautions += [f"{stage}: {text}" for stage, text in counts.items() if text]
     if checked["too_short"] or searched["too_short"]:
@@ -100,7 +100,7 @@ def answer(found: Attack) -> list[str]:
 
 def _conclusion(found: Attack, *, is_decided: bool) -> str:
     worst, usual, _, change = found.table.to_dict("records")
-    name, tried = code(found.response.name), f"{len(found.strategies):,} strategies"
+    name, tried = format_code(found.response.name), f"{len(found.strategies):,} strategies"
     if found.strategies["value"].isna().all() and np.isnan(worst["mean"]):
         return f"The worst of {tried} is unknown, because no run decided {name}."
     if found.response.is_share and not found.strategies["value"].any() and not worst["mean"] > 0:
@@ -108,7 +108,7 @@ def _conclusion(found: Attack, *, is_decided: bool) -> str:
         return f"The search tried {tried}, and no run {describe_event(found)}{doubt}."
     settings = [column for column in found.table.columns if not column.startswith(("traitors", "mean"))]
     strategy, default = (
-        code(" ".join(f"{key}={written(row[key])}" for key in settings)) for row in (worst, usual)
+        format_code(" ".join(f"{key}={written(row[key])}" for key in settings)) for row in (worst, usual)
     )
     harm, known, honest = (_value(found, place) for place in range(3))
     is_share = found.response.is_share and not np.isnan(worst["mean"])
@@ -141,7 +141,8 @@ def theory(found: Attack) -> str:
             "is outside the assumptions of the proof."
         )
     if found.proven:
-        return f"A proof says that these traitors cannot violate {' or '.join(map(code, found.proven))}. No run did."
+        proven = " or ".join(map(format_code, found.proven))
+        return f"A proof says that these traitors cannot violate {proven}. No run did."
     if found.unproven:
         return f"No proof covers all of these strategies: {found.unproven}."
     return "accord knows no proof that limits the damage."
@@ -149,7 +150,7 @@ def theory(found: Attack) -> str:
 
 def describe_event(found: Attack) -> str:
     """Return what happens in a run if the response is 1."""
-    name = code(found.response.name)
+    name = format_code(found.response.name)
     return f"violated {name}" if found.response.is_property else f"had {name}"
 
 

@@ -15,10 +15,10 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Feature
 from ..labels import axis_label, heading
 from ..reports.document import Report, write_document
+from ..reports.escaping import escape_markdown, format_code, format_code_block
 from ..reports.first_screen import FirstScreen
 from ..reports.line_kinds import Heading
-from ..reports.plain_text import code, code_block, escaped
-from ..reports.tables import without_absolute_paths, write_csv
+from ..reports.tables import shorten_paths, write_csv
 from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import BLACK, BLUE, GREY, VERMILION, axes, style
@@ -36,7 +36,7 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     """
     model_name = found.check.manifest["plan"]["model_name"]
     model = _repeat_with_schedule(found)
-    strategies, table = without_absolute_paths(found.strategies, found.table)
+    strategies, table = shorten_paths(found.strategies, found.table)
     found = replace(found, strategies=strategies, table=table)
     is_file = model is not None
     place = write_run(model, folder / "worst-run.json") if model is not None else found.check.folder
@@ -55,7 +55,7 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     )
     with style():
         figure = save_report_figure(progress(found), "Progress of the search", folder, "progress", caption)
-    name, (text, *cautions) = code(found.response.name), answer(found)
+    name, (text, *cautions) = format_code(found.response.name), answer(found)
     gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
     question = f"Which strategy of the traitors is the worst for {name} in {model_name}?"
     what = f"Share that {describe_event(found)}" if found.response.is_share else f"Mean of {name}"
@@ -75,12 +75,12 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     lines: list[str] = [
         Heading("The worst run"),
         "",
-        code_block(commands),
+        format_code_block(commands),
         "",
         *([] if is_file else [hint, ""]),
     ]
     lines += [*reproduction_lines(found.check), f"Optuna {version('optuna')} proposed the strategies.", ""]
-    lines += [Heading("Checks against theory"), "", escaped(theory(found))]
+    lines += [Heading("Checks against theory"), "", escape_markdown(theory(found))]
     return write_document(first, lines, folder / "report.md"), run
 
 

@@ -30,7 +30,7 @@ from ...models.mesa_model import add_open_parameters
 from ..labels import plural
 from ..measures.incentives import incentives as measure
 from ..reports.catalogue_entries import list_accepting_models
-from ..runs.verdicts import ATTACK
+from ..runs.verdicts import ATTACK_FACTORS
 from ..subjects.incentives import by_role, estimate, pairs_of, too_few
 from .game.equilibria import gain_text
 from .game.menus import read_menu
@@ -89,7 +89,7 @@ class Incentives:
         if np.isnan(best["temptation_low"]) and best["temptation_note"] and best["temptation"] > 0:
             text = f"Among honest parties, a lie paid in every run: {lie} gains {gain}."
         elif not best["temptation_low"] > 0:
-            tried = plural(len(self.strategies.drop_duplicates([*ATTACK])), "lie")
+            tried = plural(len(self.strategies.drop_duplicates([*ATTACK_FACTORS])), "lie")
             text = f"None of the {tried} tried surely paid; others may. The best, {lie}, gains {gain}."
         if note := best["temptation_note"]:
             text += f" Too few runs differ for a reliable interval: {note}."
@@ -286,7 +286,7 @@ def _score_strategies(
         if role is not None:
             roles = {role: own[own["liar_role"] == role] if role else own}
         chosen = {**stages.space.settings, **strategy}
-        lie = {"strategy": strategy, **{factor: level_to_label(chosen[factor]) for factor in ATTACK}}
+        lie = {"strategy": strategy, **{factor: level_to_label(chosen[factor]) for factor in ATTACK_FACTORS}}
         by_side = [
             {**lie, "role": side, **estimate(part), "temptation_note": too_few(part)}
             for side, part in roles.items()

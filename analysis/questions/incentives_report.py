@@ -8,10 +8,10 @@ from ...core.text_form import written
 from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
 from ..reports.document import Report, write_document
+from ..reports.escaping import format_code
 from ..reports.first_screen import FirstScreen
 from ..reports.line_kinds import Heading
-from ..reports.plain_text import code
-from ..reports.tables import without_absolute_paths, write_csv
+from ..reports.tables import shorten_paths, write_csv
 from ..styles.style import style
 from .incentives import Incentives
 from .report_parts import reproduction_lines, save_report_figure, table_lines
@@ -24,7 +24,7 @@ _OF_RUNS = (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)
 def write_incentives(found: Incentives, folder: Path) -> Report:
     """Write the report of a search, with its figure and its tables, and return its path."""
     model_name = found.check.manifest["plan"]["model_name"]
-    best, lies = without_absolute_paths(found.best.to_frame().T.infer_objects(), found.strategies)
+    best, lies = shorten_paths(found.best.to_frame().T.infer_objects(), found.strategies)
     has_roles = "role" in found.equilibria
     with style():
         drawn = save_report_figure(
@@ -32,7 +32,7 @@ def write_incentives(found: Incentives, folder: Path) -> Report:
         )
     cautions = ["A more profitable lie can exist."]
     cautions += [
-        f"A wider range may pay more: {code(f'conduct={written(wider)}')}." for wider in found.beyond
+        f"A wider range may pay more: {format_code(f'conduct={written(wider)}')}." for wider in found.beyond
     ]
     if has_roles:
         cautions.append("The figure pools the roles; the equilibria by role can differ from it.")

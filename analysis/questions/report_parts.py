@@ -13,11 +13,11 @@ from matplotlib.figure import Figure
 
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.result import Result
+from ..reports.escaping import format_code
 from ..reports.exhibits import SavedFigure, save_figure, save_table
 from ..reports.line_kinds import Heading
-from ..reports.methods import provenance
-from ..reports.plain_text import code
-from ..reports.tables import markdown
+from ..reports.methods import describe_provenance
+from ..reports.tables import format_markdown_table
 from ..statistics.excerpts import select_excerpt
 from ..styles.style import recolour
 from .ranges import Range
@@ -57,10 +57,14 @@ def table_lines(
 def range_lines(ranges: Mapping[str, Range], result: Result) -> list[str]:
     """Return a table of the values of each parameter. `result` knows the names of the user's files among them."""
     files = get_stored_files(result.folder, result.manifest)
-    values = [code(files.shown(str(allowed))) for allowed in ranges.values()]
-    return [*markdown(pd.DataFrame({"parameter": list(ranges), "values": values})), ""] if ranges else []
+    values = [format_code(files.shown(str(allowed))) for allowed in ranges.values()]
+    return (
+        [*format_markdown_table(pd.DataFrame({"parameter": list(ranges), "values": values})), ""]
+        if ranges
+        else []
+    )
 
 
 def reproduction_lines(result: Result) -> list[str]:
     """Return the section with the latest command of a question, and with the versions that computed a sweep."""
-    return [Heading("How to reproduce"), "", *provenance(result, of_question=True)]
+    return [Heading("How to reproduce"), "", *describe_provenance(result, of_question=True)]

@@ -35,8 +35,9 @@ from ...models.mesa_model import MesaModel
 from ...models.records import Column
 from ...models.spreadsheets.conditions import evaluate_condition
 from ..runs.quantities import quantities
-from ..statistics.endings import Outcome, judge_properties, read_outcome, read_values_at_steps
+from ..statistics.endings import Outcome, judge_properties, read_outcome
 from ..statistics.intervals import compute_padded_interval, mean_interval, share_interval
+from ..statistics.step_values import read_values_at_steps
 
 if TYPE_CHECKING:
     from ...experiments.designs.plan import Plan
@@ -159,7 +160,7 @@ class Response(NamedTuple):
     def outcome(self, runs: pd.DataFrame) -> Outcome:
         """Return the value of each run, and the reasons why some runs have none."""
         if not self.is_property:
-            return read_outcome(runs, self.name, as_stored=True)
+            return read_outcome(runs, self.name, keep_stored_verdicts=True)
         found = judge_properties(runs, self.name)
         return found._replace(values=1 - found.values)
 
@@ -281,7 +282,7 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
     runs = add_needed_trade_names(runs, [name])
     name = issues(runs.columns).get(name, name)
     outcome_values(runs, name)  # this refuses unknown names and texts
-    return read_outcome(runs, name, as_stored=True)
+    return read_outcome(runs, name, keep_stored_verdicts=True)
 
 
 def is_condition(response: str) -> bool:
@@ -352,7 +353,7 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
         return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
     runs = add_needed_trade_names(runs, _list_names(response))
     if _is_named(runs, response):
-        return read_outcome(runs, response, as_stored=True)
+        return read_outcome(runs, response, keep_stored_verdicts=True)
     found, ok = _evaluate_condition(runs, response), is_ok(runs)
     is_open = pd.Series(False, index=runs.index)
     for later in _extend_unfinished_durations(runs, response):

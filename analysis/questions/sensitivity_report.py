@@ -18,12 +18,12 @@ from ...models.files.safe_names import file_name
 from ..labels import caption, heading, number, plural, share
 from ..reports.circumstances import describe_circumstances
 from ..reports.document import Report, write_document
-from ..reports.first_screen import MOST_ROWS, FirstScreen
+from ..reports.escaping import format_code
+from ..reports.first_screen import MAX_ROWS, FirstScreen
 from ..reports.line_kinds import Heading
-from ..reports.plain_text import code
 from ..reports.references import list_cited_works
-from ..reports.tables import plain
 from ..runs.cautions import format_caution
+from ..statistics.cells import format_plain_table
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import COLUMN, axes, colour_of, marker_of, style
 from .indices import METHODS, Index, Method, Noise
@@ -94,7 +94,7 @@ class Sensitivity:
         """The path of the report. The table and the figure are in the folders `tables` and `figures` next to it."""
         words = re.sub(r"[^-.\w]+", "-", self.response.translate(_SIGNS))
         first = FirstScreen(
-            f"Which parameter matters for {code(self.response)}?",
+            f"Which parameter matters for {format_code(self.response)}?",
             [self._qualify_ranking()],
             table=self.table.drop(columns="runs"),
             title=f"{self._method.quantity}, with 95 % intervals. {'. '.join(self._method.names.values())}.",
@@ -132,9 +132,9 @@ class Sensitivity:
         main, rows = self._method.main, self.table.to_dict("records")
         seen = [row for row in rows if not row[f"{main}_low"] <= row.get("dummy_high", 0)]
         if not seen:
-            return f"No parameter has a significant effect on {code(self.response)}. More runs may show one."
+            return f"No parameter has a significant effect on {format_code(self.response)}. More runs may show one."
         first = [row for row in seen if not row[f"{main}_high"] < seen[0][f"{main}_low"]]
-        size = f"for {code(self.response)} ({main} = {number(first[0][main])}"
+        size = f"for {format_code(self.response)} ({main} = {number(first[0][main])}"
         text = f"{_join_parameter_names(first)} matters most {size})."
         if len(first) > 1:
             text = f"{_join_parameter_names(first)} matter most {size} to {number(first[-1][main])})."
@@ -187,7 +187,9 @@ class Sensitivity:
 
     def __str__(self) -> str:
         """Return the table as text, with the interval after each index, and any cautions below it."""
-        return "\n".join([plain(self.table.drop(columns="runs")), *map(format_caution, self.cautions)])
+        return "\n".join(
+            [format_plain_table(self.table.drop(columns="runs")), *map(format_caution, self.cautions)]
+        )
 
     def write(self) -> None:
         """Write the report, the table and the figure to the folder of the runs."""
@@ -195,14 +197,14 @@ class Sensitivity:
         with style():
             page = Figure(figsize=(COLUMN, self._height), layout="constrained")
             self.plot(ax=page.subplots())
-        meaning = re.sub(r" \[\d\]_", "", caption(doc)).replace("the response", code(self.response))
+        meaning = re.sub(r" \[\d\]_", "", caption(doc)).replace("the response", format_code(self.response))
         plan = self.result.manifest["plan"]
         lines = [
             Heading("What was run"),
             "",
-            *table_lines(self.table, meaning, folder, report.stem, shown=MOST_ROWS),
-            f"{plural(len(self.result.runs), 'run')} of the model {code(plan['model_name'])}: "
-            f"{plural(self.samples, 'sample')} for the method {code(self.method)}, with "
+            *table_lines(self.table, meaning, folder, report.stem, shown=MAX_ROWS),
+            f"{plural(len(self.result.runs), 'run')} of the model {format_code(plan['model_name'])}: "
+            f"{plural(self.samples, 'sample')} for the method {format_code(self.method)}, with "
             f"{plural(len(self.result.design), 'different point')}, {plural(self.result.replicates, 'replicate')} and "
             f"seed {plan['seed']}. The indices are those of the mean at each point. All values of a parameter are "
             "equally likely. Other parameters have their defaults.",
@@ -234,7 +236,7 @@ class Sensitivity:
 
 def _join_parameter_names(rows: Sequence[Mapping[Hashable, Any]]) -> str:
     """Return the names of parameters as a list in words. A long list ends with the number of the others."""
-    *names, last = (code(row["parameter"]) for row in rows)
+    *names, last = (format_code(row["parameter"]) for row in rows)
     if len(rows) > _NAMED:
         names, last = names[: _NAMED - 1], f"{len(rows) - _NAMED + 1} others"
     return f"{', '.join(names)} and {last}" if names else last

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 import pandas as pd
 
 from ...experiments.frames.outcomes import is_cut, is_ok
-from ..statistics.endings import GAPS, Outcome, describe_endings
+from ..statistics.ending_notes import describe_endings
+from ..statistics.endings import GAPS, Outcome
 
 __all__ = ["count_undecided", "describe_tally", "has_gaps", "marks_of", "tally_of"]
 

@@ -24,7 +24,7 @@ from ...experiments.executors.progress import open_progress_bar
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ...models.declarations import Feature
-from ..runs.level_names import name_columns
+from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import expected_share
 from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .response import check_response
@@ -141,8 +141,8 @@ def threshold(
     others = {name: given for name, given in factors.items() if name not in (factor, by)}
     names = list_given_names(others)
     found = Threshold(
-        name_columns(_table(plan, searches, factor, response, target), names),
-        name_columns(_shares(plan, searches, factor), names),
+        name_levels_in_table(_table(plan, searches, factor, response, target), names),
+        name_levels_in_table(_shares(plan, searches, factor), names),
         factor,
         response,
         target,

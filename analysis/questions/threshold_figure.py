@@ -101,7 +101,7 @@ def _curve(found: Threshold, by: str, ax: Axes) -> None:
         part = part.sort_values(by)
         look: dict[str, Any] = {"color": colour_of(place)}
         at = part[by] + _TOGETHER * width * (place - (len(groups) - 1) / 2)
-        name = name_row(table, part.iloc[0], but=[by]) or "Runs"
+        name = name_row(table, part.iloc[0], omit=[by]) or "Runs"
         ax.vlines(at, part["low"], part["high"], linewidth=1.2, **look)
         ax.plot(at, part["threshold"], marker_of(place), markersize=3.5, label=name, **look)
         if part["theory"].notna().any():

@@ -10,10 +10,10 @@ from ...experiments.result import Result
 from ..labels import number, plural
 from ..reports.circumstances import describe_choices, describe_networks
 from ..reports.document import Report, write_document
-from ..reports.first_screen import MOST_ROWS, FirstScreen
+from ..reports.escaping import format_code
+from ..reports.first_screen import MAX_ROWS, FirstScreen
 from ..reports.line_kinds import Heading
-from ..reports.plain_text import code
-from ..reports.tables import without_absolute_paths, write_csv
+from ..reports.tables import shorten_paths, write_csv
 from ..statistics.summary_tables import name_row
 from .report_parts import reproduction_lines, save_report_figure, table_lines
 from .threshold_answer import Threshold
@@ -47,7 +47,7 @@ def _value(found: Threshold, row: dict[Any, Any]) -> str:
 
 def first_screen(found: Threshold) -> FirstScreen:
     """Return the beginning of the report, without its figure."""
-    (table,) = without_absolute_paths(found.table)
+    (table,) = shorten_paths(found.table)
     levels, trends = table["threshold"].dropna(), table["trend"][table["threshold"].isna()]
     if len(table) == 1:
         text = f"At {answer(found)[0]}." if len(levels) else f"{answer(found)[0].capitalize()}."
@@ -58,8 +58,8 @@ def first_screen(found: Threshold) -> FirstScreen:
         reasons = trends.map(_NONE).fillna(_FEW).value_counts()
         text += "".join(f" In {count}, {reason}." for reason, count in reasons.items())
     return FirstScreen(
-        f"At which level of {code(found.factor)} does the share of runs with {code(found.response)} cross "
-        f"{100 * found.target:g} %?",
+        f"At which level of {format_code(found.factor)} does the share of runs with {format_code(found.response)} "
+        f"cross {100 * found.target:g} %?",
         [text],
         # the ends have their own columns, because they also bound a threshold that is unknown
         table=table.rename(columns={"threshold_low": "at_least", "threshold_high": "at_most"}),
@@ -84,7 +84,7 @@ def _circumstances(found: Threshold) -> list[str]:
 
 def write_report(found: Threshold, folder: Path, by: str | None = None) -> Report:
     """Write ``report.md``, the tables and the figure of a search, and return the path of the report."""
-    table, shares = without_absolute_paths(found.table, found.shares)
+    table, shares = shorten_paths(found.table, found.shares)
     found = replace(found, table=table, shares=shares)
     figure = save_report_figure(draw(found, by), "Threshold", folder, "threshold")
     caption = (
@@ -95,7 +95,7 @@ def write_report(found: Threshold, folder: Path, by: str | None = None) -> Repor
     lines: list[str] = [
         Heading("What was run"),
         "",
-        *table_lines(table, caption, folder, "threshold", shown=MOST_ROWS),
+        *table_lines(table, caption, folder, "threshold", shown=MAX_ROWS),
         f"The search needed {plural(found.runs, 'run')}. The full grid has {found.grid:,}. "
         "[tables/shares.csv](tables/shares.csv) has the number of runs at each level. `rounds/` has all runs.",
     ]

@@ -11,5 +11,5 @@ A `Result` and its `Study` go in. Out come ``report.md``, ``report.html``, and t
 
 A summary is a single table: `printed_summary` makes it for Python, `short_summary` for the terminal, and
 `latex_summary` for papers. `explaining` and `odd` describe models. All outputs format their tables with `tables`, and
-escape users' texts with `plain_text`.
+escape users' texts with `escaping`.
 """

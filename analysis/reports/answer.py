@@ -12,7 +12,7 @@ import pandas as pd
 from ..labels import plural
 from .comparison import Comparison
 from .comparison_table import format_cell
-from .plain_text import code
+from .escaping import format_code
 
 __all__ = ["describe_comparison"]
 
@@ -69,8 +69,8 @@ def _describe_changes(comparison: Comparison, settings: pd.DataFrame) -> str:
     describe = _describe_direction if has_one_setting_per_level else _count_directions
     if len(groups) == 1:
         level, group = groups[0]
-        return f"{title} with {code(level)}, compared with {baseline}: {describe(comparison, group)}."
-    sentences = [f"With {code(level)}: {describe(comparison, group)}." for level, group in groups]
+        return f"{title} with {format_code(level)}, compared with {baseline}: {describe(comparison, group)}."
+    sentences = [f"With {format_code(level)}: {describe(comparison, group)}." for level, group in groups]
     return f"{title}, compared with {baseline}. {' '.join(sentences)}"
 
 

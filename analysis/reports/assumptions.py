@@ -19,11 +19,12 @@ from ...models.placements.random import Random
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
-from ..runs.frames import group_numbers
-from ..runs.setting_columns import list_settings, recorded_model
-from ..runs.stored_scenarios import UNKNOWN, read_field, read_valid_scenario
+from ..runs.frames import number_groups
+from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.stored_fields import UNKNOWN, read_field
+from ..runs.stored_scenarios import read_valid_scenario
 from .dependent_defaults import describe_dependent_defaults
-from .plain_text import code
+from .escaping import format_code
 
 __all__ = ["describe_assumptions"]
 
@@ -47,7 +48,7 @@ class _Points(NamedTuple):
 
 def describe_assumptions(runs: pd.DataFrame) -> list[str]:
     """Return a sentence on the main unvaried choices, and one on the parameters whose defaults change with a factor."""
-    model = recorded_model(runs)
+    model = find_model_class(runs)
     if model is None or runs.empty:
         return []
 
@@ -63,10 +64,10 @@ def describe_assumptions(runs: pd.DataFrame) -> list[str]:
 def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:
     """Return the points of a sweep. Each is rebuilt from its first run."""
     factors = list_settings(model, runs.columns)
-    is_repeat = group_numbers(runs, factors).duplicated().to_numpy()
+    is_repeat = number_groups(runs, factors).duplicated().to_numpy()
     first_runs = runs[~is_repeat].reset_index(drop=True)
 
-    level_numbers = {factor: group_numbers(first_runs, [factor]) for factor in factors}
+    level_numbers = {factor: number_groups(first_runs, [factor]) for factor in factors}
     levels = pd.DataFrame(level_numbers, index=first_runs.index)
     varied_levels = levels.loc[:, levels.nunique() > 1]
 
@@ -145,7 +146,7 @@ def _format_setting(name: str, value: object) -> str:
     text = without_folders(str(list(value) if isinstance(value, tuple) else value))
     if len(text) > _MAX_VALUE_LENGTH:
         text = f"{text[:_MAX_VALUE_LENGTH]}..."
-    setting = code(f"{name}={text}")
+    setting = format_code(f"{name}={text}")
     if isinstance(value, Worst) and type(value.of) is Random:  # `of` draws the candidate placements
         draws = plural(value.draws, "random draw")
         return f"{setting} (the worst of {draws}, which can miss the hubs; also try `highest-degree`)"

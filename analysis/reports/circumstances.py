@@ -9,7 +9,7 @@ import pandas as pd
 from ...experiments.result import Result
 from ...models.declarations import Feature
 from ..labels import plural
-from ..runs.setting_columns import recorded_model
+from ..runs.setting_columns import find_model_class
 from .assumptions import describe_assumptions
 from .network_sizes import describe_networks
 from .traitor_conducts import describe_conducts
@@ -38,7 +38,7 @@ def _describe_runs_outside_bounds(runs: pd.DataFrame) -> list[str]:
 
     The column `covered` says whether a run meets the conditions of the proof, such as fewer than a third of traitors.
     """
-    model = recorded_model(runs)
+    model = find_model_class(runs)
     if model is None or not {"covered", "uncovered"} <= set(runs.columns):
         return []
     uses_protocol = Feature.MESSAGES in (model.has or ())

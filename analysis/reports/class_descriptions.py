@@ -28,7 +28,7 @@ def describe_class(kind: type, references: References) -> Description:
     docstrings = _list_docstrings(kind)
     text = _remove_sections(docstrings[0]) if docstrings else ""
 
-    numbers = [references.number(work) for docstring in docstrings for work in list_cited_works(docstring)]
+    numbers = [references.cite(work) for docstring in docstrings for work in list_cited_works(docstring)]
     for in_docstring, in_report in enumerate(numbers, start=1):
         text = text.replace(f"[{in_docstring}]_", f"[{in_report}]")
     citations = ", ".join(f"[{in_report}]" for in_report in dict.fromkeys(numbers))

@@ -16,13 +16,14 @@ import pandas as pd
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ..labels import number, share, span
-from ..runs.outcomes import has_shared_seeds
+from ..runs.replicates import has_shared_seeds
 from ..statistics.by_factor import list_drawn_factors
 from ..statistics.directions import compute_directions
-from ..statistics.endings import find_result_title, has_converged, read_outcome
-from ..statistics.of_result import Pairs, list_varied_factors
+from ..statistics.endings import has_converged, read_outcome
+from ..statistics.pairs import Pairs, list_varied_factors
+from ..statistics.result_titles import find_result_title
 from ..sweep_plots.factor_labels import run_labels, setting_name
-from .plain_text import code
+from .escaping import format_code
 
 __all__ = ["Comparison"]
 
@@ -100,7 +101,7 @@ class Comparison:
         """Return the levels of the baseline, such as "`traitors = 0`"."""
         first_baseline = self.is_baseline.argmax()
         levels = self.levels[self.compared_factors].iloc[first_baseline]
-        return code(setting_name(levels.to_dict()))
+        return format_code(setting_name(levels.to_dict()))
 
     def format_number(self, value: float) -> str:
         """Return a value of the outcome, as a percentage if it is a share of runs."""

@@ -16,10 +16,10 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ..labels import heading, plural
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from ..statistics.excerpts import add_missing_levels
 from .comparison import Comparison
-from .first_screen import MOST_ROWS
+from .first_screen import MAX_ROWS
 
 __all__ = ["TitledTable", "format_cell", "tabulate_comparison"]
 
@@ -54,10 +54,9 @@ def tabulate_comparison(comparison: Comparison) -> TitledTable:
         setting.name: format_cell(comparison, setting, shows_interval=shows_interval) for setting in settings
     }
     table = _arrange_cells(cells, layout, shown_rows, comparison.is_baseline)
-    labels = [*table.columns, *layout.row_labels.loc[shown_rows].to_numpy().flat]
     table.attrs = {
         "is_excerpt": True,  # the report must not shorten it again
-        "symbols": _list_symbols(comparison, settings, labels),
+        "symbols": _list_symbols(comparison, settings),
     }
 
     title = _explain_cells(comparison, shows_interval=shows_interval)
@@ -77,7 +76,7 @@ def _lay_out_settings(comparison: Comparison) -> _Layout:
         column_of_setting = pd.Series(comparison.title, comparison.levels.index)
 
     row_factors = [factor for factor in comparison.levels.columns if factor not in column_factors]
-    row_of_setting = group_numbers(comparison.levels, row_factors)
+    row_of_setting = number_groups(comparison.levels, row_factors)
     is_first_in_row = ~row_of_setting.duplicated().to_numpy()
     row_labels = comparison.levels[row_factors].set_axis(row_of_setting)[is_first_in_row]
 
@@ -108,10 +107,10 @@ def _choose_rows(comparison: Comparison, layout: _Layout) -> list[int]:
         baseline = layout.row_of_setting[comparison.is_baseline].unique().tolist()
     others = [row for row in _rank_rows(comparison, layout) if row not in baseline]
 
-    if len(layout.row_labels) > MOST_ROWS:
+    if len(layout.row_labels) > MAX_ROWS:
         baseline = baseline[:1]
-        lowest = others[: MOST_ROWS // 2 - len(baseline)]
-        highest = others[-MOST_ROWS // 2 :]
+        lowest = others[: MAX_ROWS // 2 - len(baseline)]
+        highest = others[-MAX_ROWS // 2 :]
         chosen = layout.row_labels.loc[[*baseline, *lowest, *highest]]
         chosen = add_missing_levels(layout.row_labels, chosen)
         others = chosen.index[len(baseline) :].tolist()
@@ -180,9 +179,9 @@ def _has_star(setting: "pd.Series[Any]") -> bool:
     return bool(_has_changed(setting) and pd.notna(setting["mean"]) and setting["is_significant"])
 
 
-def _list_symbols(comparison: Comparison, settings: "list[pd.Series[Any]]", labels: list[str]) -> list[str]:
+def _list_symbols(comparison: Comparison, settings: "list[pd.Series[Any]]") -> list[str]:
     """Return the symbols that a note must explain: "≥" for a lower bound, and "–" for a range."""
-    symbols = {"≥", "–"} & set("".join(labels))  # users choose the labels, which can have them too
+    symbols = set()
     for setting in settings:
         if pd.isna(setting["mean"]):
             continue

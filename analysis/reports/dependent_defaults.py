@@ -19,7 +19,7 @@ from ...models.declarations import Assumptions
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .default_sources import find_sources, read_source
-from .plain_text import code
+from .escaping import format_code
 
 __all__ = ["describe_dependent_defaults"]
 
@@ -157,5 +157,5 @@ def _write_sentence(factors_by_parameter: Mapping[_Parameter, list[str]]) -> lis
 
 
 def _join_names(names: list[str]) -> str:
-    *first, last = map(code, names)
+    *first, last = map(format_code, names)
     return f"{', '.join(first)} and {last}" if first else last

@@ -43,7 +43,7 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     """
     report = Report(path)
     report.first_screen = first
-    text = "\n".join(_replace_repeated_tables([*first.lines(), *lines]))
+    text = "\n".join(_replace_repeated_tables([*first.to_markdown(), *lines]))
     path.write_text(text.rstrip() + "\n", encoding="utf-8", newline="\n")
 
     body = _convert_to_html(path)

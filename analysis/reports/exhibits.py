@@ -8,8 +8,8 @@ from pandas import DataFrame
 
 from ..statistics.excerpts import describe_excerpt
 from ..styles.style import save
-from .plain_text import escaped, image, link
-from .tables import markdown, write_csv, write_latex
+from .escaping import escape_markdown, format_image, format_link
+from .tables import format_markdown_table, write_csv, write_latex
 
 __all__ = ["SavedFigure", "SavedTable", "save_figure", "save_table"]
 
@@ -25,8 +25,13 @@ class SavedFigure(NamedTuple):
 
     def to_markdown(self) -> list[str]:
         """Return the lines with the picture and its caption."""
-        parts = f"**{escaped(self.title)}.**", self.caption, escaped(self.note), f"({link('PDF', self.pdf)})"
-        return [image(self.title, self.png), "", " ".join(filter(None, parts)), ""]
+        parts = (
+            f"**{escape_markdown(self.title)}.**",
+            self.caption,
+            escape_markdown(self.note),
+            f"({format_link('PDF', self.pdf)})",
+        )
+        return [format_image(self.title, self.png), "", " ".join(filter(None, parts)), ""]
 
 
 class SavedTable(NamedTuple):
@@ -39,12 +44,12 @@ class SavedTable(NamedTuple):
 
     def to_markdown(self) -> list[str]:
         """Return the lines with the table and its caption."""
-        lines = [*markdown(self.rows), ""] if len(self.rows) else []
+        lines = [*format_markdown_table(self.rows), ""] if len(self.rows) else []
         return [*lines, self.format_caption(), ""]
 
     def format_caption(self) -> str:
         """Return the caption, with a sentence about any omitted rows, and links to the files."""
-        omission = escaped(f" {describe_excerpt(self.rows)}".rstrip())
+        omission = escape_markdown(f" {describe_excerpt(self.rows)}".rstrip())
         csv = "complete table as CSV" if self.is_condensed else "CSV"
         links = f"[{csv}](tables/{self.name}.csv), [LaTeX](tables/{self.name}.tex)"
         return f"{self.caption}{omission} ({links})"

@@ -26,10 +26,8 @@ from ...core.shell import format_shell_command
 from .catalogue_entries import (
     CORE_MODELS,
     KINDS,
-    PARTIAL,
+    MODEL_SPECIFIC_KINDS,
     Matches,
-    explain_entry,
-    explain_own_class,
     find_entries,
     is_kind,
     list_accepting_models,
@@ -38,6 +36,7 @@ from .catalogue_entries import (
     parse_kind,
     suggest_names,
 )
+from .entry_texts import explain_entry, explain_own_class
 
 __all__ = ["Text", "catalogue", "show"]
 
@@ -139,7 +138,9 @@ def _summarise_entries(kind: str) -> Iterator[str]:
     """Yield each name of one kind with a sentence about it."""
     entries = load_catalogue(kind)
     width = max(map(len, entries), default=0)
-    fits_only_some_models = kind in PARTIAL  # a protocol, for example, is written for certain models
+    fits_only_some_models = (
+        kind in MODEL_SPECIFIC_KINDS
+    )  # a protocol, for example, is written for certain models
     for name in list_names(kind):
         yield f"{name:<{width}}  {summary(entries.modules, name)}"
         if fits_only_some_models:

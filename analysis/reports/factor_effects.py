@@ -13,17 +13,18 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ..labels import heading
-from ..runs.level_names import list_names
+from ..runs.level_names import find_level_names
 from ..statistics import by_factor
 from ..statistics.effects import compute_effects
 from ..statistics.endings import read_outcome
-from ..statistics.of_result import list_varied_factors, summarise_result
+from ..statistics.of_result import summarise_result
+from ..statistics.pairs import list_varied_factors
+from .escaping import format_code
 from .exhibits import SavedTable, save_table
 from .first_screen import FirstScreen
 from .line_kinds import Heading
-from .plain_text import code
 from .summary_labels import label_summary
-from .tables import markdown
+from .tables import format_markdown_table
 
 __all__ = ["EffectsSection", "answer_with_effects", "build_effects_section"]
 
@@ -45,7 +46,7 @@ class EffectsSection(NamedTuple):
         """Return the lines of the section."""
         lines: list[str] = [Heading("Which factor changes what"), "", *self.effects.to_markdown()]
         if self.level_means is not None:
-            lines += [by_factor.CAPTION, "", *markdown(self.level_means), ""]
+            lines += [by_factor.MAIN_EFFECTS_CAPTION, "", *format_markdown_table(self.level_means), ""]
         return lines
 
 
@@ -53,14 +54,14 @@ def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path)
     """Compute the effects of the factors, and save their table. Return None if it would be empty."""
     values = {}
     for outcome in outcomes:
-        lower_bounds, _ = read_outcome(result.runs, outcome).ends()
+        lower_bounds, _ = read_outcome(result.runs, outcome).compute_range()
         values[outcome] = lower_bounds  # so an inconclusive run counts as a failure
     effects = compute_effects(result.runs, list_varied_factors(result), values)
     if effects.empty:
         return None
 
     # use the user's names for the levels with the smallest and the largest mean
-    level_names = list_names(result)
+    level_names = find_level_names(result)
     for column in ("least_at", "most_at"):
         levels = zip(effects["factor"], effects[column], strict=True)
         effects[column] = [level_names.get(factor, {}).get(level) or level for factor, level in levels]
@@ -77,7 +78,7 @@ def answer_with_effects(
     """
     strongest = _find_strongest_factors(section.effects.rows, setting_count=len(result.design))
     answer = [
-        f"{line} The strongest factor is {code(strongest[outcome])}." if outcome in strongest else line
+        f"{line} The strongest factor is {format_code(strongest[outcome])}." if outcome in strongest else line
         for outcome, line in zip(outcomes, first_screen.answer, strict=True)
     ]
     first_screen = replace(first_screen, answer=answer)
@@ -88,8 +89,10 @@ def answer_with_effects(
     level_means = _sort_by_effect(level_means, section.effects.rows, outcomes)
     level_means.attrs = {"is_excerpt": True}  # the report must not shorten it, or levels would be missing
 
-    first_screen = replace(first_screen, table=level_means.drop(columns="runs"), title=by_factor.CAPTION)
-    if len(level_means) > by_factor.MOST:
+    first_screen = replace(
+        first_screen, table=level_means.drop(columns="runs"), title=by_factor.MAIN_EFFECTS_CAPTION
+    )
+    if len(level_means) > by_factor.MAX_LISTED_LEVELS:
         section = section._replace(level_means=level_means)
     return first_screen, section
 

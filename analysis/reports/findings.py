@@ -97,7 +97,7 @@ def _replace_default_answer(
     # a terminal prints a complete answer without the table, but the first measure can insist on its table
     has_main_table = bool(sections) and sections[0].digest is not None
     must_print_table = has_main_table and measures[sections[0].name].is_printed
-    return replace(first_screen, answer=[answer] if answer else [], is_complete=not must_print_table)
+    return replace(first_screen, answer=[answer] if answer else [], answer_stands_alone=not must_print_table)
 
 
 def _complete_findings(
@@ -123,7 +123,7 @@ def _complete_findings(
     first_screen = replace(
         first_screen,
         figure=all_figures[0] if all_figures else None,
-        own_words=conclusions,
+        measure_answers=conclusions,
         cautions=[*cautions, *result.cautions],
         notes=notes,
         circumstances=describe_circumstances(result),

@@ -9,9 +9,9 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ...experiments.result import Result
-from ..runs.object_texts import spell_out_texts
 from ..runs.scenarios import described
-from ..runs.setting_columns import list_settings, recorded_model
+from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.spelling import spell_out_texts
 
 __all__ = ["FullLabels", "find_full_labels"]
 
@@ -43,7 +43,7 @@ class FullLabels(NamedTuple):
 def find_full_labels(result: Result) -> FullLabels | None:
     """Return the full labels of a sweep's levels, or None if the recorded labels lack nothing."""
     runs = described(result.runs)  # with a column for every parameter
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     by_parameter = {}
     for parameter in list_settings(model_class, runs.columns):
         labels = spell_out_texts(model_class, parameter, runs[parameter].unique())

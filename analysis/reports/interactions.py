@@ -15,16 +15,17 @@ from ...core.errors import InputError
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...models.shares import SHARE as TRAITOR_SHARE
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from ..runs.level_names import name_text_columns
 from ..statistics.endings import read_outcome
 from ..statistics.excerpts import describe_excerpt
-from ..statistics.of_result import Pairs, describe_versus, list_varied_factors, pair_runs, summarise_changes
+from ..statistics.of_result import describe_versus, summarise_changes
+from ..statistics.pairs import Pairs, list_varied_factors, pair_runs
 from ..sweep_plots.factor_labels import run_labels
+from .escaping import escape_markdown, format_code
 from .line_kinds import Heading
-from .plain_text import code, escaped
 from .summary_labels import label_summary
-from .tables import markdown, write_csv
+from .tables import format_markdown_table, write_csv
 
 __all__ = ["InteractionSection", "build_interaction_section"]
 
@@ -45,10 +46,17 @@ class InteractionSection(NamedTuple):
 
     def to_markdown(self) -> list[str]:
         """Return the lines of the section."""
-        question = f"Does the effect of {code(self.factor)} depend on {code(self.moderator)}?"
-        caption = escaped(" ".join([question, *self.notes]))
+        question = f"Does the effect of {format_code(self.factor)} depend on {format_code(self.moderator)}?"
+        caption = escape_markdown(" ".join([question, *self.notes]))
         caption += f" [{_FILE}]({_FILE}) has all rows."
-        return [Heading("Differences of differences"), "", caption, "", *markdown(self.table, equal=True), ""]
+        return [
+            Heading("Differences of differences"),
+            "",
+            caption,
+            "",
+            *format_markdown_table(self.table, equal_decimals=True),
+            "",
+        ]
 
 
 def build_interaction_section(
@@ -111,7 +119,7 @@ def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
 
 def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
     """Return pairs that compare each level of a factor with its level in the first baseline run."""
-    levels = group_numbers(result.runs, [factor]).to_numpy()
+    levels = number_groups(result.runs, [factor]).to_numpy()
     first_baseline_run = baseline.is_baseline.argmax()
     has_same_level = levels == levels[first_baseline_run]
-    return pair_runs(result, [factor], has_same_level).complete()  # drops the runs without a partner
+    return pair_runs(result, [factor], has_same_level).drop_unpaired()  # drops the runs without a partner

@@ -13,15 +13,15 @@ from ...core.errors import InputError, quote_value
 from ...experiments.frames.interval_choice import use_interval
 from ...experiments.result import Result
 from ..labels import number
-from ..runs.cautions import describe_cautions_of
+from ..runs.cautions import list_caption_cautions
 from ..runs.headlines import find_headlines
-from ..runs.outcomes import describe_single_replicate
 from ..runs.renamed_columns import find_meant_column
-from ..statistics.endings import describe_violation_steps
+from ..runs.replicates import describe_single_replicate
+from ..statistics.ending_notes import describe_violation_steps
 from ..statistics.of_result import describe_versus, list_column_names, summarise_result
 from .circumstances import describe_circumstances
 from .summary_labels import label_summary
-from .tables import latex
+from .tables import typeset_table
 
 __all__ = ["format_latex_summary", "format_latex_table"]
 
@@ -69,7 +69,7 @@ def format_latex_table(
     sentences = [
         _describe_numbers(result, table, names),
         *filter(None, violations),
-        *describe_cautions_of(result, names),
+        *list_caption_cautions(result, names),
         *describe_circumstances(result),
     ]
     caption = " ".join(sentences)
@@ -79,8 +79,7 @@ def format_latex_table(
 
     table_name = "differences" if table.attrs.get("against") else "means"
     labelled = label_summary(result, table, names)
-    # `equal` gives the numbers of a column equally many decimals
-    return latex(labelled, caption, table_name, equal=True, label=label)
+    return typeset_table(labelled, caption, table_name, equal_decimals=True, label=label)
 
 
 def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:

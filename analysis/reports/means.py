@@ -14,14 +14,15 @@ from ...experiments.result import Result
 from ...models.records import Column
 from ..labels import axis_label, heading
 from ..runs.frames import select_finished_runs
-from ..runs.outcomes import describe_single_replicate, list_properties
+from ..runs.outcomes import list_properties
+from ..runs.replicates import describe_single_replicate
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.of_result import summarise_result
+from .escaping import escape_markdown, format_code
 from .latex_summary import format_latex_table
 from .line_kinds import Heading
-from .plain_text import code, escaped
-from .summary_labels import label_summary, name_factors
-from .tables import markdown, write_csv
+from .summary_labels import apply_level_names, label_summary
+from .tables import format_markdown_table, write_csv
 
 __all__ = ["MeansSection", "build_means_section", "write_means_csv"]
 
@@ -38,12 +39,19 @@ class MeansSection(NamedTuple):
     def to_markdown(self) -> list[str]:
         """Return the lines of the section."""
         caption = f"The values are those at the end of each run. {self.interval_note}".strip()
-        lines: list[str] = [Heading("Means"), "", caption, "", *markdown(self.table, equal=True), ""]
+        lines: list[str] = [
+            Heading("Means"),
+            "",
+            caption,
+            "",
+            *format_markdown_table(self.table, equal_decimals=True),
+            "",
+        ]
         bullets = [*self._format_definitions(), *self._format_verdicts()]
         if bullets:
             lines += [*bullets, ""]
 
-        omitted_rows = escaped(describe_excerpt(self.table))
+        omitted_rows = escape_markdown(describe_excerpt(self.table))
         links = (
             "For papers, this table is also in [tables/means.tex](tables/means.tex). "
             "[tables/means.csv](tables/means.csv) has all rows, and also the verdicts."
@@ -54,20 +62,20 @@ class MeansSection(NamedTuple):
         for outcome, column in self.definitions:
             if column.meaning != outcome:  # an undocumented column has its name as its meaning
                 label = axis_label(heading(outcome), column.unit)
-                yield f"- **{escaped(label)}**: {escaped(column.meaning)}."
+                yield f"- **{escape_markdown(label)}**: {escape_markdown(column.meaning)}."
 
     def _format_verdicts(self) -> Iterator[str]:
         for name, counts in self.verdict_counts.items():
             if violated := counts.get("violated"):
-                yield f"- {violated:,} of {self.run_count:,} runs violated {code(name)}."
+                yield f"- {violated:,} of {self.run_count:,} runs violated {format_code(name)}."
             if inconclusive := counts.get("inconclusive"):
-                yield f"- {inconclusive:,} of {self.run_count:,} runs were inconclusive about {code(name)}."
+                yield f"- {inconclusive:,} of {self.run_count:,} runs were inconclusive about {format_code(name)}."
 
 
 def write_means_csv(result: Result, outcomes: Sequence[str], folder: Path) -> None:
     """Write ``tables/means.csv``, with the outcomes, the properties and the number of steps."""
     columns = [*outcomes, *list_properties(result), "steps"]
-    means = name_factors(result, summarise_result(result, columns), columns)
+    means = apply_level_names(result, summarise_result(result, columns), columns)
     write_csv(means, folder / "tables" / "means.csv")
 
 

@@ -18,38 +18,40 @@ from ..labels import number, plural, range_of
 from ..runs.stored_scenarios import list_price_ranges
 from ..statistics import by_factor
 from ..sweep_plots.factor_labels import factor_labels
-from .plain_text import code, escaped
+from .escaping import escape_markdown, format_code
 from .repeat_commands import describe_commands
-from .tables import markdown
+from .tables import format_markdown_table
 
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
 __all__ = [
     "describe_changed_code",
+    "describe_design",
+    "describe_provenance",
     "describe_random_numbers",
     "describe_replicates",
-    "design",
-    "provenance",
     "tabulate_factors",
 ]
 
 _MAX_PRICE_RANGES = 3  # largest number of price ranges that a report names
 
 
-def design(result: "Result") -> Iterator[str]:
+def describe_design(result: "Result") -> Iterator[str]:
     """Yield the lines that say which runs were made: their number, model, levels, replicates and seed."""
     yield from _describe_run_counts(result)
     yield ""
 
     if result.factors:
-        yield from markdown(tabulate_factors(result))
+        yield from format_markdown_table(tabulate_factors(result))
     yield ""
 
     networks = result.manifest["plan"].get("networks")  # folders of earlier versions have no such entry
     if networks:
         descriptions = [*map(without_folders, networks)]
-        yield from markdown(pd.DataFrame({"your files and networks, as they were read": descriptions}))
+        yield from format_markdown_table(
+            pd.DataFrame({"your files and networks, as they were read": descriptions})
+        )
         yield ""
 
     yield from _describe_price_ranges(result)
@@ -68,13 +70,15 @@ def _describe_run_counts(result: "Result") -> Iterator[str]:
     if "listed_seeds" in plan:
         seeds = f"the seeds {', '.join(map(str, plan['listed_seeds']))}"
     yield (
-        f"{plural(sum(counts.values()), 'run')} ({counts_by_status}) of the model {code(plan['model_name'])}: "
+        f"{plural(sum(counts.values()), 'run')} ({counts_by_status}) of the model {format_code(plan['model_name'])}: "
         f"{points}, with {describe_replicates(result)} each and {seeds}."
     )
 
     stopping_rule = result.manifest.get("until")
     if stopping_rule:
-        widths = ", ".join(f"{code(name)}: {width:g}" for name, width in stopping_rule["widths"].items())
+        widths = ", ".join(
+            f"{format_code(name)}: {width:g}" for name, width in stopping_rule["widths"].items()
+        )
         yield (
             "Replicates were added until the 95 % intervals of these means were narrow enough, or until there were "
             f"{stopping_rule['most']:,} replicates ({widths})."
@@ -88,7 +92,10 @@ def _describe_price_ranges(result: "Result") -> Iterator[str]:
     shown = ranges[:_MAX_PRICE_RANGES]
     if len(ranges) > _MAX_PRICE_RANGES:
         shown.append(f"and at least {plural(len(ranges) - _MAX_PRICE_RANGES, 'other range')}")
-    yield f"The runs permit {escaped('; '.join(shown))}. Results can depend on the price range and the tick size."
+    yield (
+        f"The runs permit {escape_markdown('; '.join(shown))}. "
+        "Results can depend on the price range and the tick size."
+    )
     yield ""
 
 
@@ -101,10 +108,11 @@ def _describe_points(result: "Result") -> str:
     elif plan.get("side_by_side"):
         points = f"{plural(len(result.design), 'point')}, each with one level of every factor below"
     if plan.get("where"):
-        points += f" for which {code(plan['where'])}"
+        points += f" for which {format_code(plan['where'])}"
     # the level of a control run is the last one of its factor
     controls = [
-        code(f"{factor}={level_to_label(result.factors[factor][-1])}") for factor in result.design.control
+        format_code(f"{factor}={level_to_label(result.factors[factor][-1])}")
+        for factor in result.design.control
     ]
     if controls:
         points += f", each with a control run at {' and '.join(controls)}"
@@ -134,7 +142,7 @@ def _has_few_matched_points(result: "Result") -> bool:
         return False
     levels_at_each_point = result.design.repeat_levels().levels
     point_count = max(map(len, levels_at_each_point.values()), default=1)
-    return point_count <= by_factor.MOST
+    return point_count <= by_factor.MAX_LISTED_LEVELS
 
 
 def tabulate_factors(result: "Result") -> pd.DataFrame:
@@ -154,10 +162,10 @@ def _format_levels(result: "Result", factor: str, levels: Sequence[Any]) -> str:
     if result.design.side_by_side and by_factor.are_many_numbers(levels):
         return range_of(levels)
     labels = {str(level): label for level, label in factor_labels(result, factor).items()}
-    return ", ".join(code(labels.get(level) or number(level)) for level in map(str, levels))
+    return ", ".join(format_code(labels.get(level) or number(level)) for level in map(str, levels))
 
 
-def provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
+def describe_provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
     """Yield the lines that say which command and which versions made the runs.
 
     Pass `of_question` if the sweep is only one step of a larger analysis, such as the search of `accord attack`.

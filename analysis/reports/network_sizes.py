@@ -18,14 +18,13 @@ from ...models.networks.built import build_undirected_network
 from ...models.networks.topologies import Topology
 from ...models.seeds import Purpose, read_seed_of_row
 from ..labels import plural
-from ..runs.frames import group_numbers, select_finished_runs
-from ..runs.setting_columns import list_settings, recorded_model
+from ..runs.frames import number_groups, select_finished_runs
+from ..runs.setting_columns import find_model_class, list_settings
 from ..runs.stored_scenarios import read_scenario
-from ..statistics.by_factor import MOST as MOST_LEVELS
-from ..statistics.by_factor import list_drawn_factors
-from ..statistics.of_result import list_varied_factors
+from ..statistics.by_factor import MAX_LISTED_LEVELS, list_drawn_factors
+from ..statistics.pairs import list_varied_factors
 from ..sweep_plots.factor_labels import run_labels, setting_name
-from .plain_text import code
+from .escaping import format_code
 
 __all__ = ["describe_networks"]
 
@@ -38,14 +37,14 @@ def describe_networks(result: Result) -> list[str]:
     factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
     if not factors or runs.empty:
         return []
-    if group_numbers(runs, factors).nunique() > MOST_LEVELS:
+    if number_groups(runs, factors).nunique() > MAX_LISTED_LEVELS:
         # there are too many to list, so ignore factors such as "network.n"; a sample of networks forms a single group
         can_list_names = "network" in factors and "network" not in list_drawn_factors(result)
         factors = ["network"] if can_list_names else []
 
     when = " at the end" if _counts_final_links(result) else ""
     sizes = {}
-    for _, network_runs in runs.groupby(group_numbers(runs, factors)):
+    for _, network_runs in runs.groupby(number_groups(runs, factors)):
         name = _name_network(result, factors, row=network_runs.index[0])
         sizes[name] = _describe_size(network_runs) + when
 
@@ -64,7 +63,7 @@ def _name_network(result: Result, factors: Sequence[str], row: int) -> str:
     labels = run_labels(result, factors, [row]).iloc[0].to_dict()
     network = labels.pop("network", "")
     parameters = setting_name(labels)
-    return " with ".join(code(text) for text in (network, parameters) if text)
+    return " with ".join(format_code(text) for text in (network, parameters) if text)
 
 
 def _counts_final_links(result: Result) -> bool:
@@ -99,7 +98,7 @@ def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
 
     The networks are built undirected, because the models that do not record these numbers ignore directions.
     """
-    model = recorded_model(runs)
+    model = find_model_class(runs)
     if model is None:
         return
 
@@ -125,6 +124,6 @@ def _group_by_network(model: type[AgreementModel], runs: pd.DataFrame) -> Iterat
     """
     factors = list_settings(model, runs.columns)
     network_factors = [factor for factor in factors if factor.startswith(("network", "parties"))]
-    groups = group_numbers(runs, network_factors)
+    groups = number_groups(runs, network_factors)
     for group in dict.fromkeys([*groups.head(1), *groups.tail(1), *groups.unique()]):
         yield runs[groups == group]

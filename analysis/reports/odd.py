@@ -39,11 +39,11 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, parse_enum_members
 from ...models.records import Column
 from ..labels import heading, range_of
-from ..runs.stored_scenarios import UNKNOWN
-from ..statistics.excerpts import ROWS
+from ..runs.stored_fields import UNKNOWN
+from ..statistics.excerpts import EXCERPT_ROWS
 from .class_descriptions import describe_class
-from .methods import design, provenance
-from .plain_text import code, escaped
+from .escaping import escape_markdown, format_code
+from .methods import describe_design, describe_provenance
 from .references import References, list_cited_works
 from .sources import (
     Settings,
@@ -52,7 +52,7 @@ from .sources import (
     has_effect,
     walk_used_parts,
 )
-from .tables import markdown_row
+from .tables import format_markdown_row
 
 __all__ = ["write_odd"]
 
@@ -174,7 +174,7 @@ def write_odd(
 
     folder = Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
-    (folder / "references.bib").write_text(references.bibtex() + "\n", encoding="utf-8", newline="\n")
+    (folder / "references.bib").write_text(references.format_bibtex() + "\n", encoding="utf-8", newline="\n")
     path = folder / "odd.md"
     path.write_text(text, encoding="utf-8", newline="\n")
     return path
@@ -185,14 +185,16 @@ def _fill_template(subject: _Subject, references: References) -> str:
     [odd_paper] = list_cited_works(__doc__)  # the reference at the top of this file
     parameters = collect_settings(subject.model, subject.runs)
     parts = {
-        "protocol": references.number(odd_paper),
-        "question": f"The runs answer this question: {escaped(subject.question)}" if subject.question else "",
+        "protocol": references.cite(odd_paper),
+        "question": f"The runs answer this question: {escape_markdown(subject.question)}"
+        if subject.question
+        else "",
         "experiments": "\n".join(subject.experiments),
         **_describe_model(subject.model, references),
         **_describe_settings(subject.model, parameters, references),
     }
 
-    text = _TEMPLATE.format(**parts, references="\n".join(references.listed()))
+    text = _TEMPLATE.format(**parts, references="\n".join(references.format_list()))
     text = subject.files.shown(text)
     return re.sub(r"\n{3,}", "\n\n", text)  # empty parts leave blank lines
 
@@ -211,7 +213,7 @@ def _read_sweep(result: Result) -> _Subject:
         raise InputError(f"{result.folder} has no finished runs; compute them with {resume}")
 
     question = (result.manifest.get("study") or {}).get("question")
-    experiments = [*design(result), "", *provenance(result)]
+    experiments = [*describe_design(result), "", *describe_provenance(result)]
     files = get_stored_files(result.folder, result.manifest)
     return _Subject(model, result.runs, files, experiments, question)
 
@@ -297,7 +299,7 @@ def _describe_settings(
 def _describe_input_files(parameters: Settings) -> str:
     values = [value for levels in parameters.values() for value in levels.values()]
     parts = [part for value in values for part in walk_used_parts(value)]
-    files = [code(part.path) for part in parts if "path" in type(part).model_fields]  # type: ignore[attr-defined]
+    files = [format_code(part.path) for part in parts if "path" in type(part).model_fields]  # type: ignore[attr-defined]
     if not files:
         return "No parameter names a file with input data."
     return f"The runs read these files before the first step: {', '.join(dict.fromkeys(files))}."
@@ -305,9 +307,9 @@ def _describe_input_files(parameters: Settings) -> str:
 
 def _describe_levels(levels: Mapping[str, Any]) -> str:
     """Return the values of a parameter, or only their range if they are too many numbers to list."""
-    if len(levels) > ROWS and factor_dtype(levels.values()) in ("int64", "float64"):
+    if len(levels) > EXCERPT_ROWS and factor_dtype(levels.values()) in ("int64", "float64"):
         return range_of(levels.values())
-    return ", ".join(map(code, levels))
+    return ", ".join(map(format_code, levels))
 
 
 def _describe_submodels(parameters: Settings, references: References) -> Iterator[str]:
@@ -315,7 +317,7 @@ def _describe_submodels(parameters: Settings, references: References) -> Iterato
     for name, levels in parameters.items():
         for text, value in levels.items():
             if value is UNKNOWN and has_effect(name, parameters):
-                yield f"*Not described: accord does not know {code(text)}, a value of `{name}`.*"
+                yield f"*Not described: accord does not know {format_code(text)}, a value of `{name}`.*"
 
     for entry, parameter_names in find_used_entries(parameters).items():
         description, citations = describe_class(entry, references)
@@ -339,4 +341,4 @@ def _format_columns(title: str, columns: Mapping[str, Column]) -> str:
 
 def _format_table(headings: Sequence[str], rows: Iterable[Iterable[str]]) -> str:
     lines = [headings, [":---" for _ in headings], *rows]
-    return "\n".join(map(markdown_row, lines))
+    return "\n".join(map(format_markdown_row, lines))

@@ -12,12 +12,12 @@ from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..runs.frames import select_finished_runs
 from ..runs.headlines import find_headlines
-from ..runs.outcomes import describe_single_replicate
-from ..statistics.endings import find_result_title
+from ..runs.replicates import describe_single_replicate
+from ..statistics.result_titles import find_result_title
 from ..sweep_plots.picture import draw, without_pooling
+from .escaping import escape_markdown, format_code
 from .exhibits import SavedFigure, save_figure
 from .methods import describe_replicates
-from .plain_text import code, escaped
 
 __all__ = ["draw_headline_figure", "draw_outcomes"]
 
@@ -70,11 +70,11 @@ def _compose_caption(result: Result, outcome: str, view: _View, fixed_levels: st
     sentences = []
     column = result.columns[view.frame].get(outcome)
     if column and column.meaning != outcome:  # an undocumented column has its name as its meaning
-        sentences.append(f"Meaning: {escaped(column.meaning)}.")
+        sentences.append(f"Meaning: {escape_markdown(column.meaning)}.")
     if describe_single_replicate(result):
         sentences.append("Each setting has only one run.")
     else:
         sentences.append(f"Means with 95 % intervals, from {describe_replicates(result)}.")
     if fixed_levels:
-        sentences.append(f"Shown for {code(fixed_levels)}.")
+        sentences.append(f"Shown for {format_code(fixed_levels)}.")
     return " ".join(sentences)

@@ -12,14 +12,16 @@ from typing import Any, NamedTuple
 from ...experiments.result import Result
 from ..runs.frames import select_finished_runs
 from ..runs.headlines import Headlines, find_headlines
-from ..runs.outcomes import describe_equal_replicates, describe_single_replicate
-from ..runs.reporters import add_reporter_means, find_reporters
+from ..runs.replicates import describe_equal_replicates, describe_single_replicate
+from ..runs.reporter_names import find_reporters
+from ..runs.reporters import add_reporter_means
 from ..statistics import by_factor
 from ..statistics.directions import choose_baseline
-from ..statistics.endings import describe_violation_steps
+from ..statistics.ending_notes import describe_violation_steps
 from .answer import describe_comparison
 from .comparison import Comparison
 from .comparison_table import TitledTable, tabulate_comparison
+from .escaping import escape_markdown
 from .exhibits import SavedFigure
 from .factor_effects import EffectsSection, answer_with_effects, build_effects_section
 from .first_screen import FirstScreen
@@ -27,8 +29,7 @@ from .interactions import InteractionSection, build_interaction_section
 from .line_kinds import Heading
 from .means import MeansSection, build_means_section, write_means_csv
 from .outcome_figures import draw_outcomes
-from .plain_text import escaped
-from .tables import markdown
+from .tables import format_markdown_table
 
 __all__ = ["Overview", "build_overview"]
 
@@ -51,7 +52,7 @@ class _ChangesSection(NamedTuple):
         lines: list[str] = [Heading("Changes"), ""] if self.tables else []
         lines += [_CHANGES_CAPTION, ""]
         for table, title in self.tables:
-            lines += [escaped(title), "", *markdown(table), ""]
+            lines += [escape_markdown(title), "", *format_markdown_table(table), ""]
         return lines
 
 
@@ -81,7 +82,7 @@ def build_overview(
     outcomes = list(headlines.names[:_MAX_OUTCOMES])
 
     # randomly sampled settings have a baseline only if the user names one
-    is_sample = by_factor.is_sample(result)
+    is_sample = by_factor.has_sampled_design(result)
     wants_baseline = against or result.design.control or not is_sample
     baseline = choose_baseline(result, against) if wants_baseline else None
 

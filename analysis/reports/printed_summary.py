@@ -24,10 +24,10 @@ from ..statistics.of_result import list_column_names, summarise_result
 from .circumstances import describe_circumstances
 from .summary_labels import (
     apply_labels,
+    apply_level_names,
     build_excerpt_attrs,
     find_changed_labels,
     find_factor_columns,
-    name_factors,
 )
 
 __all__ = ["build_printed_summary"]
@@ -143,7 +143,7 @@ def build_printed_summary(
     with use_interval(interval):
         table = summarise_result(result, stored_names, against, versus)
     result_names = list_column_names(stored_names) or find_headlines(result).names
-    table = name_factors(result, table, result_names)
+    table = apply_level_names(result, table, result_names)
 
     summary = _Summary(table)
     summary.attrs = dict(table.attrs)

@@ -14,13 +14,13 @@ from ...agents.language.prompts import SETS, Prompts, prompts_of
 from ...core.errors import InputError
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.user_code.stored_files import StoredFiles
+from .escaping import format_code, format_code_block
 from .line_kinds import Heading
-from .plain_text import code, code_block
 
 if TYPE_CHECKING:
     from ...experiments.result import Result
 
-__all__ = ["prompts"]
+__all__ = ["describe_prompts"]
 
 _DEFAULT_SET = "first"  # the name of the built-in set that applies if a record names no set
 
@@ -41,7 +41,7 @@ class _Topic(NamedTuple):
     kind: str  # empty for a question of the user's code
 
 
-def prompts(result: "Result") -> Iterator[str]:
+def describe_prompts(result: "Result") -> Iterator[str]:
     """Yield the lines with the templates that the recorded answers used, each with its shortest request."""
     examples = _find_shortest_requests(result)
     if not examples:
@@ -59,7 +59,7 @@ def prompts(result: "Result") -> Iterator[str]:
     for topic in sorted(examples):
         yield from _format_templates(topic, files)
         chat = "\n\n".join(f"[{message['role']}]\n{message['content']}" for message in examples[topic])
-        yield from ("The shortest recorded request:", "", code_block(chat), "")
+        yield from ("The shortest recorded request:", "", format_code_block(chat), "")
 
 
 def _find_shortest_requests(result: "Result") -> dict[_Topic, list[dict[str, Any]]]:
@@ -89,7 +89,7 @@ def _format_templates(topic: _Topic, files: StoredFiles) -> Iterator[str]:
     path = _find_path_with_checksum(name_or_checksum, files)  # empty for a built-in set
     file_name = files.names.get(path, path)
     label = file_name or name_or_checksum
-    yield from (Heading(f"Set {code(label)}: {kind or 'a question of your own code'}", level=3), "")
+    yield from (Heading(f"Set {format_code(label)}: {kind or 'a question of your own code'}", level=3), "")
 
     prompt_set = _load_prompt_set(name_or_checksum, path, files)
     if prompt_set is None:
@@ -99,7 +99,7 @@ def _format_templates(topic: _Topic, files: StoredFiles) -> Iterator[str]:
         templates = prompt_set.templates
         parts = {**templates[kind], "invalid answer": templates["invalid"]["question"]}
         for part, text in parts.items():
-            yield from (f"Template for the {part}:", "", code_block(text), "")
+            yield from (f"Template for the {part}:", "", format_code_block(text), "")
 
 
 def _find_path_with_checksum(checksum: str, files: StoredFiles) -> str:

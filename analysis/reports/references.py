@@ -10,7 +10,7 @@ from inspect import cleandoc
 from pathlib import Path
 from unicodedata import normalize
 
-from .tables import tex
+from .tables import escape_latex
 
 __all__ = ["References", "cut_at_next_heading", "list_cited_works", "make_bibtex_key", "read_bibtex_entries"]
 
@@ -24,9 +24,9 @@ class References:
     """The numbered references of a text. A work that several docstrings cite has one number.
 
     >>> references = References()
-    >>> references.number('A. Turing, "Computing machinery and intelligence", Mind 59 (1950) 433-460.')
+    >>> references.cite('A. Turing, "Computing machinery and intelligence", Mind 59 (1950) 433-460.')
     1
-    >>> print(references.bibtex())
+    >>> print(references.format_bibtex())
     @misc{turing1950computing,
       author = {A. Turing},
       title = {{Computing machinery and intelligence}},
@@ -39,7 +39,7 @@ class References:
         self._text_by_key: dict[str, str] = {}
         self._given_bibtex_by_key: dict[str, str] = {}
 
-    def number(self, reference: str, entry: str = "") -> int:
+    def cite(self, reference: str, entry: str = "") -> int:
         """Add a reference unless it is already listed, and return its number, counted from 1.
 
         `entry` is its BibTeX entry. By default, this entry is in references.bib, or is made from the reference.
@@ -49,11 +49,11 @@ class References:
         self._given_bibtex_by_key[key] = entry
         return list(self._text_by_key).index(key) + 1
 
-    def listed(self) -> list[str]:
+    def format_list(self) -> list[str]:
         """Return the references as lines of a numbered list in Markdown."""
         return [f"{number}. {text}" for number, text in enumerate(self._text_by_key.values(), start=1)]
 
-    def bibtex(self) -> str:
+    def format_bibtex(self) -> str:
         """Return the references in BibTeX."""
         entries = []
         for key, text in self._text_by_key.items():
@@ -126,10 +126,14 @@ def _build_entry(key: str, reference: str) -> str:
         authors, title, rest = parts.groups()
         authors = authors.replace(" et al.", ", others").replace(", ", " and ")
         publication = _YEAR.sub("", rest, count=1).rstrip(" .,")
-        fields = {"author": tex(authors), "title": f"{{{tex(title)}}}", "howpublished": tex(publication)}
+        fields = {
+            "author": escape_latex(authors),
+            "title": f"{{{escape_latex(title)}}}",
+            "howpublished": escape_latex(publication),
+        }
         fields["year"] = _find_year(rest)
     else:
-        fields = {"note": tex(reference)}
+        fields = {"note": escape_latex(reference)}
 
     lines = [f"  {field} = {{{text}}}" for field, text in fields.items() if text]
     return f"@misc{{{key},\n" + ",\n".join(lines) + "\n}"

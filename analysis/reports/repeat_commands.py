@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 from ...core.shell import format_shell_command
 from ...experiments.folders.identities import get_seed_argument
 from ...experiments.user_code.provenance import is_launcher
-from .plain_text import code, code_block
+from .escaping import format_code, format_code_block
 
 if TYPE_CHECKING:
     from ...experiments.result import Result
@@ -43,7 +43,7 @@ def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
     if is_interactive or may_have_only_resumed:
         yield from _describe_python_session(result)
     else:
-        yield code_block(format_shell_command(*last_command))
+        yield format_code_block(format_shell_command(*last_command))
 
 
 def _list_commands(result: "Result") -> list[_Command]:
@@ -105,13 +105,13 @@ def _describe_accord_commands(result: "Result", commands: list[_Command]) -> Ite
     needed = commands if needs_all_commands else commands[-1:]
     if len(needed) > 1:
         yield from ("These commands made the runs. Run them in this order, with a new folder:", "")
-    yield code_block("\n".join(format_shell_command(*command) for command in needed))
+    yield format_code_block("\n".join(format_shell_command(*command) for command in needed))
 
 
 def _describe_python_session(result: "Result") -> Iterator[str]:
     """Yield a call of `accord.sweep` if possible, and otherwise the instruction to resume a copy of the folder."""
     if _has_literal_arguments(result):
-        yield code_block(_format_sweep_call(result))
+        yield format_code_block(_format_sweep_call(result))
         return
 
     copy_instruction = (
@@ -120,10 +120,15 @@ def _describe_python_session(result: "Result") -> Iterator[str]:
     )
     module, _, name = result.manifest["plan"]["model"].partition(":")
     if module == "__main__":
-        yield from (f"{copy_instruction} Define the model {code(name)} as in this session, and call:", "")
-        yield code_block(f"from accord.experiments import resume\n\nresult = resume('again', model={name})")
+        yield from (
+            f"{copy_instruction} Define the model {format_code(name)} as in this session, and call:",
+            "",
+        )
+        yield format_code_block(
+            f"from accord.experiments import resume\n\nresult = resume('again', model={name})"
+        )
     else:
-        yield from (f"{copy_instruction} Then run:", "", code_block("accord resume again"))
+        yield from (f"{copy_instruction} Then run:", "", format_code_block("accord resume again"))
 
 
 def _has_literal_arguments(result: "Result") -> bool:

@@ -19,18 +19,24 @@ from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
 from ..labels import heading, number, plural
 from .document import Report, write_document
+from .escaping import escape_markdown, format_code
 from .findings import compute_findings
 from .further_figures import choose_further_figures, explain_figures
 from .line_kinds import Heading
-from .methods import describe_changed_code, describe_replicates, design, provenance, tabulate_factors
-from .plain_text import code, escaped
-from .prompts import prompts
+from .methods import (
+    describe_changed_code,
+    describe_design,
+    describe_provenance,
+    describe_replicates,
+    tabulate_factors,
+)
+from .prompts import describe_prompts
 from .sections import MeasureSection
 from .sources import collect_references
-from .suggestions import fitting
+from .suggestions import find_suitable_entries
 from .tables import write_latex
 
-__all__ = ["fitting", "write_report"]
+__all__ = ["write_report"]
 
 _MAX_ERRORS = 5  # largest number of different errors in the report
 
@@ -90,7 +96,7 @@ def write_report(
     figure_notes = explain_figures(selected, sections.figures)
 
     # describe the runs
-    lines: list[str] = [Heading("What was run"), "", *design(result), ""]
+    lines: list[str] = [Heading("What was run"), "", *describe_design(result), ""]
     lines += _describe_study(study, selected, findings.answer_error)
     lines += _write_factor_table(result, folder)
     if not further_figures.has_section:  # the main figure still needs the notes
@@ -105,8 +111,14 @@ def write_report(
     lines += further_figures.to_markdown(figure_notes)
 
     # add the appendices
-    lines += prompts(result)  # empty unless a language model or a person took part
-    lines += [Heading("How to reproduce"), "", *provenance(result), *describe_changed_code(result), ""]
+    lines += describe_prompts(result)  # empty unless a language model or a person took part
+    lines += [
+        Heading("How to reproduce"),
+        "",
+        *describe_provenance(result),
+        *describe_changed_code(result),
+        "",
+    ]
     lines += _write_citations(result, folder)
     lines += _format_checks(passed_checks)
 
@@ -145,11 +157,11 @@ def _format_checks(checks: list[MeasureSection]) -> Iterator[str]:
 
 def _describe_study(study: Study, result: Result, answer_error: str) -> Iterator[str]:
     if study.question:
-        yield from (f"Study: {code(study.name)}.", "")
+        yield from (f"Study: {format_code(study.name)}.", "")
     if not (study.measures or study.figures):
         yield from _suggest_measures_and_figures(result)
     if answer_error:
-        yield from (escaped(f"The study's answer is not shown, because {answer_error}."), "")
+        yield from (escape_markdown(f"The study's answer is not shown, because {answer_error}."), "")
 
 
 def _write_factor_table(result: Result, folder: Path) -> list[str]:
@@ -162,10 +174,10 @@ def _write_factor_table(result: Result, folder: Path) -> list[str]:
 
 def _suggest_measures_and_figures(result: Result) -> Iterator[str]:
     """Yield a sentence with the measures and figures that the user can select."""
-    suitable = {kind: names for kind, names in fitting(result).items() if names}
+    suitable = {kind: names for kind, names in find_suitable_entries(result).items() if names}
     if suitable:
         available = " ".join(
-            f"Available {kind}s: {', '.join(map(code, names))}." for kind, names in suitable.items()
+            f"Available {kind}s: {', '.join(map(format_code, names))}." for kind, names in suitable.items()
         )
         example = " ".join(f"--{kind} {names[0]}" for kind, names in suitable.items())
         yield f"{available} To select some of them, use `accord plot FOLDER {example}`."
@@ -195,7 +207,7 @@ def _describe_selection(only: Mapping[str, Any]) -> list[str]:
     texts = []
     for factor, selection in only.items():
         levels = selection if isinstance(selection, list | tuple) else [selection]
-        texts.append(f"{code(factor)} = {', '.join(code(number(level)) for level in levels)}")
+        texts.append(f"{format_code(factor)} = {', '.join(format_code(number(level)) for level in levels)}")
     return [f"The answer, the tables and the figures use only runs with {' and '.join(texts)}.", ""]
 
 
@@ -208,7 +220,7 @@ def _describe_failed_runs(result: Result) -> list[str]:
         message = without_folders(row["error"]) if isinstance(row["error"], str) else "no message"
         runs_by_error.setdefault((row["status"], message), []).append(row["run"])
     lines = [
-        f"- {plural(len(runs), 'run')} with the status {status}, first in run {runs[0]}: {escaped(message)}"
+        f"- {plural(len(runs), 'run')} with the status {status}, first in run {runs[0]}: {escape_markdown(message)}"
         for (status, message), runs in list(runs_by_error.items())[:_MAX_ERRORS]
     ]
     if len(runs_by_error) > _MAX_ERRORS:
@@ -228,12 +240,12 @@ def _describe_failed_runs(result: Result) -> list[str]:
 def _write_citations(result: Result, folder: Path) -> list[str]:
     """Return the section of the report with the works to cite, and write them to a BibTeX file."""
     references = collect_references(result.runs)
-    (folder / "citations.bib").write_text(references.bibtex() + "\n", encoding="utf-8", newline="\n")
+    (folder / "citations.bib").write_text(references.format_bibtex() + "\n", encoding="utf-8", newline="\n")
     return [
         Heading("How to cite"),
         "",
         "If these results are part of your work, please cite accord, and the works behind the model, the rules and the "
         "other parts that the runs used. [citations.bib](citations.bib) has them for BibTeX.",
         "",
-        *references.listed(),
+        *references.format_list(),
     ]

@@ -21,14 +21,14 @@ from ...experiments.user_code.stored_files import without_folders
 from ..figures import figures
 from ..labels import heading, show_names
 from ..measures import measures
-from ..runs.level_names import list_names, name_columns, name_text_columns
+from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
 from ..statistics import by_factor
 from ..sweep_plots import main_effects
+from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels
 from .line_kinds import Heading
-from .plain_text import code_block, escaped
-from .side_by_side import side_by_side
+from .parallel import call_in_parallel
 
 __all__ = ["BUG", "Failure", "FigureSection", "MeasureSection", "Sections", "compute_sections"]
 
@@ -48,8 +48,8 @@ class Failure(NamedTuple):
     def describe(self) -> str:
         """Return the Markdown that replaces the table or figure."""
         if self.is_bug:
-            return f"*Not available {BUG}:*\n\n{code_block(self.reason)}"
-        return f"*Not available: {escaped(self.reason)}.*"
+            return f"*Not available {BUG}:*\n\n{format_code_block(self.reason)}"
+        return f"*Not available: {escape_markdown(self.reason)}.*"
 
 
 class MeasureSection(NamedTuple):
@@ -66,7 +66,7 @@ class MeasureSection(NamedTuple):
 
     def to_markdown(self) -> list[str]:
         """Return the lines of the section."""
-        lines = [Heading(escaped(heading(self.name)), level=3), ""]
+        lines = [Heading(escape_markdown(heading(self.name)), level=3), ""]
         if self.failure:
             lines += [self.failure.describe(), ""]
         if self.digest:
@@ -87,7 +87,7 @@ class FigureSection(NamedTuple):
     def to_markdown(self) -> list[str]:
         """Return the lines of the section."""
         if self.failure:
-            return [f"**{escaped(heading(self.name))}.** {self.failure.describe()}", ""]
+            return [f"**{escape_markdown(heading(self.name))}.** {self.failure.describe()}", ""]
         return self.figure.to_markdown() if self.figure else []
 
 
@@ -116,7 +116,7 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
     tasks: list[Callable[[], MeasureSection | FigureSection]] = []
     tasks += [partial(_write_figure, result, name, folder) for name in study.figures]
     tasks += [partial(_write_measure, result, name, folder, full_labels) for name in study.measures]
-    sections = side_by_side(tasks, workers)
+    sections = call_in_parallel(tasks, workers)
 
     measure_sections = [section for section in sections if isinstance(section, MeasureSection)]
     figure_sections = [section for section in sections if isinstance(section, FigureSection)]
@@ -127,7 +127,7 @@ def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLab
     """Compute a measure, and write its table."""
     try:
         measure = measures[name]
-        level_names = list_names(result)  # the names that the user has given to levels
+        level_names = find_level_names(result)  # the names that the user has given to levels
         with watch_padding() as padding:
             table = measure.of(result, named=False)  # without these names, which only readers need
         labelled_table = table if full_labels is None else full_labels.apply_to(table)
@@ -139,14 +139,14 @@ def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLab
         caption = padding.extend_caption(measure.caption)
 
         figure: SavedFigure | None = None
-        if by_factor.is_summary_of_sample(result, labelled_table):
+        if by_factor.should_show_by_factor(result, labelled_table):
             digest, figure = _condense_sample(result, labelled_table, name, folder)
-            caption = f"{caption} {by_factor.CAPTION}"
+            caption = f"{caption} {by_factor.MAIN_EFFECTS_CAPTION}"
             if len(answer) >= _MAX_ANSWER_LENGTH:  # it probably lists every setting
                 answer = ""
         else:
             with show_names(level_names):
-                digest = name_columns(measure.digest(labelled_table), level_names)
+                digest = name_levels_in_table(measure.digest(labelled_table), level_names)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
@@ -181,7 +181,9 @@ def _escape_texts(table: pd.DataFrame) -> pd.DataFrame:
     table = table.copy()
     for name in table.columns:
         if not pd.api.types.is_numeric_dtype(table[name]):
-            table[name] = table[name].map(lambda value: escaped(value) if isinstance(value, str) else value)
+            table[name] = table[name].map(
+                lambda value: escape_markdown(value) if isinstance(value, str) else value
+            )
     return table
 
 

@@ -12,25 +12,25 @@ from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
 from ..runs.headlines import find_headlines
-from ..runs.outcomes import describe_single_replicate
+from ..runs.replicates import describe_single_replicate
+from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
 from ..statistics.of_result import summarise_result
 from .first_screen import describe_symbols
 from .summary_labels import label_summary
-from .tables import cells
 
-__all__ = ["short_summary"]
+__all__ = ["build_short_summary"]
 
 _MAX_RESULTS = 4
 
 
-def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
+def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     """Return the table with its cells as strings, and the notes to print below it."""
     headlines = find_headlines(result)
     names = _choose_results(headlines.names)
     table = label_summary(result, summarise_result(result, names), names)
 
-    columns = cells(table, equal=True)  # `equal` gives the numbers of a column equally many decimals
+    columns = format_cells(table, equal_decimals=True)
     texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))
     texts.attrs["is_excerpt"] = True  # the rows are chosen, so later steps must not shorten the table again
 
@@ -38,7 +38,7 @@ def short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         describe_single_replicate(result).replace("`", "") or "Means with 95 % intervals.",
         table.attrs.get("padding"),  # a sentence about intervals that were widened
         describe_excerpt(table, noun="settings"),
-        *describe_symbols(table, equal=True),
+        *describe_symbols(table, equal_decimals=True),
         headlines.note,
     ]
     return texts, " ".join(filter(None, notes))

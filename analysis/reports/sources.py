@@ -19,8 +19,8 @@ from ...models.bargaining.tactics import OwnTactics
 from ...models.parties.tables import Table
 from ..labels import number
 from ..runs.scenarios import described
-from ..runs.setting_columns import list_settings, recorded_model
-from ..runs.stored_scenarios import read_field_values
+from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.stored_fields import read_field_values
 from .citation import format_bibtex, format_citation
 from .class_descriptions import describe_class
 from .references import References
@@ -59,8 +59,8 @@ def collect_references(runs: pd.DataFrame) -> References:
     The first reference is accord itself. If the model is a user's own and is not loaded, there is no other.
     """
     references = References()
-    references.number(format_citation(), format_bibtex())
-    model_class = recorded_model(runs)
+    references.cite(format_citation(), format_bibtex())
+    model_class = find_model_class(runs)
     if model_class is not None:
         for entry in (model_class, *find_used_entries(collect_settings(model_class, runs))):
             describe_class(entry, references)  # adds the works that it cites

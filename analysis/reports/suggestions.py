@@ -8,13 +8,13 @@ from ..figures import figures
 from ..measures import measures
 from ..runs.frames import select_finished_runs
 
-__all__ = ["fitting"]
+__all__ = ["find_suitable_entries"]
 
 _SAMPLE_SIZE = 50  # approximate number of runs on which measures are tried
 
 
 @lru_cache(maxsize=1)  # the report and the command line both call this
-def fitting(result: Result) -> dict[str, tuple[str, ...]]:
+def find_suitable_entries(result: Result) -> dict[str, tuple[str, ...]]:
     """Return the names of the measures and figures that work for a result, under the keys "measure" and "figure".
 
     Any error counts as not working. A bug is reported only when the user asks for its measure or figure.

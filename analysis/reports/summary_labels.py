@@ -19,17 +19,17 @@ from ...experiments.result import Result
 from ..labels import heading, headings
 from ..runs.level_names import name_levels
 from ..statistics.by_factor import list_drawn_factors
-from ..statistics.endings import find_result_title
-from ..statistics.of_result import list_varied_factors
+from ..statistics.pairs import list_varied_factors
+from ..statistics.result_titles import find_result_title
 from ..sweep_plots.factor_labels import factor_labels
 
 __all__ = [
     "apply_labels",
+    "apply_level_names",
     "build_excerpt_attrs",
     "find_changed_labels",
     "find_factor_columns",
     "label_summary",
-    "name_factors",
 ]
 
 
@@ -38,7 +38,7 @@ def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[st
 
     `result` is the sweep, and `result_names` are the columns of its runs that `table` summarises, such as "price".
     """
-    table = name_factors(result, table, result_names)
+    table = apply_level_names(result, table, result_names)
     table = apply_labels(table, find_changed_labels(result, table, result_names))
     if not list_varied_factors(result):
         table = table.drop(columns="model")  # it only stood in for the missing factors
@@ -48,7 +48,7 @@ def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[st
     return _give_titles(result, table, result_names)
 
 
-def name_factors(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
+def apply_level_names(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
     """Return a copy of a summary, with the names that the user gave to its levels."""
     table = table.copy()
     for factor, column in find_factor_columns(result, result_names).items():

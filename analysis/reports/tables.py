@@ -13,19 +13,17 @@ import pandas as pd
 
 from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import headings
-from ..statistics.cells import cells, drop_empty_columns, plain
+from ..statistics.cells import drop_empty_columns, format_cells
 from ..statistics.excerpts import describe_excerpt
+from .escaping import escape_markdown, format_csv
 from .line_kinds import TableLine
-from .plain_text import csv_text, escaped
 
 __all__ = [
-    "cells",
-    "latex",
-    "markdown",
-    "markdown_row",
-    "plain",
-    "tex",
-    "without_absolute_paths",
+    "escape_latex",
+    "format_markdown_row",
+    "format_markdown_table",
+    "shorten_paths",
+    "typeset_table",
     "write_csv",
     "write_latex",
 ]
@@ -41,11 +39,11 @@ _LATEX_ESCAPES = str.maketrans(
 _MAX_UNWRAPPED_LENGTH = 60  # longest text, in characters, that gets a column without line breaks
 
 
-def without_absolute_paths(*tables: pd.DataFrame) -> list[pd.DataFrame]:
+def shorten_paths(*tables: pd.DataFrame) -> list[pd.DataFrame]:
     """Return tables for readers: levels have names of files, such as "mine.csv", instead of absolute paths.
 
     >>> table = pd.DataFrame({"network": ["karate", "/data/mine.csv"], "runs": 5})
-    >>> without_absolute_paths(table)[0]["network"].tolist()
+    >>> shorten_paths(table)[0]["network"].tolist()
     ['karate', 'mine.csv']
     """
     levels: set[str] = set()
@@ -70,52 +68,58 @@ def _list_text_columns(table: pd.DataFrame) -> list[str]:
 def write_csv(table: pd.DataFrame, path: Path) -> None:
     """Write a table to a CSV file, which spreadsheets can open safely."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(csv_text(table), encoding="utf-8", newline="")
+    path.write_text(format_csv(table), encoding="utf-8", newline="")
 
 
 def write_latex(table: pd.DataFrame, caption: str, path: Path) -> None:
     """Write the excerpt of a table to a LaTeX file. The name of the file is also the label of the table."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(latex(table, caption, path.stem) + "\n", encoding="utf-8", newline="")
+    path.write_text(typeset_table(table, caption, path.stem) + "\n", encoding="utf-8", newline="")
 
 
-def markdown(table: pd.DataFrame, *, equal: bool = False) -> list[str]:
-    """Return the excerpt of a table as lines of Markdown. With `equal`, numbers in a column have equal precision.
+def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) -> list[str]:
+    """Return the excerpt of a table as lines of Markdown.
+
+    With `equal_decimals`, the numbers in a column have equal precision.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
-    >>> for line in markdown(table):
+    >>> for line in format_markdown_table(table):
     ...     print(line)
     | Rule | Share |
     |:---|---:|
     | linear | 0.5 (0.2 to 0.8) |
     """
     table = drop_empty_columns(table)
-    columns = cells(table, equal=equal)
+    columns = format_cells(table, equal_decimals=equal_decimals)
     rows = zip(*columns.values(), strict=True)
     alignments = ["---:" if _is_numeric(table[column]) else ":---" for column in columns]
-    lines = [markdown_row(headings(columns)), f"|{'|'.join(alignments)}|", *map(markdown_row, rows)]
+    lines = [
+        format_markdown_row(headings(columns)),
+        f"|{'|'.join(alignments)}|",
+        *map(format_markdown_row, rows),
+    ]
     return [TableLine(line) for line in lines]
 
 
-def markdown_row(cells: Iterable[str]) -> str:
+def format_markdown_row(cells: Iterable[str]) -> str:
     r"""Return a row of a table in Markdown.
 
-    >>> print(markdown_row(["`a|b`", "<i>"]))
+    >>> print(format_markdown_row(["`a|b`", "<i>"]))
     | `a\|b` | &lt;i> |
     """
-    texts = [escaped(cell).replace("|", r"\|") for cell in cells]
+    texts = [escape_markdown(cell).replace("|", r"\|") for cell in cells]
     return f"| {' | '.join(texts)} |"
 
 
-def latex(
-    table: pd.DataFrame, caption: str, name: str, *, equal: bool = False, label: str | None = None
+def typeset_table(
+    table: pd.DataFrame, caption: str, name: str, *, equal_decimals: bool = False, label: str | None = None
 ) -> str:
     r"""Return the excerpt of a table in LaTeX, with its caption. The document needs the package booktabs.
 
-    With `equal`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
+    With `equal_decimals`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
-    >>> print(latex(table, "Share of runs that agreed.", "agreement"))
+    >>> print(typeset_table(table, "Share of runs that agreed.", "agreement"))
     \begin{table}
     \centering
     \caption{Share of runs that agreed. Brackets contain 95 \% confidence intervals.}
@@ -130,7 +134,7 @@ def latex(
     \end{table}
     """
     table = drop_empty_columns(table)
-    columns = cells(table, equal=equal)
+    columns = format_cells(table, equal_decimals=equal_decimals)
     if any(f"{column}_low" in table.columns for column in columns):
         caption += " Brackets contain 95 % confidence intervals."
     caption = f"{caption} {describe_excerpt(table)}".rstrip()
@@ -145,17 +149,17 @@ def latex(
         else:
             needs_wrapping = any(len(text) > _MAX_UNWRAPPED_LENGTH for text in texts)
             alignments += r"p{0.6\linewidth}" if needs_wrapping else "l"
-            latex_columns.append([tex(text) for text in texts])
+            latex_columns.append([escape_latex(text) for text in texts])
 
     return "\n".join(
         [
             r"\begin{table}",
             r"\centering",
-            rf"\caption{{{tex(caption)}}}",
+            rf"\caption{{{escape_latex(caption)}}}",
             rf"\label{{{label}}}",
             rf"\begin{{tabular}}{{{alignments}}}",
             r"\toprule",
-            rf"{' & '.join(map(tex, headings(columns)))} \\",
+            rf"{' & '.join(map(escape_latex, headings(columns)))} \\",
             r"\midrule",
             *(rf"{' & '.join(row)} \\" for row in zip(*latex_columns, strict=True)),
             r"\bottomrule",
@@ -165,10 +169,10 @@ def latex(
     )
 
 
-def tex(text: str) -> str:
+def escape_latex(text: str) -> str:
     r"""Return a text in LaTeX. Backquotes mark code, as in Markdown.
 
-    >>> print(tex('`traitor_gain` is "5 %" of the total'))
+    >>> print(escape_latex('`traitor_gain` is "5 %" of the total'))
     \texttt{traitor\_gain} is ``5 \%'' of the total
     """
     text = " ".join(text.splitlines()).translate(_LATEX_ESCAPES)

@@ -15,10 +15,11 @@ from ...models.agreement import AgreementModel
 from ...models.scenario import Traitors
 from ...models.shares import SHARE
 from ..labels import plural
-from ..runs.frames import group_numbers, select_finished_runs
-from ..runs.setting_columns import list_settings, recorded_model
-from ..runs.stored_scenarios import UNKNOWN, read_field_values, sample_scenarios
-from .plain_text import code
+from ..runs.frames import number_groups, select_finished_runs
+from ..runs.setting_columns import find_model_class, list_settings
+from ..runs.stored_fields import UNKNOWN, read_field_values
+from ..runs.stored_scenarios import sample_scenarios
+from .escaping import format_code
 
 __all__ = ["describe_conducts"]
 
@@ -27,7 +28,7 @@ _MAX_DETAILED_CONDUCTS = 4  # more conducts than these are named without their p
 
 def describe_conducts(runs: pd.DataFrame) -> list[str]:
     """Return the line that names the conduct of each kind of traitors; empty if no run has any."""
-    model = recorded_model(runs)
+    model = find_model_class(runs)
     if model is None:
         return []
 
@@ -57,7 +58,7 @@ def _drop_runs_with_same_traitors(
     if SHARE not in factors:
         traitor_parameters = (*model.Scenario.of_traitors, SHARE)
         factors = [factor for factor in factors if _get_parameter(factor) in traitor_parameters]
-    is_repeat = group_numbers(runs, factors).duplicated().to_numpy()
+    is_repeat = number_groups(runs, factors).duplicated().to_numpy()
     return runs[~is_repeat]
 
 
@@ -71,7 +72,7 @@ def _list_conducts_without_scenario(runs: pd.DataFrame) -> list[str]:
     if not {"conduct", "traitors"} <= set(runs.columns):
         return []
     runs = select_finished_runs(runs[runs["traitors"] > 0])
-    fields = [factor for factor in list_settings(recorded_model(runs), runs.columns) if "." not in factor]
+    fields = [factor for factor in list_settings(find_model_class(runs), runs.columns) if "." not in factor]
     columns = [read_field_values(runs, field) for field in fields]
 
     conducts = []
@@ -132,8 +133,8 @@ def _name_conducts(occurrences: Sequence[Traitors]) -> str:
 
     bare_names = list(dict.fromkeys(map(_strip_parameters, conducts)))
     if is_long and len(bare_names) < len(conducts):
-        return f"{', '.join(map(code, bare_names))}, with various parameters"
-    return ", ".join(map(code, conducts))
+        return f"{', '.join(map(format_code, bare_names))}, with various parameters"
+    return ", ".join(map(format_code, conducts))
 
 
 def _strip_parameters(conduct: str) -> str:

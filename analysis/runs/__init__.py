@@ -8,7 +8,8 @@ that describes each run completely, for statistics and figures. Callers take the
 3. Add the settings that were not factors (`scenarios`, `sizes`), with readable texts (`object_texts`, `spelling`,
    `level_names`).
 4. Find the results of the model (`outcomes`, `verdicts`, `quantities`) and of the user's code (`reporter_names`,
-   `reporters`, `renamed_columns`). Pick the `headlines`, and list what can mislead (`cautions`, `frame_cautions`).
+   `reporters`, `renamed_columns`). Pick the `headlines`, and list what can mislead (`cautions`, `frame_cautions`,
+   `replicates`).
 5. Choose the runs to show (`selections`, `separation`).
 6. Add what theory expects (`predictions`, `delay_bounds`), or build a run's model again (`rebuilding`, `starts`).
 

@@ -25,16 +25,10 @@ from ...experiments.maintenance.outdated import describe_missing_corrections
 from ...experiments.result import Result
 from ...experiments.user_code.stored_files import without_folders
 from .frame_cautions import find_explained_cuts, list_frame_cautions
-from .setting_columns import recorded_model
+from .setting_columns import find_model_class
 from .stored_scenarios import list_setting_cautions
 
-__all__ = [
-    "describe_cautions_of",
-    "find_explained_cuts",
-    "format_caution",
-    "list_cautions",
-    "list_frame_cautions",
-]
+__all__ = ["format_caution", "list_caption_cautions", "list_cautions"]
 
 _KINDS_IN_EVERY_CAPTION = (CautionKind.NO_LIES, CautionKind.SHARED_SEEDS)
 
@@ -58,7 +52,7 @@ def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution
     if not saves_memory:
         explained = find_explained_cuts(result._run_cautions)
         cautions += list_frame_cautions(
-            recorded_model(result.runs), result.runs, earlier=cautions, explained=explained
+            find_model_class(result.runs), result.runs, earlier=cautions, explained=explained
         )
     return list(dict.fromkeys(map(_make_shareable, cautions)))
 
@@ -72,7 +66,7 @@ def format_caution(caution: str) -> str:
     return f"Caution: {caution.removesuffix('.')}."
 
 
-def describe_cautions_of(result: Result, names: Collection[str]) -> list[str]:
+def list_caption_cautions(result: Result, names: Collection[str]) -> list[str]:
     """Return the sentences that belong in the caption of a figure or table that shows the columns `names`."""
     sentences = []
     for caution in result.cautions:

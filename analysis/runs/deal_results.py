@@ -12,9 +12,8 @@ from ...models.agreement import AgreementModel
 from ...models.records import find_price_column
 from ..labels import heading, number, share
 from .deal_numbers import SHARE_TITLES, TITLES, collect_deal_numbers, find_sides
-from .honest_repeat import find_honest_settings, repeat_without_lies
 
-__all__ = ["Tile", "build_tiles", "describe_tiles", "find_honest_settings", "repeat_without_lies"]
+__all__ = ["Tile", "build_tiles", "describe_tiles"]
 
 
 class Tile(NamedTuple):

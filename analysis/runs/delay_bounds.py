@@ -12,7 +12,7 @@ from ...models.messages.channels import Channel, Row
 from ...models.networks.network import Network
 from .predictions import prediction
 
-__all__ = ["Stability", "stability"]
+__all__ = ["Stability", "find_stability"]
 
 _ONE_LINK = Network.from_edges(2, [0], [1])  # whether a bound exists does not depend on the network
 
@@ -29,15 +29,15 @@ class Stability(NamedTuple):
 
 
 @prediction(Theory.PROTOCOLS, otherwise=Stability())
-def stability(channel: Channel) -> Stability:
+def find_stability(channel: Channel) -> Stability:
     """Return the time from which a channel keeps a bound on delays, and this bound.
 
     The decorator adds ``stability.of(runs)``, which does this for the channel of each run in a frame.
 
     >>> from accord.models.messages.channels import channels
-    >>> stability(channels.choose("exponential + stabilisation(at=30, bound=2)"))
+    >>> find_stability(channels.choose("exponential + stabilisation(at=30, bound=2)"))
     Stability(since=30.0, bound=2.0)
-    >>> stability(channels.choose("exponential + loss(p=0.1)")).since
+    >>> find_stability(channels.choose("exponential + loss(p=0.1)")).since
     inf
     """
     stages = Row.of(channel)  # "exponential + loss" has two stages, which each message passes in turn

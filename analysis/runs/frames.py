@@ -18,16 +18,16 @@ if TYPE_CHECKING:
 
 __all__ = [
     "as_floats",
-    "group_numbers",
-    "require",
-    "require_model",
+    "number_groups",
+    "require_model_declarations",
+    "require_rows_and_columns",
     "select_finished_runs",
     "select_last_steps",
     "select_marked_rows",
 ]
 
 
-def require(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
+def require_rows_and_columns(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
     """Check that a frame has rows and the given columns.
 
     Raises
@@ -54,7 +54,9 @@ def require(frame: pd.DataFrame, columns: Iterable[str], asker: str) -> None:
     raise InputError(message)
 
 
-def require_model(result: "Result", features: Collection[str], theory: Collection[str], asker: str) -> None:
+def require_model_declarations(
+    result: "Result", features: Collection[str], theory: Collection[str], asker: str
+) -> None:
     """Check that the model of a result declares the given features and theories.
 
     Raises
@@ -89,13 +91,13 @@ def select_marked_rows(frame: pd.DataFrame, marks: NDArray[np.bool_]) -> pd.Data
     return frame.iloc[block] if are_consecutive else frame[marks]
 
 
-def group_numbers(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
+def number_groups(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
     """Return the number of each row's group: rows have the same number if they have equal values in the columns `by`.
 
     Groups are numbered in the order in which they first appear. Missing values are equal to each other. For frames with
     many columns, this is faster than `frame.groupby`, which copies the other columns.
 
-    >>> group_numbers(pd.DataFrame({"rule": ["b", "a", "b"], "steps": [1, 2, 3]}), ["rule"]).tolist()
+    >>> number_groups(pd.DataFrame({"rule": ["b", "a", "b"], "steps": [1, 2, 3]}), ["rule"]).tolist()
     [0, 1, 0]
     """
     numbers = np.zeros(len(frame), dtype=np.int64)

@@ -12,9 +12,9 @@ import pandas as pd
 from ...experiments.designs.levels import level_to_label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
-from .object_texts import spell_out_texts
+from .spelling import spell_out_texts
 
-__all__ = ["list_names", "name_columns", "name_levels", "name_text_columns"]
+__all__ = ["find_level_names", "name_levels", "name_levels_in_table", "name_text_columns"]
 
 
 def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Series[Any]":
@@ -37,7 +37,7 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
     return pd.Series(texts, index=column.index)
 
 
-def list_names(result: Result) -> dict[str, dict[Any, str]]:
+def find_level_names(result: Result) -> dict[str, dict[Any, str]]:
     """Return the name of each level, by factor, as in ``{"network": {"ring(n=8)": "small", "ring(n=9)": ""}}``.
 
     A level without a name gets an empty text. Tables can spell out defaults, such as "harary(k=3)" for "harary", so
@@ -58,11 +58,11 @@ def list_names(result: Result) -> dict[str, dict[Any, str]]:
     return by_factor
 
 
-def name_columns(table: pd.DataFrame, by_factor: Mapping[str, Mapping[Any, str]]) -> pd.DataFrame:
+def name_levels_in_table(table: pd.DataFrame, by_factor: Mapping[str, Mapping[Any, str]]) -> pd.DataFrame:
     """Return a table with names in the place of the levels that have one.
 
     >>> table = pd.DataFrame({"network": ["ring(n=8)", "star"]})
-    >>> name_columns(table, {"network": {"ring(n=8)": "small"}})["network"].tolist()
+    >>> name_levels_in_table(table, {"network": {"ring(n=8)": "small"}})["network"].tolist()
     ['small', 'star']
     """
     for factor, names in by_factor.items():
@@ -74,5 +74,7 @@ def name_columns(table: pd.DataFrame, by_factor: Mapping[str, Mapping[Any, str]]
 def name_text_columns(result: Result, table: pd.DataFrame) -> pd.DataFrame:
     """Return a table with the names of levels in its text columns. Numbers stay, as summaries compute with them."""
     text_columns = table.select_dtypes(exclude=["number", "bool"]).columns
-    by_factor = {factor: names for factor, names in list_names(result).items() if factor in text_columns}
-    return name_columns(table, by_factor)
+    by_factor = {
+        factor: names for factor, names in find_level_names(result).items() if factor in text_columns
+    }
+    return name_levels_in_table(table, by_factor)

@@ -15,12 +15,11 @@ from ...core.parameters import Parameters
 from ...experiments.designs.factors import build_part
 from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
-from .setting_columns import Row, find_design_points, get_field_name, list_settings, recorded_model
-from .spelling import spell_out_objects, spell_out_texts
+from .setting_columns import Row, find_design_points, find_model_class, get_field_name, list_settings
 from .stored_fields import find_stored_files, read_field
 from .stored_levels import build_from_cells
 
-__all__ = ["merge_object_texts", "spell_out_objects", "spell_out_texts", "value_to_cell"]
+__all__ = ["merge_object_texts", "value_to_cell"]
 
 
 def merge_object_texts(frame: pd.DataFrame, fields: Collection[str] | None = None) -> pd.DataFrame:
@@ -33,7 +32,7 @@ def merge_object_texts(frame: pd.DataFrame, fields: Collection[str] | None = Non
     >>> merge_object_texts(runs)["network"].tolist()
     ['ring(n=8)', 'ring(n=9)']
     """
-    model_class = recorded_model(frame)
+    model_class = find_model_class(frame)
     if model_class is None:
         return frame
 

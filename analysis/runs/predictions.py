@@ -20,9 +20,9 @@ from pandas import DataFrame, Series
 
 from ...core.signatures import read_signature
 from ...models.declarations import Theory
-from .frames import group_numbers, require
+from .frames import number_groups, require_rows_and_columns
 from .object_texts import merge_object_texts
-from .setting_columns import recorded_model
+from .setting_columns import find_model_class
 from .stored_fields import UNKNOWN, read_field_values
 
 __all__ = ["Prediction", "prediction"]
@@ -63,21 +63,21 @@ class Prediction(Generic[T]):
             If the frame has runs of several models, or lacks a column that the prediction reads. Columns of scenario
             fields and of parameters with a default may be missing. Their defaults are then used.
         """
-        model_class = recorded_model(runs)
+        model_class = find_model_class(runs)
         if model_class is None or self.theory not in model_class.theory:
             return _build_series([self._otherwise] * len(runs), runs)
 
         fields = model_class.Scenario.model_fields
         optional = {*fields, *self._defaults}
         required = [name for name in self._parameter_names if name not in optional]
-        require(runs, required, f"the prediction {self._compute.__name__}")
+        require_rows_and_columns(runs, required, f"the prediction {self._compute.__name__}")
 
         # for example, "ring" and the column "network.n" become "ring(n=8)"
         runs = merge_object_texts(runs, self._parameter_names)
 
         # runs with the same arguments form a group, and its first run stands for all
         argument_columns = [name for name in self._parameter_names if name in runs.columns]
-        group_of_run = group_numbers(runs, argument_columns).to_numpy()
+        group_of_run = number_groups(runs, argument_columns).to_numpy()
         _, first_rows = np.unique(group_of_run, return_index=True)
         distinct_runs = runs.iloc[first_rows]
 

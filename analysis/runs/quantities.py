@@ -7,7 +7,7 @@ import numpy as np
 from pandas import DataFrame, Series
 
 from ...experiments.frames.quantities import COMBINED, Quantity
-from .delay_bounds import stability
+from .delay_bounds import find_stability
 
 __all__ = ["Quantity", "quantities"]
 
@@ -17,7 +17,7 @@ def _compute_time_after_stabilisation(runs: DataFrame) -> "Series[float]":
 
     It is NaN if the run did not terminate, or if the delays never become bounded.
     """
-    times = [delay_bound.since for delay_bound in stability.of(runs)]
+    times = [delay_bound.since for delay_bound in find_stability.of(runs)]
     stable_since = Series(times, index=runs.index, dtype=float)
     last_decision = runs["last_decision"].where(runs["termination"] == "held")
     return (last_decision - stable_since).where(np.isfinite(stable_since))

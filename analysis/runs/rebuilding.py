@@ -1,8 +1,8 @@
 """Repeated runs: build the models of recorded runs again, before their first step.
 
 A figure can need something that a sweep did not record, such as the network of a run. The row of the run has its model,
-settings and seed, which are enough to build it again. `rebuild` does so for one row, and `rebuild_models` for many.
-`repeat_run` also guards against side effects while the caller steps the model.
+settings and seed, which are enough to build it again. `rebuild_model` does so for one row, and `rebuild_models` for
+many. `repeat_run` also guards against side effects while the caller steps the model.
 
 `rebuild_models` and `repeat_run` yield `Any`, because only the frame says which class a model has.
 """
@@ -24,10 +24,10 @@ from ...models.seeds import Seed, read_seed_of_row
 from .setting_columns import Row, find_design_points, list_settings
 from .stored_scenarios import read_scenario
 
-__all__ = ["rebuild", "rebuild_models", "repeat_run"]
+__all__ = ["rebuild_model", "rebuild_models", "repeat_run"]
 
 
-def rebuild(row: Row, record: Iterable[str] = ()) -> AgreementModel:
+def rebuild_model(row: Row, record: Iterable[str] = ()) -> AgreementModel:
     """Return the model of a run before its first step.
 
     If a file that the run read has changed since, the model reads the copy in the results folder.
@@ -58,17 +58,18 @@ def repeat_run(row: Row) -> Iterator[Any]:
     """
     model_class = _require_model_class(row)
     with guard_repeat(model_class, read_scenario(model_class, row)):
-        yield rebuild(row)
+        yield rebuild_model(row)
 
 
 def rebuild_models(
-    runs: pd.DataFrame, instead: Callable[[type[AgreementModel], Scenario, Seed], object] | None = None
+    runs: pd.DataFrame,
+    build_substitute: Callable[[type[AgreementModel], Scenario, Seed], object] | None = None,
 ) -> Iterator[Any]:
-    """Yield the model of each run before its first step. For many runs, this is faster than `rebuild`.
+    """Yield the model of each run before its first step. For many runs, this is faster than `rebuild_model`.
 
-    A caller that needs only a part of each model can pass `instead`, a function that builds a cheaper substitute from
-    the model's class, the scenario and the seed. For example, `starts` draws only the initial state. If the function
-    returns None for a run, the full model is built.
+    A caller that needs only a part of each model can pass `build_substitute`, a function that builds a cheaper
+    substitute from the model's class, the scenario and the seed. For example, `starts` draws only the initial state. If
+    the function returns None for a run, the full model is built.
     """
     if runs.empty:
         return
@@ -82,7 +83,7 @@ def rebuild_models(
     for point, seed in zip(points.point_of_run, map(read_seed_of_row, seed_rows), strict=True):
         scenario = scenarios[point]
         with guard_repeat(model_class, scenario):
-            model = None if instead is None else instead(model_class, scenario, seed)
+            model = None if build_substitute is None else build_substitute(model_class, scenario, seed)
             if model is None:
                 model = _start_model(model_class, scenario, seed, record=(), row=points.rows[point])
         yield model

@@ -16,7 +16,7 @@ from ...experiments.folders.manifest import has_means
 from ...experiments.result import Result
 from .reporter_names import find_reporters, is_user_column
 
-__all__ = ["add_reporter_advice", "add_reporter_means", "average_reporters", "find_reporters"]
+__all__ = ["add_reporter_advice", "add_reporter_means", "average_reporters"]
 
 
 def average_reporters(result: Result) -> pd.DataFrame:

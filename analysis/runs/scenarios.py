@@ -18,15 +18,15 @@ from pydantic.fields import FieldInfo
 from ...experiments.result import Result
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
-from .frames import require, select_finished_runs
+from .frames import require_rows_and_columns, select_finished_runs
 from .object_texts import value_to_cell
 from .setting_columns import (
     DesignPoints,
     Row,
     find_design_points,
+    find_model_class,
     list_origin_columns,
     list_settings,
-    recorded_model,
 )
 from .stored_scenarios import read_valid_scenario
 
@@ -48,7 +48,7 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     0  ring(n=8)  linear
     1  ring(n=9)  linear
     """
-    model_class = recorded_model(frame)
+    model_class = find_model_class(frame)
     if model_class is None:
         return frame
     factors = list_settings(model_class, frame.columns)
@@ -121,7 +121,7 @@ def _write_levels(
 def require_finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a figure") -> pd.DataFrame:
     """Return the finished runs with all their settings. Raise InputError if there are none, or a column is missing."""
     runs = described(select_finished_runs(result.runs))
-    require(runs, needs, asker)
+    require_rows_and_columns(runs, needs, asker)
     return runs
 
 
@@ -134,7 +134,7 @@ def add_default_settings(frame: pd.DataFrame, columns: Collection[str]) -> pd.Da
            model  traitors    rule
     0  averaging         1  linear
     """
-    model_class = recorded_model(frame)
+    model_class = find_model_class(frame)
     if model_class is None:
         return frame
     settings = [name for name in columns if name in model_class.Scenario.model_fields]
@@ -156,7 +156,7 @@ def join_run_settings(result: Result, frame: str, runs: pd.DataFrame | None = No
     """
     runs = described(select_finished_runs(result.runs) if runs is None else runs)
     recorded: pd.DataFrame = getattr(result.only(runs["run"]), frame)
-    settings_and_identifiers = list_origin_columns(runs.columns, recorded_model(runs))
+    settings_and_identifiers = list_origin_columns(runs.columns, find_model_class(runs))
     duplicates = set(recorded.columns) - {"run"}
     columns_to_join = [name for name in settings_and_identifiers if name not in duplicates]
     return recorded.merge(runs[columns_to_join], on="run", how="left")

@@ -2,9 +2,9 @@
 
 import pandas as pd
 
-from .frames import require, select_finished_runs
+from .frames import require_rows_and_columns, select_finished_runs
 from .scenarios import described
-from .setting_columns import list_settings, recorded_model
+from .setting_columns import find_model_class, list_settings
 
 __all__ = ["select_honest_runs", "select_typical_runs"]
 
@@ -16,7 +16,7 @@ def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
     only in these columns are therefore repetitions.
     """
     runs = runs[runs["traitors"] == 0]
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     if model_class is None or "replicate" not in runs.columns:
         return runs
     effective_settings = [
@@ -31,7 +31,7 @@ def select_typical_runs(runs: pd.DataFrame) -> pd.DataFrame:
 
     For example, a sweep over 0, 1, 2 and 3 traitors gives the runs with 0, 1 and 3.
     """
-    require(runs, ("replicate",), "picking examples")
+    require_rows_and_columns(runs, ("replicate",), "picking examples")
     runs = described(select_finished_runs(runs))
     runs = runs[runs["replicate"] == runs["replicate"].min()]
     if "traitors" not in runs.columns:

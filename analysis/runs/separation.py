@@ -17,9 +17,9 @@ from numpy.typing import NDArray
 
 from ...models.shares import SHARE
 from ..labels import find_name, number
-from .frames import group_numbers
-from .setting_columns import get_field_name, list_settings, recorded_model
-from .verdicts import ATTACK
+from .frames import number_groups
+from .setting_columns import find_model_class, get_field_name, list_settings
+from .verdicts import ATTACK_FACTORS
 
 __all__ = ["UnmixedRuns", "describe_shown_levels", "select_unmixed_runs"]
 
@@ -67,7 +67,7 @@ def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collect
         if not level_numbers.any():  # all rows have level 0
             continue
 
-        place_numbers = group_numbers(places, places.columns).loc[runs.index].to_numpy()
+        place_numbers = number_groups(places, places.columns).loc[runs.index].to_numpy()
         first_at_place = pd.Series(level_numbers).groupby(place_numbers[kept_rows]).transform("min")
         has_first_level = level_numbers == first_at_place.to_numpy()
         if not has_first_level.all():
@@ -134,7 +134,7 @@ def describe_shown_levels(
 def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
     """Return the levels of a setting. The traitors' conduct and placement count only in runs with traitors."""
     levels = runs[column]
-    if get_field_name(column) in ATTACK and "traitors" in runs.columns:
+    if get_field_name(column) in ATTACK_FACTORS and "traitors" in runs.columns:
         levels = levels[runs["traitors"] > 0]
     return list(levels.unique().tolist())
 
@@ -148,7 +148,7 @@ def _describe_levels(column: str, levels: list[Any], total: int) -> str:
 
 def _list_whole_settings(runs: pd.DataFrame) -> list[str]:
     """Return the columns with settings. For a known model, leave out parameters of settings, such as "network.n"."""
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     if model_class is None:
         return _list_setting_columns(runs)
     return [name for name in list_settings(model_class, runs.columns) if "." not in name]
@@ -159,7 +159,7 @@ def _list_setting_columns(runs: pd.DataFrame) -> list[str]:
 
     If the model is unknown, the result has all columns between `model` and `replicate`, where sweeps write the factors.
     """
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     columns = list(runs.columns)
     if model_class is not None:
         return list_settings(model_class, columns)

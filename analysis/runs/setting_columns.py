@@ -17,17 +17,17 @@ from ...core.errors import InputError
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.shares import SHARE, has_traitor_share
-from .frames import group_numbers
+from .frames import number_groups
 
 __all__ = [
     "DesignPoints",
     "Row",
     "explain_missing_columns",
     "find_design_points",
+    "find_model_class",
     "get_field_name",
     "list_origin_columns",
     "list_settings",
-    "recorded_model",
 ]
 
 Row = Mapping[Any, Any]
@@ -36,7 +36,7 @@ Row = Mapping[Any, Any]
 _IDENTIFYING_COLUMNS = ("model", "run", "seed", "origin_of_seed", "replicate", "results_folder")
 
 
-def recorded_model(frame: pd.DataFrame) -> type[AgreementModel] | None:
+def find_model_class(frame: pd.DataFrame) -> type[AgreementModel] | None:
     """Return the model class of the runs in a frame, from its column `model`.
 
     Returns
@@ -65,7 +65,7 @@ def explain_missing_columns(frame: pd.DataFrame, asker: str) -> Iterator[None]:
     try:
         yield
     except KeyError as error:
-        if isinstance(error, InputError) or recorded_model(frame) is not None:
+        if isinstance(error, InputError) or find_model_class(frame) is not None:
             raise
         name = frame["model"].iloc[0] if "model" in frame.columns else None
         fix = (
@@ -143,7 +143,7 @@ def find_design_points(frame: pd.DataFrame, factors: Sequence[Any]) -> DesignPoi
     if "results_folder" in frame.columns:  # the same file name can mean different files in two folders
         columns.append("results_folder")
 
-    point_of_run = group_numbers(frame, columns).to_numpy()
+    point_of_run = number_groups(frame, columns).to_numpy()
     _, first_runs = np.unique(point_of_run, return_index=True)
 
     rows: list[dict[Any, Any]] = [{} for _ in first_runs]

@@ -11,7 +11,7 @@ import pandas as pd
 
 from ...core.parameters import Parameters, get_public_name, list_changed_parameters, spelled
 from ...models.agreement import AgreementModel
-from .setting_columns import recorded_model
+from .setting_columns import find_model_class
 from .stored_fields import holds_objects, read_field
 
 __all__ = ["spell_out_objects", "spell_out_texts"]
@@ -39,7 +39,7 @@ def spell_out_texts(kind: type[AgreementModel] | None, field: str, texts: Iterab
 
 def spell_out_objects(frame: pd.DataFrame) -> pd.DataFrame:
     """Return a frame in which the texts of objects show every parameter that varies among the objects of a column."""
-    model_class = recorded_model(frame)
+    model_class = find_model_class(frame)
     if model_class is None:
         return frame
 

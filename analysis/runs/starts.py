@@ -30,7 +30,7 @@ def generate_starts(runs: pd.DataFrame) -> Iterator["Start"]:
 
     A model also prepares its simulation and its Mesa base class, which takes several times as long as the state alone.
     """
-    return rebuild_models(runs, instead=_draw_start)
+    return rebuild_models(runs, build_substitute=_draw_start)
 
 
 class _Start:

@@ -14,7 +14,7 @@ from ...core.parameters import Parameters
 from ...experiments.designs.factors import accepts_level, build_part
 from ...experiments.folders.manifest import files_in
 from ...experiments.user_code.stored_files import NO_FILES, StoredFiles
-from .setting_columns import Row, recorded_model
+from .setting_columns import Row, find_model_class
 from .stored_levels import list_cell_levels
 
 __all__ = ["UNKNOWN", "find_stored_files", "holds_objects", "read_field", "read_field_values"]
@@ -33,7 +33,7 @@ def read_field_values(runs: pd.DataFrame, field: str) -> list[Any]:
     If the frame has no column for the field, the value is the default. The value is `UNKNOWN` if accord does not know
     the object, or if the model is unknown or has no such field.
     """
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     info = None if model_class is None else model_class.Scenario.model_fields.get(field)
     if info is None:
         return [UNKNOWN] * len(runs)

@@ -17,17 +17,13 @@ from ...core.errors import InputError
 from ...experiments.designs.setting_cautions import SettingCautions
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
-from .setting_columns import Row, find_design_points, list_settings, recorded_model
-from .stored_fields import UNKNOWN, find_stored_files, read_field, read_field_values
+from .setting_columns import Row, find_design_points, find_model_class, list_settings
+from .stored_fields import find_stored_files
 from .stored_levels import build_from_cells
 
 __all__ = [
-    "UNKNOWN",
-    "find_stored_files",
     "list_price_ranges",
     "list_setting_cautions",
-    "read_field",
-    "read_field_values",
     "read_scenario",
     "read_valid_scenario",
     "sample_scenarios",
@@ -93,7 +89,7 @@ def sample_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator
 
 def list_setting_cautions(runs: pd.DataFrame) -> list[Caution]:
     """Return the cautions about the settings of the runs; empty if the model is unknown."""
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     if model_class is None:
         return []
     cautions = SettingCautions()
@@ -105,7 +101,7 @@ def list_setting_cautions(runs: pd.DataFrame) -> list[Caution]:
 
 def list_price_ranges(runs: pd.DataFrame) -> list[str]:
     """Return the distinct price ranges and tick sizes that the runs permit; empty if the model is unknown."""
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     if model_class is None:
         return []
     ranges: list[str] = []

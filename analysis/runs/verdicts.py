@@ -8,19 +8,27 @@ from pandas import DataFrame, Series
 
 from ...experiments.frames.quantities import JUDGED, is_blocked, is_solved
 
-__all__ = ["ATTACK", "HARM", "JUDGED", "is_blocked", "is_solved", "is_unsafe", "safety_properties"]
+__all__ = [
+    "ADVERSE_FACTORS",
+    "ATTACK_FACTORS",
+    "JUDGED",
+    "is_blocked",
+    "is_solved",
+    "is_unsafe",
+    "list_safety_properties",
+]
 
 _SAFETY = ("agreement", "validity", "integrity")
 _STORE_SAFETY = ("linearizability", "durability")
 
-ATTACK = ("conduct", "placement")
+ATTACK_FACTORS = ("conduct", "placement")
 """The factors that traitors control."""
 
-HARM = (*ATTACK, "initial", "channel", "scheduler")
+ADVERSE_FACTORS = (*ATTACK_FACTORS, "initial", "channel", "scheduler")
 """The factors that a protocol does not control. The protocol must tolerate their most harmful combination."""
 
 
-def safety_properties(runs: DataFrame) -> list[str]:
+def list_safety_properties(runs: DataFrame) -> list[str]:
     """Return agreement, validity and integrity, and then those safety properties of data stores that have a column."""
     return [*_SAFETY, *(name for name in _STORE_SAFETY if name in runs.columns)]
 
@@ -35,4 +43,4 @@ def is_unsafe(runs: DataFrame) -> "Series[bool]":
     >>> is_unsafe(runs).tolist(), is_solved(runs).tolist()
     ([True, False], [False, True])
     """
-    return (runs[safety_properties(runs)] == "violated").any(axis=1)
+    return (runs[list_safety_properties(runs)] == "violated").any(axis=1)

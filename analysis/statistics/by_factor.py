@@ -25,25 +25,27 @@ if TYPE_CHECKING:
     from ...experiments.result import Result
 
 __all__ = [
-    "CAPTION",
-    "MOST",
+    "MAIN_EFFECTS_CAPTION",
+    "MAX_LISTED_LEVELS",
     "are_many_numbers",
-    "is_sample",
-    "is_summary_of_sample",
+    "has_sampled_design",
     "list_drawn_factors",
+    "should_show_by_factor",
     "summarise_by_factor",
 ]
 
-CAPTION = (
+MAIN_EFFECTS_CAPTION = (
     "Each row has the mean over all points with these levels of one factor, while the other factors vary. The CSV file "
     "has all points."
 )
 """The explanation of the tables that `summarise_by_factor` returns."""
 
-MOST = 12
+MAX_LISTED_LEVELS = 12
 """Largest number of levels of a factor that a table or a list shows one by one."""
 
-_RANGE_COUNT = 4  # number of ranges that replace the levels of a numeric factor with more than `MOST`
+_RANGE_COUNT = (
+    4  # number of ranges that replace the levels of a numeric factor with more than `MAX_LISTED_LEVELS`
+)
 
 
 class Factor(NamedTuple):
@@ -62,10 +64,10 @@ class Group(NamedTuple):
 
 def are_many_numbers(levels: Collection[Any]) -> bool:
     """Return whether the levels of a factor are numbers, and too many to list them."""
-    return len(levels) > MOST and factor_dtype(levels) in ("int64", "float64")
+    return len(levels) > MAX_LISTED_LEVELS and factor_dtype(levels) in ("int64", "float64")
 
 
-def is_sample(result: "Result") -> bool:
+def has_sampled_design(result: "Result") -> bool:
     """Return whether a sweep has a sampled design, in which no two points isolate the effect of one factor.
 
     This is the case if each point has its own random numbers, or if several continuous factors change together.
@@ -77,16 +79,16 @@ def is_sample(result: "Result") -> bool:
 
 def list_drawn_factors(result: "Result") -> list[str]:
     """Return the factors of a sampled design that have many values. Tables need not list all these values."""
-    if not is_sample(result):
+    if not has_sampled_design(result):
         return []
-    return [factor for factor, levels in result.factors.items() if len(levels) > MOST]
+    return [factor for factor, levels in result.factors.items() if len(levels) > MAX_LISTED_LEVELS]
 
 
-def is_summary_of_sample(result: "Result", table: pd.DataFrame) -> bool:
+def should_show_by_factor(result: "Result", table: pd.DataFrame) -> bool:
     """Return whether a table should be shown by factor: it is a long summary of points that form no grid."""
     if _count_continuous_zipped_factors(result) == 0:
         return False
-    is_long_summary = "runs" in table.columns and len(table) > MOST
+    is_long_summary = "runs" in table.columns and len(table) > MAX_LISTED_LEVELS
     return is_long_summary and bool(list_quantities(table))
 
 
@@ -174,7 +176,7 @@ def find_varied_factors(table: pd.DataFrame, control: Mapping[str, Any]) -> Iter
 
 def _can_group(levels: "pd.Series[Any]") -> bool:
     """Return whether the levels are few, or numbers that can be combined to ranges."""
-    return levels.nunique(dropna=False) <= MOST or is_numeric_dtype(levels)
+    return levels.nunique(dropna=False) <= MAX_LISTED_LEVELS or is_numeric_dtype(levels)
 
 
 def _split_text_forms(column: str, texts: "pd.Series[Any]") -> list[Factor]:
@@ -211,7 +213,7 @@ def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
         return [Group(str(level), table.loc[part.index]) for level, part in by_level]
 
     group_keys = levels
-    if levels.nunique() > MOST:
+    if levels.nunique() > MAX_LISTED_LEVELS:
         ranks = levels.rank(method="min")
         group_keys = pd.qcut(ranks, _RANGE_COUNT, labels=False, duplicates="drop")
 

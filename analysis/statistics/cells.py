@@ -23,7 +23,7 @@ from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import headings, number, span
 from .excerpts import describe_excerpt, select_excerpt
 
-__all__ = ["cells", "drop_empty_columns", "find_symbols", "plain"]
+__all__ = ["drop_empty_columns", "find_symbols", "format_cells", "format_plain_table"]
 
 
 class _Cell(NamedTuple):
@@ -32,15 +32,16 @@ class _Cell(NamedTuple):
     is_range: bool
 
 
-def plain(table: pd.DataFrame) -> str:
+def format_plain_table(table: pd.DataFrame) -> str:
     """Return a table as a text with aligned columns. `select_excerpt` shortens a long one.
 
-    >>> print(plain(pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})))
+    >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
+    >>> print(format_plain_table(table))
     Rule    Share
     linear  0.5 (0.2 to 0.8)
     """
     table = drop_empty_columns(table)
-    shown = cells(table)
+    shown = format_cells(table)
     aligned_columns = []
     for title, texts in zip(headings(shown), shown.values(), strict=True):
         column = [title, *texts]
@@ -70,23 +71,23 @@ def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
     return table[kept] if kept else table
 
 
-def cells(table: pd.DataFrame, *, equal: bool = False) -> dict[Any, list[str]]:
+def format_cells(table: pd.DataFrame, *, equal_decimals: bool = False) -> dict[Any, list[str]]:
     """Return the texts of each column that has values. Ranges, intervals and gaps are in the column of their value.
 
-    With `equal`, all numbers of a column with intervals have equally many decimals.
+    With `equal_decimals`, all numbers of a column with intervals have equally many decimals.
 
     >>> table = pd.DataFrame({"x": [0.5, 12], "x_low": [0.25, 9], "x_high": [0.75, 15], "x_unfinished": [0, 3]})
-    >>> cells(table, equal=True)
+    >>> format_cells(table, equal_decimals=True)
     {'x': ['0.50 (0.25 to 0.75)', '≥ 12.00 (3 unfinished)']}
-    >>> cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
+    >>> format_cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
     {'x': ['0–0.7 (14 inconclusive)', '1']}
     """
-    columns = _build_cells(table, equal)
+    columns = _build_cells(table, equal_decimals)
     return {name: [cell.text for cell in column] for name, column in columns.items()}
 
 
-def find_symbols(table: pd.DataFrame, *, equal: bool = False) -> set[str]:
-    """Return the symbols that the `cells` of a table need: "≥" for lower bounds, and "–" for ranges.
+def find_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> set[str]:
+    """Return the symbols that the cells of a table need: "≥" for lower bounds, and "–" for ranges.
 
     >>> find_symbols(pd.DataFrame({"x": [3], "x_upper": [3], "x_unfinished": [2]}))
     {'≥'}
@@ -95,14 +96,14 @@ def find_symbols(table: pd.DataFrame, *, equal: bool = False) -> set[str]:
     """
     shown = select_excerpt(table)
     symbols = set()
-    for name, column in _build_cells(table, equal).items():
+    for name, column in _build_cells(table, equal_decimals).items():
         if any(cell.is_lower_bound for cell in column):
             symbols.add("≥")
         if any(cell.is_range for cell in column):
             symbols.add("–")
-        for value in (name, *shown[name]):
-            if isinstance(value, str):  # measures and comparisons can supply texts, such as "≥ 3"
-                symbols |= {"≥", "–"} & set(value)
+        # a measure can supply a lower bound as a text, such as "≥ 3"
+        if any(isinstance(value, str) and value.startswith("≥") for value in shown[name]):
+            symbols.add("≥")
     return symbols
 
 

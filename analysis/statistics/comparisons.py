@@ -16,7 +16,7 @@ from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame, Series
 from scipy.special import bdtr
 
-__all__ = ["compute_sign_test", "contradicts", "mark_significant_rows"]
+__all__ = ["compute_sign_test", "mark_contradictions", "mark_significant_rows"]
 
 _ROUNDING = 1e-9
 
@@ -74,7 +74,7 @@ def mark_significant_rows(
     return significant
 
 
-def contradicts(table: DataFrame, name: str, theory: str) -> "Series[bool]":
+def mark_contradictions(table: DataFrame, name: str, theory: str) -> "Series[bool]":
     """Return for each row of a table whether a value is too far from theory for a chance deviation.
 
     The column `within` says whether the value's interval agrees with theory. By chance, it is false in 5 % of the cases
@@ -82,7 +82,7 @@ def contradicts(table: DataFrame, name: str, theory: str) -> "Series[bool]":
     width of its interval, which is about four standard errors.
 
     >>> table = DataFrame({"x": 0.0, "x_low": -2.0, "x_high": 2.0, "theory": [3, 5], "within": False})
-    >>> contradicts(table, "x", "theory").tolist()
+    >>> mark_contradictions(table, "x", "theory").tolist()
     [False, True]
     """
     width = table[f"{name}_high"] - table[f"{name}_low"]

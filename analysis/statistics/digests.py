@@ -16,16 +16,16 @@ from .excerpts import add_missing_levels
 from .summary_tables import list_key_columns, spread_levels
 
 __all__ = [
-    "LONG",
+    "MAX_UNSHORTENED_ROWS",
     "build_digest",
     "drop_implied_settings",
     "select_levels",
-    "select_settings",
+    "select_representative_rows",
     "split_into_parameters",
 ]
 
-LONG = 40
-"""`select_settings` shortens a summary that has more rows than this."""
+MAX_UNSHORTENED_ROWS = 40
+"""`select_representative_rows` shortens a summary that has more rows than this."""
 
 _SCREEN_ROWS = 12  # rows on the first screen of a report
 
@@ -108,13 +108,13 @@ def select_levels(table: DataFrame, setting: str, most: int) -> DataFrame:
     return table.loc[table[setting].isin(levels.iloc[places])]
 
 
-def select_settings(table: DataFrame) -> DataFrame:
-    """Return a few representative rows of a summary, or all rows if it has at most `LONG`.
+def select_representative_rows(table: DataFrame) -> DataFrame:
+    """Return a few representative rows of a summary, or all rows if it has at most `MAX_UNSHORTENED_ROWS`.
 
     For example, 3 rules with 20 sizes give 60 rows. The selection starts with 12 rows: all rules at 4 evenly spread
     sizes. One row follows for each of the other 16 sizes, so that every level appears.
     """
-    chosen = _thin_out_levels(table) if len(table) > LONG else table
+    chosen = _thin_out_levels(table) if len(table) > MAX_UNSHORTENED_ROWS else table
     return add_missing_levels(table, chosen)
 
 

@@ -18,8 +18,8 @@ from scipy.special import stdtr
 from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.frames.padding import Padding, describe_samples
 from ...experiments.result import Result
-from ..runs.frames import group_numbers
-from ..runs.outcomes import has_shared_seeds
+from ..runs.frames import number_groups
+from ..runs.replicates import has_shared_seeds
 from .comparisons import compute_sign_test
 from .endings import Outcome
 from .pairs import Pairs, list_varied_factors, pair_runs, pair_with_baseline
@@ -37,18 +37,20 @@ def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) ->
     The result is None if no two settings share their random numbers.
     """
     if against is not None:
-        return pair_with_baseline(result, against).complete()
+        return pair_with_baseline(result, against).drop_unpaired()
     runs = result.runs
 
     if result.design.control:
         is_control = runs["run"] == runs["control"]  # a control run is its own control
-        pairs = pair_runs(result, list(result.design.control), is_control.to_numpy(dtype=bool)).complete()
+        pairs = pair_runs(
+            result, list(result.design.control), is_control.to_numpy(dtype=bool)
+        ).drop_unpaired()
         if len(pairs.treated):
             return pairs
 
     for factor in list_varied_factors(result):
-        has_first_level = group_numbers(runs, [factor]) == 0
-        pairs = pair_runs(result, [factor], has_first_level.to_numpy(dtype=bool)).complete()
+        has_first_level = number_groups(runs, [factor]) == 0
+        pairs = pair_runs(result, [factor], has_first_level.to_numpy(dtype=bool)).drop_unpaired()
         if len(pairs.treated):
             return pairs
     return None
@@ -71,9 +73,9 @@ def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) ->
         - `is_clear`: whether the change is significant at 5 %.
     """
     runs = result.runs
-    settings = group_numbers(runs, list_varied_factors(result) or ["model"])
+    settings = number_groups(runs, list_varied_factors(result) or ["model"])
     table = _summarise_outcome(runs, settings, "mean", outcome)
-    values_by_setting = outcome.ends().lower.groupby(settings)
+    values_by_setting = outcome.compute_range().lower.groupby(settings)
     value_counts = values_by_setting.count()
     table["counted"] = value_counts.where(value_counts < values_by_setting.size(), 0)
 
@@ -101,7 +103,7 @@ def _summarise_changes(
     runs: pd.DataFrame, outcome: Outcome, pairs: Pairs, settings: "pd.Series[int]"
 ) -> pd.DataFrame:
     """Return the columns from `change` to `is_clear`. `settings` has the number of each pair's setting."""
-    change = pairs.difference(outcome)
+    change = pairs.subtract_partners(outcome)
     summary = _summarise_outcome(runs.iloc[pairs.treated], settings, "change", change)
 
     # 1. the bounds of each pair
@@ -139,7 +141,7 @@ def _bound_changes(
     outcome: Outcome, change: Outcome, pairs: Pairs, rounding: "pd.Series[float]"
 ) -> pd.DataFrame:
     """Return the `least` and the `most` by which each pair can have changed. Rounding errors count as no change."""
-    least, most = (end.mask(end.abs() <= rounding, 0) for end in change.ends())
+    least, most = (end.mask(end.abs() <= rounding, 0) for end in change.compute_range())
     # an unfinished duration could be arbitrarily long
     if "unfinished" in outcome.gaps:
         is_unfinished = outcome.gaps["unfinished"].to_numpy()

@@ -15,11 +15,13 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from .by_factor import MOST
+from .by_factor import MAX_LISTED_LEVELS
 
 __all__ = ["compute_effects", "group_levels"]
 
-_RANGE_COUNT = 4  # number of ranges that replace the levels of a numeric factor with more than `MOST`
+_RANGE_COUNT = (
+    4  # number of ranges that replace the levels of a numeric factor with more than `MAX_LISTED_LEVELS`
+)
 
 
 def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, Any]) -> pd.DataFrame:
@@ -87,7 +89,7 @@ def group_levels(levels: "pd.Series[Any]") -> "pd.Series[Any]":
     >>> group_levels(pd.Series(range(17))).unique().tolist()
     ['0 to 4', '5 to 8', '9 to 12', '13 to 16']
     """
-    if not pd.api.types.is_numeric_dtype(levels) or levels.nunique() <= MOST:
+    if not pd.api.types.is_numeric_dtype(levels) or levels.nunique() <= MAX_LISTED_LEVELS:
         return levels
     ranges = pd.qcut(levels, _RANGE_COUNT, duplicates="drop")
     ends = levels.groupby(ranges, observed=False).agg(["min", "max"]).to_numpy()

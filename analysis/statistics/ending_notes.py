@@ -6,9 +6,9 @@ from ...experiments.frames.outcomes import is_property
 from ...experiments.frames.summary_names import GAPS
 from ..labels import plural
 
-__all__ = ["RANGES", "describe_endings", "describe_gaps", "describe_violation_steps"]
+__all__ = ["RANGE_NOTE", "describe_endings", "describe_gaps", "describe_violation_steps"]
 
-RANGES = "A range counts inconclusive runs first as failures, and then as successes."
+RANGE_NOTE = "A range counts inconclusive runs first as failures, and then as successes."
 """The sentence that explains a share with two ends."""
 
 
@@ -38,7 +38,7 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
 
     if counts.get("inconclusive") and f"{name}_upper" in results.columns:
-        sentences.append(RANGES)
+        sentences.append(RANGE_NOTE)
     elif counts.get("untested") or counts.get("inconclusive"):
         sentences.append("Only the runs that decided it count.")
     if counts.get("unfinished"):

@@ -47,31 +47,23 @@ from ...experiments.frames.outcomes import (
 from ...experiments.frames.padding import SHARE, Padding
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.frames.trade_names import add_needed_trade_names
-from ..runs.frames import as_floats, require
+from ..runs.frames import as_floats, require_rows_and_columns
 from ..runs.quantities import Quantity, quantities
-from ..runs.setting_columns import recorded_model
-from .ending_notes import RANGES, describe_endings, describe_violation_steps
-from .result_titles import find_result_title
-from .step_values import read_values_at_steps
+from ..runs.setting_columns import find_model_class
 
 __all__ = [
-    "CONVERGED",
     "GAPS",
-    "RANGES",
+    "MAX_CONVERGED_ERROR",
     "Outcome",
-    "describe_endings",
-    "describe_violation_steps",
-    "find_result_title",
     "has_converged",
     "is_cut",
     "judge_properties",
     "read_outcome",
-    "read_values_at_steps",
 ]
 
 Marks = pd.Series  # true or false for each run
 
-CONVERGED = 1e-6
+MAX_CONVERGED_ERROR = 1e-6
 """The greatest error of a run that has converged, in a model with a tolerance."""
 
 
@@ -109,14 +101,14 @@ class Outcome(NamedTuple):
     possible: "tuple[pd.Series[float] | float, pd.Series[float] | float] | None" = None
     padding: Padding | None = None
 
-    def declare_share(self) -> "Outcome":
+    def pad_as_fraction(self) -> "Outcome":
         """Return the outcome with the padding 0 and 1, as for a fraction. This does not change `is_share`."""
         return self._replace(padding=SHARE)
 
-    def ends(self) -> ValueRange:
+    def compute_range(self) -> ValueRange:
         """Return the values twice: with the inconclusive runs as failures, and with them as successes.
 
-        >>> ends = judge_properties(pd.DataFrame({"validity": ["held", "inconclusive"]}), "validity").ends()
+        >>> ends = judge_properties(pd.DataFrame({"validity": ["held", "inconclusive"]}), "validity").compute_range()
         >>> ends.lower.tolist(), ends.upper.tolist()
         ([1.0, 0.0], [1.0, 1.0])
         """
@@ -137,25 +129,25 @@ def judge_properties(runs: pd.DataFrame, *properties: str, fails: Marks | None =
     >>> judge_properties(runs.assign(vacuous=["", "", "", "validity"]), "validity").values.tolist()
     [1.0, 0.0, nan, nan]
     """
-    require(runs, properties, "a share")
+    require_rows_and_columns(runs, properties, "a share")
     values, gaps = decide_properties(runs, properties, fails)
     return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 
 
-def read_outcome(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> Outcome:
+def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = False) -> Outcome:
     """Return the result with this name as an `Outcome`.
 
     It can be a column of the runs, one of the `quantities` that accord derives from several columns, or an issue of a
     negotiation, such as "price" for the column `issue_price`.
 
-    With `as_stored`, the agreement of a negotiation without a deal stays inconclusive. Raises InputError if the runs
-    have no such result, or if it has texts.
+    With `keep_stored_verdicts`, the agreement of a negotiation without a deal stays inconclusive. Raises InputError if
+    the runs have no such result, or if it has texts.
 
     >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "steps": [3, 9]})
     >>> read_outcome(runs, "steps").gaps["unfinished"].tolist()
     [False, True]
     """
-    if not as_stored and (name in ("agreement", "agreement_held") or name in quantities):
+    if not keep_stored_verdicts and (name in ("agreement", "agreement_held") or name in quantities):
         runs = with_failed_negotiations(runs)
 
     if name in runs.columns:
@@ -177,13 +169,13 @@ def read_outcome(runs: pd.DataFrame, name: str, *, as_stored: bool = False) -> O
 
 def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
     """Return whether a result is nearly 0 in all runs of a built-in model that stops within a tolerance."""
-    model_class = recorded_model(runs.iloc[:1])
+    model_class = find_model_class(runs.iloc[:1])
     has_tolerance = (
         model_class is not None
         and is_of_accord(model_class)
         and "tolerance" in model_class.Scenario.model_fields
     )
-    return has_tolerance and bool(0 < outcome.values.abs().max() < CONVERGED)
+    return has_tolerance and bool(0 < outcome.values.abs().max() < MAX_CONVERGED_ERROR)
 
 
 def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
@@ -212,12 +204,12 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     is_share = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_fraction)
     bounds = (0, 1) if is_share else find_bounds(runs, name, find_declaration(runs, name))
     outcome = Outcome(values, is_share=is_share, gaps={"missing": values.isna() & is_ok(runs)}, bounds=bounds)
-    return outcome.declare_share() if is_fraction else outcome
+    return outcome.pad_as_fraction() if is_fraction else outcome
 
 
 def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     """Return a quantity that combines several columns."""
-    require(runs, quantity.needs, name)
+    require_rows_and_columns(runs, quantity.needs, name)
     if quantity.properties:
         fails = quantity.fails(runs) if quantity.fails else None
         return judge_properties(runs, *quantity.properties, fails=fails)

@@ -11,7 +11,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...experiments.frames.outcomes import has_lists
-from ..runs.setting_columns import list_settings, recorded_model
+from ..runs.setting_columns import find_model_class, list_settings
 
 __all__ = ["mark_equal_replicates"]
 
@@ -43,7 +43,7 @@ def mark_equal_replicates(
 
 
 def _list_result_columns(runs: pd.DataFrame) -> "list[pd.Series[Any]]":
-    ignored = {*_NOT_RESULTS, *list_settings(recorded_model(runs), runs.columns)}
+    ignored = {*_NOT_RESULTS, *list_settings(find_model_class(runs), runs.columns)}
     results = [runs[name] for name in runs.columns.tolist() if name not in ignored]
     # floats first: they differ in almost all random runs, which ends the comparison early
     results.sort(key=lambda column: column.dtype.kind != "f")

@@ -8,18 +8,18 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 
-__all__ = ["ROWS", "add_missing_levels", "describe_excerpt", "select_excerpt"]
+__all__ = ["EXCERPT_ROWS", "add_missing_levels", "describe_excerpt", "select_excerpt"]
 
-ROWS = 40
+EXCERPT_ROWS = 40
 """Number of rows to which a long table is shortened, unless its levels need more. The CSV files have all rows."""
 
 # a factor with more levels is a fine grid or was drawn at random, and nobody reads its levels one by one
 _MAX_LEVELS = 250
 
 
-def select_excerpt(table: pd.DataFrame, most: int = ROWS) -> pd.DataFrame:
+def select_excerpt(table: pd.DataFrame, most: int = EXCERPT_ROWS) -> pd.DataFrame:
     """Return the first row of each level, and further rows from the top until there are `most`.
 
     A table with ``attrs["is_excerpt"]`` has chosen its rows already.
@@ -55,7 +55,7 @@ def add_missing_levels(table: pd.DataFrame, chosen: pd.DataFrame) -> pd.DataFram
     return table.loc[[*chosen.index, *table.index[is_added]]]
 
 
-def describe_excerpt(table: pd.DataFrame, most: int = ROWS, noun: str = "rows") -> str:
+def describe_excerpt(table: pd.DataFrame, most: int = EXCERPT_ROWS, noun: str = "rows") -> str:
     """Return a sentence about the rows that `select_excerpt` keeps; empty if it keeps all of them.
 
     >>> describe_excerpt(pd.DataFrame({"rule": [*"aaabbbccc"], "f": [0, 1, 2] * 3}), 6)
@@ -86,7 +86,7 @@ def _extend_to_all_levels(table: pd.DataFrame, is_shown: NDArray[np.bool_]) -> N
     """Return the mask of the shown rows, extended by the first row of each missing level."""
     is_shown = is_shown.copy()
     for factor in _list_factors(table):
-        level_of_row = group_numbers(table, [factor]).to_numpy()
+        level_of_row = number_groups(table, [factor]).to_numpy()
         levels, first_rows = np.unique(level_of_row, return_index=True)
         if len(levels) <= _MAX_LEVELS:
             is_missing = ~np.isin(levels, level_of_row[is_shown])

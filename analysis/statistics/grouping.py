@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 import pandas as pd
 
-from ..runs.setting_columns import list_settings, recorded_model
+from ..runs.setting_columns import find_model_class, list_settings
 
 __all__ = ["factors"]
 
@@ -58,7 +58,7 @@ def _count_groups(runs: pd.DataFrame, by: list[str]) -> int:
 
 
 def _list_setting_columns(runs: pd.DataFrame) -> list[str]:
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     if model_class is not None:
         return list_settings(model_class, runs.columns)
     if "replicate" not in runs.columns:

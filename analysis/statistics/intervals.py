@@ -36,8 +36,8 @@ __all__ = [
     "compute_padded_interval",
     "compute_padded_intervals",
     "compute_ratio_terms",
+    "estimate_group_means",
     "mean_interval",
-    "mean_intervals",
     "share_interval",
 ]
 
@@ -72,11 +72,11 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
     (1.0368, 4.9632)
     """
     total, count = np.broadcast_arrays(np.asarray(totals, dtype=float), np.asarray(counts, dtype=float))
-    _, low, high = mean_intervals(np.zeros(len(total), dtype=np.intp), total, count, 1, confidence)
+    _, low, high = estimate_group_means(np.zeros(len(total), dtype=np.intp), total, count, 1, confidence)
     return float(low[0]), float(high[0])
 
 
-def mean_intervals(
+def estimate_group_means(
     groups: NDArray[np.integer[Any]],
     totals: Floats,
     counts: Floats,
@@ -90,7 +90,7 @@ def mean_intervals(
     All arrays have one entry for each observation. `groups` has the number of its group, from 0 to ``size - 1``. An
     observation with the weight 0.5 counts as half of one.
 
-    >>> means, low, _ = mean_intervals(np.array([0, 0, 1]), np.array([1.0, 3.0, 5.0]), np.ones(3), 3)
+    >>> means, low, _ = estimate_group_means(np.array([0, 0, 1]), np.array([1.0, 3.0, 5.0]), np.ones(3), 3)
     >>> means.tolist(), low.round(1).tolist()
     ([2.0, 5.0, nan], [-10.7, nan, nan])
     """
@@ -162,7 +162,7 @@ def compute_padded_intervals(
     """Return the ends of each group's padded interval. `weights` has the weight of an added value in each group.
 
     A small sample of shares can miss a rare extreme run. To allow for it, the two values of `padding` join the sample.
-    The first three arguments describe the observations, as in `mean_intervals`.
+    The first three arguments describe the observations, as in `estimate_group_means`.
     """
     group_count = len(weights)
     observation_counts = np.bincount(groups, minlength=group_count)
@@ -174,7 +174,7 @@ def compute_padded_intervals(
     # an added observation has as many runs as an average one
     added_counts = np.bincount(groups, counts, group_count)[added_groups] / observation_counts[added_groups]
 
-    _, low, high = mean_intervals(
+    _, low, high = estimate_group_means(
         np.append(groups, added_groups),
         np.append(totals, added_values * added_counts),
         np.append(counts, added_counts),

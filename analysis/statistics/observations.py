@@ -20,10 +20,10 @@ from numpy.typing import NDArray
 
 from ...experiments.frames.interval_choice import allows_padding, record_padding
 from ...experiments.frames.padding import Padding, compute_padding_weights
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from .endings import Outcome
 from .equal_replicates import mark_equal_replicates
-from .intervals import Estimates, compute_padded_intervals, mean_intervals, share_interval
+from .intervals import Estimates, compute_padded_intervals, estimate_group_means, share_interval
 
 __all__ = ["Observations"]
 
@@ -80,7 +80,7 @@ class Observations:
         if outcome.is_share:
             return self._estimate_shares(sums)
         if outcome.padding is None or not allows_padding():
-            return mean_intervals(*sums, self._group_count, self._confidence)
+            return estimate_group_means(*sums, self._group_count, self._confidence)
         return self._estimate_padded_means(values, sums, outcome.padding)
 
     def _select_finished(self, column: pd.Series) -> NDArray[Any]:
@@ -112,7 +112,7 @@ class Observations:
 
     def _estimate_padded_means(self, values: NDArray[Any], sums: _Sums, padding: Padding) -> Estimates:
         weights = compute_padding_weights(values, self._group_of_run, self._group_count)
-        unpadded = mean_intervals(*sums, self._group_count, self._confidence)
+        unpadded = estimate_group_means(*sums, self._group_count, self._confidence)
         low, high = compute_padded_intervals(*sums, padding, weights, self._confidence)
 
         is_deterministic = np.isnan(unpadded.low) & ~self._is_random
@@ -137,4 +137,4 @@ class Observations:
 def _number_replicates(runs: pd.DataFrame) -> Integers:
     if "replicate" not in runs.columns:
         return np.arange(len(runs))  # each run is an observation
-    return group_numbers(runs, [name for name in ("seed", "replicate") if name in runs.columns]).to_numpy()
+    return number_groups(runs, [name for name in ("seed", "replicate") if name in runs.columns]).to_numpy()

@@ -18,26 +18,17 @@ from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
-from ..runs.frames import as_floats, group_numbers, require
+from ..runs.frames import as_floats, number_groups, require_rows_and_columns
 from ..runs.headlines import find_headlines
-from ..runs.outcomes import describe_single_replicate
+from ..runs.replicates import describe_single_replicate
 from ..runs.reporters import add_reporter_advice, add_reporter_means
-from ..runs.setting_columns import recorded_model
+from ..runs.setting_columns import find_model_class
 from .ending_notes import describe_violation_steps
 from .endings import Outcome, read_outcome
-from .pairs import Pairs, list_varied_factors, pair_runs, pair_with_baseline
+from .pairs import Pairs, list_varied_factors, pair_with_baseline
 from .summary import summarise
 
-__all__ = [
-    "Pairs",
-    "describe_versus",
-    "list_column_names",
-    "list_varied_factors",
-    "pair_runs",
-    "pair_with_baseline",
-    "summarise_changes",
-    "summarise_result",
-]
+__all__ = ["describe_versus", "list_column_names", "summarise_changes", "summarise_result"]
 
 
 class _Summary(NamedTuple):
@@ -71,7 +62,7 @@ def summarise_result(
 
     The table's `attrs` can have a `note` for readers, and the levels of the baselines `against` and `versus`.
     """
-    require(result.runs, (), "a summary")
+    require_rows_and_columns(result.runs, (), "a summary")
     if versus is not None and against is None:
         raise InputError(
             "versus compares the changes from a baseline; name one, as in against={'traitors': 0}"
@@ -168,7 +159,7 @@ def summarise_changes(
 
     runs = result.runs
     for stage in stages:
-        outcomes = {name: stage.difference(outcome) for name, outcome in outcomes.items()}
+        outcomes = {name: stage.subtract_partners(outcome) for name, outcome in outcomes.items()}
         runs = runs.iloc[stage.treated]
     table = summarise(runs, list_varied_factors(result), outcomes=outcomes)
     _add_share_within_bounds(table, runs, list_varied_factors(result))
@@ -210,14 +201,14 @@ def _add_share_within_bounds(table: pd.DataFrame, runs: pd.DataFrame, by: Sequen
     if not _has_built_in_covered_column(runs):
         return
 
-    shares = as_floats(runs["covered"]).groupby(group_numbers(runs, by)).mean()
+    shares = as_floats(runs["covered"]).groupby(number_groups(runs, by)).mean()
     if (shares < 1).any():
         table.insert(list(table.columns).index("failed") + 1, "covered", shares.to_numpy())
 
 
 def _has_built_in_covered_column(runs: pd.DataFrame) -> bool:
     """Return whether `covered` comes from one of accord's models. A user's column can mean something else."""
-    model_class = recorded_model(runs)
+    model_class = find_model_class(runs)
     if model_class is None:
         return False
     built_in_bases = [base for base in model_class.__mro__ if is_of_accord(base)]

@@ -2,7 +2,7 @@
 
 For example, with ``against={"traitors": 0}``, the runs without traitors are the *baseline*. Every other run is
 *treated*, and its *partner* is the baseline run with the same replicate and the same other settings.
-`pair_with_baseline` finds the partners, and `Pairs.difference` subtracts their results.
+`pair_with_baseline` finds the partners, and `Pairs.subtract_partners` subtracts their results.
 """
 
 from collections.abc import Mapping
@@ -16,7 +16,7 @@ from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.padding import CHANGE
 from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from .endings import Outcome
 
 __all__ = ["Pairs", "list_varied_factors", "pair_runs", "pair_with_baseline"]
@@ -49,7 +49,7 @@ class Pairs(NamedTuple):
     treated: NDArray[np.intp]
     partners: NDArray[np.intp]
 
-    def complete(self) -> "Pairs":
+    def drop_unpaired(self) -> "Pairs":
         """Return the pairs without the runs that have no partner."""
         has_partner = self.partners >= 0
         return self._replace(treated=self.treated[has_partner], partners=self.partners[has_partner])
@@ -63,7 +63,7 @@ class Pairs(NamedTuple):
             is_baseline=self.is_baseline[places], treated=treated[is_kept], partners=partners[is_kept]
         )
 
-    def difference(self, outcome: Outcome) -> Outcome:
+    def subtract_partners(self, outcome: Outcome) -> Outcome:
         """Return the value of each treated run minus that of its partner.
 
         An inconclusive run has a range of possible values, and so has its difference. For example, a run between 0 and
@@ -72,10 +72,10 @@ class Pairs(NamedTuple):
         >>> is_baseline = np.array([True, True, False, False])
         >>> pairs = Pairs(["traitors"], [], is_baseline, treated=np.array([2, 3]), partners=np.array([0, 1]))
         >>> prices = Outcome(pd.Series([10.0, 20.0, 11.0, 25.0]))
-        >>> pairs.difference(prices).values.to_dict()
+        >>> pairs.subtract_partners(prices).values.to_dict()
         {2: 1.0, 3: 5.0}
         """
-        least_value, greatest_value = outcome.ends()
+        least_value, greatest_value = outcome.compute_range()
         least_change = self._subtract(least_value, greatest_value)
         greatest_change = self._subtract(greatest_value, least_value)
 
@@ -171,7 +171,7 @@ def pair_runs(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]
     shared = [factor for factor in others if runs[factor][is_baseline].nunique(dropna=False) > 1]
 
     # partners have the same key, so a table from keys to baseline runs finds them
-    keys = group_numbers(runs, [*shared, "seed", "replicate"]).to_numpy()
+    keys = number_groups(runs, [*shared, "seed", "replicate"]).to_numpy()
     baseline_run_of_key = np.full(keys.max() + 1, -1)
     baseline_run_of_key[keys[is_baseline]] = np.flatnonzero(is_baseline)
     treated = np.flatnonzero(~is_baseline)

@@ -16,13 +16,12 @@ from ...core.errors import InputError, quote_value
 from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import is_count, is_unfinished
 from ...experiments.frames.summary_names import summary_names
-from ..runs.frames import as_floats, group_numbers, require, select_finished_runs
+from ..runs.frames import as_floats, number_groups, require_rows_and_columns, select_finished_runs
 from .endings import GAPS, Outcome, is_cut, read_outcome
 from .grouping import factors
-from .intervals import compute_ratio_terms
 from .observations import Observations
 
-__all__ = ["compute_ratio_terms", "factors", "summarise"]
+__all__ = ["factors", "summarise"]
 
 Values = str | pd.Series  # the name of a column, an expression for `DataFrame.eval`, or the values themselves
 
@@ -36,7 +35,7 @@ def summarise(
     outcomes: Mapping[str, Outcome] | Sequence[str] = (),
     ranges: Mapping[str, tuple[float, float]] | None = None,
     confidence: float = 0.95,
-    chance: bool = False,
+    is_known_random: bool = False,
 ) -> pd.DataFrame:
     """Return a table of shares and means with their confidence intervals. Each combination of levels has a row.
 
@@ -66,7 +65,7 @@ def summarise(
         For names of means, the smallest and the greatest possible value of the quantity. Intervals end there.
     confidence
         Confidence level of the intervals.
-    chance
+    is_known_random
         Whether the shares are known to depend on random numbers. Equal replicates are then separate observations. An
         example is a rare event that did not happen in any run.
 
@@ -101,7 +100,7 @@ def summarise(
       rule  runs  failed  mean  mean_low  mean_high
     0    a     3       1   3.0       NaN        NaN
     """
-    require(runs, by, "a summary")
+    require_rows_and_columns(runs, by, "a summary")
     finished = select_finished_runs(runs)
 
     # turn the three kinds of arguments into outcomes
@@ -113,8 +112,8 @@ def summarise(
         outcomes = {name: read_outcome(runs, name) for name in outcomes}
     results.update(outcomes)
 
-    groups = group_numbers(runs, by)
-    observations = Observations(finished, groups, confidence=confidence, is_known_random=chance)
+    groups = number_groups(runs, by)
+    observations = Observations(finished, groups, confidence=confidence, is_known_random=is_known_random)
     _, first_runs = np.unique(groups.to_numpy(), return_index=True)
     names = summary_names(by, list(results))  # resolves clashes between column names
 
@@ -145,7 +144,7 @@ def _estimate_columns(
     observations: Observations, name: str, outcome: Outcome, bounds: tuple[float | None, float | None]
 ) -> dict[str, NDArray[Any]]:
     """Return the columns with a result's mean, its upper end if runs are inconclusive, and its interval."""
-    lower_values, upper_values = outcome.ends()
+    lower_values, upper_values = outcome.compute_range()
     mean, low, high = observations.estimate_means(lower_values, outcome)
     columns = {name: mean}
 

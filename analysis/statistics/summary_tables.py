@@ -23,19 +23,19 @@ def list_key_columns(table: pd.DataFrame) -> list[str]:
 
 
 def name_row(
-    table: pd.DataFrame, row: "Row | pd.Series[Any]", start: str = "", but: Collection[str] = ()
+    table: pd.DataFrame, row: "Row | pd.Series[Any]", start: str = "", omit: Collection[str] = ()
 ) -> str:
     """Return a name for a row of a summary: the settings that differ between the rows of the table.
 
-    If `start` is given, the settings follow it in brackets. Columns in `but` are left out.
+    If `start` is given, the settings follow it in brackets. Columns in `omit` are left out.
 
     >>> table = pd.DataFrame({"rule": ["linear", "w-msr"], "traitors": [1, 2], "f": [1, 1], "pace": [1, 2], "runs": 9})
-    >>> name_row(table, table.iloc[1]), name_row(table, table.iloc[0], "Linear averaging", but=["rule"])
+    >>> name_row(table, table.iloc[1]), name_row(table, table.iloc[0], "Linear averaging", omit=["rule"])
     ('W-MSR, 2 traitors, pace=2', 'Linear averaging (1 traitor, pace=1)')
     """
     parts = []
     for column in list_key_columns(table):
-        if column in but or table[column].nunique(dropna=False) < 2:
+        if column in omit or table[column].nunique(dropna=False) < 2:
             continue
         value = row[column]
         if isinstance(value, str):
@@ -90,7 +90,8 @@ def drop_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
     >>> [*drop_intervals(table, "solved")]
     ['runs', 'solved']
     """
-    interval_columns = [name for name in table.columns if name.endswith(("_low", "_high"))]
+    settings = list_key_columns(table) if "runs" in table.columns else []
+    interval_columns = [name for name in table.columns.drop(settings) if name.endswith(("_low", "_high"))]
     if names:
         interval_columns = [column for column in interval_columns if column.rpartition("_")[0] in names]
     return table.drop(columns=interval_columns)

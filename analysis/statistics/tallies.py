@@ -8,20 +8,16 @@ without a final value by their reason, such as "inconclusive".
 import pandas as pd
 
 from ..runs.frames import as_floats
-from ..runs.verdicts import is_blocked, safety_properties
-from .ending_notes import describe_gaps
+from ..runs.verdicts import is_blocked, list_safety_properties
 from .endings import Outcome, is_cut, judge_properties
-from .step_values import tabulate_steps
 
 __all__ = [
     "build_duration",
     "count_gaps",
-    "describe_gaps",
     "judge_awaited_event",
     "judge_safety",
     "judge_termination",
     "negate_share",
-    "tabulate_steps",
 ]
 
 
@@ -58,7 +54,7 @@ def negate_share(outcome: Outcome) -> Outcome:
 
 def judge_safety(runs: pd.DataFrame) -> Outcome:
     """Return whether all safety properties held. A run without two decisions to compare did not test this."""
-    return judge_properties(runs, *safety_properties(runs))
+    return judge_properties(runs, *list_safety_properties(runs))
 
 
 def judge_termination(runs: pd.DataFrame) -> Outcome:

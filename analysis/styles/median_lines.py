@@ -4,7 +4,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ..labels import level_labels
-from ..statistics.tallies import tabulate_steps
+from ..statistics.step_values import tabulate_steps
 from .levels import draw_curve
 
 __all__ = ["median_lines"]

@@ -24,8 +24,8 @@ from ...models.declarations import Feature, Theory
 from ...models.opinions.equal_weights import EqualWeights
 from ...models.opinions.setup import build_fixed_network_and_weights
 from ...models.verdict import Kind
-from ..runs.frames import group_numbers, select_finished_runs
-from ..runs.setting_columns import recorded_model
+from ..runs.frames import number_groups, select_finished_runs
+from ..runs.setting_columns import find_model_class
 from ..runs.verdicts import is_unsafe
 from ..statistics.endings import Outcome
 from ..statistics.tallies import judge_safety
@@ -56,7 +56,7 @@ def guaranteed(runs: DataFrame) -> "Series[Any]":
     >>> guaranteed(sweep("averaging", point).runs).tolist()
     [(), ('validity', 'agreement')]
     """
-    kind = recorded_model(runs)
+    kind = find_model_class(runs)
     if kind is not None and "covered" in runs.columns:
         safety = (each.name for each in kind.properties if each.kind is Kind.SAFETY)
         names = tuple(each for each in safety if each not in _SESSIONS)
@@ -148,5 +148,5 @@ def guarantee_counts(
     for kind, lacks in kept.gaps.items():
         if (flags := covered & lacks & ~broken).any():
             marks[f"covered_{kind}"] = flags
-    counts = DataFrame(marks).groupby(group_numbers(runs, by)).sum().reset_index(drop=True)
+    counts = DataFrame(marks).groupby(number_groups(runs, by)).sum().reset_index(drop=True)
     return {name: counts[name].astype(int) for name in sorted(marks, key=lambda each: each == "broken")}

@@ -15,7 +15,7 @@ from scipy.stats import binom, norm, t
 from ...core.errors import InputError
 from ..runs.frames import select_last_steps
 from ..runs.scenarios import described
-from ..runs.verdicts import ATTACK
+from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.endings import is_cut
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import factors
@@ -75,7 +75,7 @@ def _pair_runs(runs: pd.DataFrame) -> pd.DataFrame:
     runs = described(runs).assign(is_paired=runs["status"] == "ok", is_cut=is_cut(runs))
     same = [*settings_of(runs), "seed", "replicate", "traitors"]
     # without traitors, one run can serve all conducts and placements
-    fewer = [name for name in same if name.partition(".")[0] not in ATTACK]
+    fewer = [name for name in same if name.partition(".")[0] not in ATTACK_FACTORS]
     earlier, parts = runs.assign(traitors=runs["traitors"] + 1), []
     for later, names in ((runs[runs["traitors"] == 1], fewer), (runs[runs["traitors"] > 1], same)):
         controls = earlier.drop_duplicates(names)[[*names, "run", "is_paired", "is_cut"]]

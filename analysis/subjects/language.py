@@ -17,7 +17,7 @@ from ...models.networks.topologies.given import Given
 from ...models.seeds import Purpose, Seed
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import UNKNOWN, read_field_values
+from ..runs.stored_fields import UNKNOWN, read_field_values
 
 __all__ = ["SEATS", "agrees", "spoken"]
 

@@ -11,7 +11,7 @@ from ...agents.messages.base import Protocol
 from ...models.declarations import Theory
 from ...models.openings import Opening
 from ...models.openings.bits import Bits
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from ..theory.bounds import least_parties
 from ..theory.connectivity import least_connectivity
 from . import prediction
@@ -68,7 +68,7 @@ def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Serie
     >>> passed_from(table, ["protocol"], "nodes", Series([0, 0.1, nan, 0])).tolist()
     [6.0, 6.0, 6.0, 6.0]
     """
-    groups, sizes = group_numbers(table, by), table[size].astype(float)
+    groups, sizes = number_groups(table, by), table[size].astype(float)
     last_failure = sizes.where(failures > 0).groupby(groups).transform("max").fillna(-inf)
     return sizes.where((failures == 0) & (sizes > last_failure)).groupby(groups).transform("min")
 

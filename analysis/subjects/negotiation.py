@@ -15,11 +15,11 @@ from ...experiments.result import Result
 from ...models.bargaining.deal_quality import POINTS, solve_bargain
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.session import Table
-from ..runs.frames import require, select_last_steps
+from ..runs.frames import require_rows_and_columns, select_last_steps
 from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import require_finished_runs
 from ..runs.setting_columns import Row
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..styles.style import GREEN, GREY, ORANGE, PURPLE
 
 __all__ = ["SOLUTIONS", "Bids", "OfferSpace", "bids", "examples", "session_of", "with_prices", "with_seller"]
@@ -171,7 +171,7 @@ def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     runs = runs.assign(cost=cost, surplus=value - cost)[(cost < value) & runs["capacity"].notna()]
     if runs.empty:
         raise InputError(f"{asker} needs roles, a capacity and a domain such as 'trade(value=80, cost=30)'")
-    require(parties, ("side", "gain", "stable_low"), asker)
+    require_rows_and_columns(parties, ("side", "gain", "stable_low"), asker)
     last = select_last_steps(parties)
     buys, sells = (last[last["side"] == side] for side in ("buyer", "seller"))
     buyers, sellers = (side.drop_duplicates(["run", "party"]).groupby("run") for side in (buys, sells))

@@ -18,7 +18,7 @@ from ...models.declarations import Feature, features
 from ..runs.frames import select_last_steps
 from ..runs.rebuilding import repeat_run
 from ..runs.setting_columns import Row, list_origin_columns
-from ..runs.stored_scenarios import read_field_values
+from ..runs.stored_fields import read_field_values
 from ..theory.bounded_confidence import expected_clusters
 from ..theory.capture import captured_rate
 from ..theory.matrix_cache import cached_by_matrix

@@ -15,9 +15,10 @@ from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
 from ..labels import plural
 from ..runs.scenarios import described
-from ..runs.stored_scenarios import UNKNOWN, read_field_values
-from ..runs.verdicts import ATTACK
-from ..statistics.summary import compute_ratio_terms, factors, summarise
+from ..runs.stored_fields import UNKNOWN, read_field_values
+from ..runs.verdicts import ATTACK_FACTORS
+from ..statistics.intervals import compute_ratio_terms
+from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns
 from ..theory.reputation import Bounds, bounds
 from . import prediction
@@ -143,7 +144,7 @@ def settings_of(table: DataFrame) -> list[str]:
     return [
         each
         for each in list_key_columns(table)
-        if each.partition(".")[0] not in ("rule", "traitors", *ATTACK)
+        if each.partition(".")[0] not in ("rule", "traitors", *ATTACK_FACTORS)
     ]
 
 

@@ -13,7 +13,7 @@ from ...core.parameters import get_public_name
 from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
 from ..labels import level_labels
-from ..runs.stored_scenarios import UNKNOWN, read_field_values
+from ..runs.stored_fields import UNKNOWN, read_field_values
 from ..statistics.summary_tables import spread_levels
 from ..theory.merkle import false_accept
 from . import prediction

@@ -11,20 +11,14 @@ from ...experiments.frames.bounds import find_bounds, find_declaration, is_decla
 from ...experiments.frames.outcomes import find_quantity, has_lists, is_stopped, judges_termination
 from ...experiments.result import Result
 from ..labels import heading
-from ..runs.frames import group_numbers
-from ..runs.reporters import average_reporters, find_reporters
-from ..statistics.endings import (
-    CONVERGED,
-    Outcome,
-    describe_endings,
-    describe_violation_steps,
-    find_result_title,
-    has_converged,
-    is_cut,
-    read_outcome,
-    read_values_at_steps,
-)
-from ..statistics.of_result import Pairs
+from ..runs.frames import number_groups
+from ..runs.reporter_names import find_reporters
+from ..runs.reporters import average_reporters
+from ..statistics.ending_notes import describe_endings, describe_violation_steps
+from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, is_cut, read_outcome
+from ..statistics.pairs import Pairs
+from ..statistics.result_titles import find_result_title
+from ..statistics.step_values import read_values_at_steps
 from ..statistics.summary import summarise
 from ..statistics.tallies import count_gaps
 
@@ -82,7 +76,7 @@ def by_setting(
     reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
     if outcome.values.isna().all() and not any(reasons):
         raise InputError(f"no run has a value of {name}; draw another result")
-    groups = group_numbers(runs, factors)
+    groups = number_groups(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_NAME: outcome})
     numbers = pd.DataFrame({end: table[f"{_NAME}{suffix}"] for end, suffix in _ENDS.items()})
     numbers["mean_upper"] = table.get(f"{_NAME}_upper", numbers["mean"])
@@ -101,12 +95,14 @@ def by_setting(
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span, note = (
-            (0, CONVERGED),
-            f"All values are 0, apart from errors below {CONVERGED:g}. {note}".strip(),
+            (0, MAX_CONVERGED_ERROR),
+            f"All values are 0, apart from errors below {MAX_CONVERGED_ERROR:g}. {note}".strip(),
         )
     elif outcome.bounds == (0, 1) and (outcome.is_share or not _is_reporter(runs, name)):
         span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
-    return Estimates(levels, numbers, outcome.ends()[0].to_frame(), label, note, outcome.is_share, span)
+    return Estimates(
+        levels, numbers, outcome.compute_range()[0].to_frame(), label, note, outcome.is_share, span
+    )
 
 
 def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
@@ -132,14 +128,14 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     for place in range(len(wanted)):
         outcome = Outcome(values.iloc[:, place], is_share, bounds=bounds)
         if is_declared_share(name, column):
-            outcome = outcome.declare_share()
-        outcomes[str(place)] = outcome if pairs is None else pairs.difference(outcome)
+            outcome = outcome.pad_as_fraction()
+        outcomes[str(place)] = outcome if pairs is None else pairs.subtract_partners(outcome)
 
     if pairs is not None:
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
         is_share = False
-    groups = group_numbers(runs, factors)
+    groups = number_groups(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
 
     # After the limit of a setting, only its fastest runs have values. Their mean would say nothing about the setting.

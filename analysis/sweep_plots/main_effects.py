@@ -8,7 +8,13 @@ import pandas as pd
 from matplotlib.figure import Figure as Page
 
 from ..labels import heading, level_labels
-from ..statistics.by_factor import MOST, average_points, find_varied_factors, group_points, list_quantities
+from ..statistics.by_factor import (
+    MAX_LISTED_LEVELS,
+    average_points,
+    find_varied_factors,
+    group_points,
+    list_quantities,
+)
 from ..styles.lettering import keep_as_text
 from ..styles.style import BLUE, GREY, PAGE, recolour, style
 
@@ -31,7 +37,7 @@ def draw(table: pd.DataFrame, control: Mapping[str, Any] = MappingProxyType({}))
                 labels = level_labels(levels.map(str))
                 places = levels.map(str).map({level: place for place, level in enumerate(labels)})
                 ax.set_xticks(range(len(labels)), list(labels.values()))
-            elif levels.nunique() <= MOST:
+            elif levels.nunique() <= MAX_LISTED_LEVELS:
                 ax.set_xticks(sorted(levels.dropna().unique()))
             elif levels.min() > 0 and levels.median() < levels.max() / 10:
                 ax.set_xscale("log")

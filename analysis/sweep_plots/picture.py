@@ -18,15 +18,18 @@ from ...experiments.result import Result
 from ...models.records import choose_unused_column_names
 from ..figures import figures
 from ..labels import heading
-from ..runs.cautions import describe_cautions_of
-from ..runs.frames import group_numbers, require, select_finished_runs
+from ..runs.cautions import list_caption_cautions
+from ..runs.frames import number_groups, require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
-from ..runs.reporters import add_reporter_advice, add_reporter_means, find_reporters
-from ..statistics.by_factor import is_sample
-from ..statistics.endings import find_result_title, read_outcome
-from ..statistics.of_result import Pairs, list_column_names, list_varied_factors, pair_with_baseline
+from ..runs.reporter_names import find_reporters
+from ..runs.reporters import add_reporter_advice, add_reporter_means
+from ..statistics.by_factor import has_sampled_design
+from ..statistics.endings import read_outcome
+from ..statistics.of_result import list_column_names
+from ..statistics.pairs import Pairs, list_varied_factors, pair_with_baseline
+from ..statistics.result_titles import find_result_title
 from ..styles.fitting import check_place, fit_axes
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import GREY, font_size, style
@@ -100,7 +103,7 @@ def draw(
             )
         return figures[figure](result, ax=ax, width=width)
     by, col, row = _take_factors(by, options)
-    pairs = None if against is None else pair_with_baseline(result, against).complete()
+    pairs = None if against is None else pair_with_baseline(result, against).drop_unpaired()
     original = result
     result = add_reporter_means(result.without_absolute_paths(), filter(None, (y, *more)))
     baseline = "" if pairs is None else _name(result, pairs.factors, int(pairs.partners[0]))
@@ -109,7 +112,7 @@ def draw(
         result = _rename_factor(result, STEP, name)
         by, col, row = (name if factor == STEP else factor for factor in (by, col, row))
     _check_factors(result, x, {"by": by, "col": col, "row": row})
-    require(select_finished_runs(result.runs), (), "plot")
+    require_rows_and_columns(select_finished_runs(result.runs), (), "plot")
     runs = result.runs if pairs is None else result.runs.iloc[pairs.treated]
     # a selection of runs can have fewer levels than its sweep
     factors = [
@@ -141,7 +144,7 @@ def draw(
         estimates = {
             name: _estimates(result, name, places, pairs, is_over_time=x == STEP) for name in (y, *more)
         }
-    caption = describe_cautions_of(original, estimates) if shows_cautions else []
+    caption = list_caption_cautions(original, estimates) if shows_cautions else []
     caption.append(note)
     if baseline:
         caption.append(f"Paired differences to {baseline}.")
@@ -195,10 +198,10 @@ def without_pooling(result: Result, x: str = "") -> tuple[Result, str]:
     runs = result.runs
     factors = [name for name in list_varied_factors(result) if runs[name].nunique(dropna=False) > 1]
     roles = _roles(result, x, "", factors, has_one_panel=False)
-    separate = group_numbers(runs, [name for name in factors if name not in roles.combined])
-    if is_sample(result) or separate.equals(group_numbers(runs, factors)):
+    separate = number_groups(runs, [name for name in factors if name not in roles.combined])
+    if has_sampled_design(result) or separate.equals(number_groups(runs, factors)):
         return result, ""
-    first = runs["run"][group_numbers(runs, roles.combined) == 0]
+    first = runs["run"][number_groups(runs, roles.combined) == 0]
     return result.only(first), _name(result, roles.combined, 0)
 
 
@@ -216,7 +219,7 @@ def _estimates(
     if is_over_time:
         estimates = over_time(result, name, places, pairs)
     else:
-        change = pairs.difference(read_outcome(result.runs, name))
+        change = pairs.subtract_partners(read_outcome(result.runs, name))
         estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
     title = find_result_title(name, result.runs)
     # a difference of lower bounds is no lower bound
@@ -307,7 +310,7 @@ def _roles(
     runs, design = result.runs, result.design
     counts = {each: runs[each].nunique(dropna=False) for each in factors}
     numeric = [each for each in factors if runs[each].dtype.kind in "iuf"]
-    has_points = bool(factors) and is_sample(result)
+    has_points = bool(factors) and has_sampled_design(result)
     if has_points:
         numeric.sort(key=lambda each: counts[each] <= _COLOURS)
     x = x or next((each for each in (*numeric, *factors) if each not in (by, col, row)), "model")

@@ -10,7 +10,7 @@ import seaborn as sns
 from matplotlib.axes import Axes
 
 from ...core.errors import InputError, quote_value
-from ..runs.frames import group_numbers
+from ..runs.frames import number_groups
 from .estimates import STEP, Estimates
 from .panels import Factor
 
@@ -34,7 +34,7 @@ def observations(runs: pd.DataFrame, y: str, estimates: Estimates) -> pd.DataFra
 def _find_intervals(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
     """Return for each observation the ends of the interval at its point, so that seaborn draws those of a summary."""
     factors = list(estimates.levels.columns)
-    points = group_numbers(
+    points = number_groups(
         pd.concat([estimates.levels, frame[factors]], ignore_index=True), factors
     ).to_numpy()
     ends = estimates.numbers[["low", "high"]].set_axis(points[: len(estimates.levels)])

@@ -1,6 +1,6 @@
 """The released names of the framework in `core`."""
 
-from ..entries import Alias, Arguments, Entry, Wrapper
+from ..entries import Alias, Arguments, Entry, Keywords, Wrapper
 
 _SEARCHES = "also_known_as", "listed_words", "named_like", "summary"
 
@@ -10,6 +10,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Catalogue.names": Wrapper("lookup:names", "tuple(catalogue)"),
         **{name: Alias(f"core.name_search:{name}") for name in _SEARCHES},
     },
+    "core.cautions": {"collect_cautions": Keywords({"sentences": "cautions"})},
     "core.errors": {
         "Note": Alias("core.notes:Note"),
         "quoted": Alias("quote_value"),

@@ -5,6 +5,10 @@ from collections.abc import Mapping
 from ..entries import Alias, Arguments, Entry, Keywords, Wrapper
 
 NAMES: dict[str, dict[str, Entry]] = {
+    "experiments.designs.checked_points": {
+        "CheckedPoints": Keywords({"warnings": "cautions"}),
+        "CheckedPoints.warnings": Alias("cautions"),
+    },
     "experiments.designs.design": {
         "Design.seeds": Alias("derive_point_seeds"),
         "Design.controls": Alias("find_control_points"),
@@ -46,7 +50,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         ),
         "with_defaults": Alias("experiments.designs.factors:add_control_defaults"),
         "Plan": Arguments(
-            "checked speaking warnings resized drawn opened former unseated reach",
+            "checked speaking warnings resized drawn opened former unseated reach remarks",
             "plans:create_plan",
             "Plan.of",
         ),

@@ -204,6 +204,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "accepting": Alias("add_open_parameters"),
         "deals": Alias("models.mesa_model.deal_records:deals"),
     },
+    "models.mesa_model.society_constructor": {
+        "probe_settings_passed_to_society": Alias("_probe_settings_passed_to_society")
+    },
     "models.mesa_model.society_scenario": {
         "creating": Alias("models.mesa_model.society_constructor:bind_next_society_to_run"),
         "receive": Alias("models.mesa_model.society_constructor:check_settings_and_take_run"),

@@ -5,7 +5,7 @@ from numpy.typing import NDArray
 
 from ...analysis.questions.fitting.fit_answer import Fit
 from ...analysis.questions.fitting.likelihood import Prediction
-from ...analysis.reports.tables import plain
+from ...analysis.statistics.cells import format_plain_table
 
 _FREEDOM = 10
 
@@ -14,7 +14,9 @@ def summary(found: Fit) -> str:
     """Return the tables, the answer and the warnings as plain text, also those of a more probable rival."""
     best = (found, *found.rivals)[int(found.settings["probability"].argmax())]
     answers = ["\nwarning  ".join([fit.answer, *fit.warnings]) for fit in dict.fromkeys([found, best])]
-    return "\n\n".join([*(plain(table) for table in (found.settings, found.table) if len(table)), *answers])
+    return "\n\n".join(
+        [*(format_plain_table(table) for table in (found.settings, found.table) if len(table)), *answers]
+    )
 
 
 def draws(self: Prediction, rng: np.random.Generator) -> NDArray[np.float64]:

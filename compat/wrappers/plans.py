@@ -66,6 +66,8 @@ def warn_of_settings(plan: Plan) -> None:
 
 def create_plan(today: Callable[..., None], plan: Plan, *values: Any, **named: Any) -> None:
     """Initialise a plan, and put each former field into the object that holds it today."""
+    if "remarks" in named:
+        named["origin"] = named.pop("remarks")
     moved = {path: named.pop(name) for name, path in _FIELDS.items() if name in named}
     today(plan, *values, **named)
     for path, value in moved.items():

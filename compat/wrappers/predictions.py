@@ -156,7 +156,7 @@ def proven_bound(protocol: str, f: int) -> Any:
 
 def stability(channel: str) -> Any:
     """Return the time from which a channel keeps a bound on delays, and this bound."""
-    return _for_objects(delay_bounds.stability, chosen(channels, channel))
+    return _for_objects(delay_bounds.find_stability, chosen(channels, channel))
 
 
 def cut_of(protocol: str) -> stores.Cut | None:

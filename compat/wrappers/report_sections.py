@@ -19,7 +19,7 @@ from ...analysis.reports.interactions import build_interaction_section
 from ...analysis.reports.outcome_figures import draw_headline_figure
 from ...analysis.reports.overview import build_overview
 from ...analysis.reports.sections import compute_sections
-from ...analysis.statistics.of_result import Pairs
+from ...analysis.statistics.pairs import Pairs
 from ...experiments.result import Result
 from ...experiments.study import Study
 

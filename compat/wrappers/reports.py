@@ -9,24 +9,27 @@ from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
 from ...analysis.reports import methods
+from ...analysis.reports.escaping import format_code_block
+from ...analysis.reports.first_screen import FirstScreen
 from ...analysis.reports.line_kinds import Heading
-from ...analysis.reports.plain_text import code_block
 from ...experiments.frames.column_page import pages
 from ...experiments.result import Result
+
+signs = property(FirstScreen.explain_symbols)
 
 
 def provenance(_: Callable[..., Iterator[str]], result: Result, session: int) -> Iterator[str]:
     """Yield the command of one session, and the versions that computed the runs."""
     program, *arguments = shlex.split(result.sessions[session]["command"])
-    yield code_block(shlex.join([Path(program).name, *arguments]))
-    lines = list(methods.provenance(result))
+    yield format_code_block(shlex.join([Path(program).name, *arguments]))
+    lines = list(methods.describe_provenance(result))
     last_blank = max(place for place, line in enumerate(lines) if not line)
     yield from lines[last_blank:]  # the last paragraph has the versions
 
 
 def reproduction_lines(_: Callable[..., list[str]], result: Result, session: int) -> list[str]:
     """Return the section with the command of one session, and with the versions."""
-    return [Heading("How to reproduce"), "", *provenance(methods.provenance, result, session)]
+    return [Heading("How to reproduce"), "", *provenance(methods.describe_provenance, result, session)]
 
 
 def write_lines(lines: Iterable[str], path: Path) -> Path:

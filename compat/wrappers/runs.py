@@ -39,7 +39,7 @@ def _with_model(row: Row) -> Row:
 
 def rebuild(row: Row, record: Iterable[str] = ()) -> Any:
     """Return the model of a run before its first step."""
-    return rebuilding.rebuild(_with_model(row), record)
+    return rebuilding.rebuild_model(_with_model(row), record)
 
 
 def table_of(row: Row) -> Any:

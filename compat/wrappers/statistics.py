@@ -8,7 +8,7 @@ from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
 from scipy import stats
 
-from ...analysis.runs.frames import group_numbers
+from ...analysis.runs.frames import number_groups
 from ...analysis.statistics.digests import select_levels
 from ...analysis.statistics.endings import GAPS
 from ...analysis.statistics.intervals import _check_confidence, share_interval
@@ -80,7 +80,7 @@ def under_worst(table: DataFrame, share: str, by: Sequence[str], harm: Sequence[
     ]
     settings = [*by, *(name for name in harm if name in table.columns)]
     sums = counted.groupby(settings, sort=False, dropna=False)[["hits", "runs", *gaps]].sum().reset_index()
-    sums[share], points = sums["hits"] / sums["runs"], group_numbers(sums, by)
+    sums[share], points = sums["hits"] / sums["runs"], number_groups(sums, by)
     if f"{share}_inconclusive" in gaps:
         upper = (sums["hits"] + sums[f"{share}_inconclusive"]) / sums["runs"]
         sums[f"{share}_upper"] = upper.groupby(points).transform("min")

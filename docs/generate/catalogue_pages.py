@@ -5,11 +5,11 @@ from typing import Any
 
 from accord.analysis.reports.catalogue_entries import (
     KINDS,
-    PARTIAL,
-    explain_entry,
+    MODEL_SPECIFIC_KINDS,
     list_accepting_models,
     load_catalogue,
 )
+from accord.analysis.reports.entry_texts import explain_entry
 from accord.analysis.runs.quantities import quantities
 from accord.core.fields import explained
 from accord.core.name_search import summary
@@ -54,7 +54,7 @@ def _entry(kind: str, name: str) -> Iterator[str]:
         load_catalogue(kind).file(name).__doc__ or ""
     )  # a measure has a second one, which `explain` adds
     yield markdown("\n".join([*explain_entry(kind, name)][2:]) if kind == "measure" else docstring)
-    if kind in PARTIAL:
+    if kind in MODEL_SPECIFIC_KINDS:
         yield "**Models.** " + ", ".join(
             f"[{model}](models.md#{model})" for model in list_accepting_models(kind, name)
         )

@@ -48,7 +48,7 @@ class Quantity(NamedTuple):
 
     See Also
     --------
-    accord.analysis.statistics.endings.outcome_of : The values without the runs that did not decide the quantity.
+    accord.analysis.statistics.endings.read_outcome : The values without the runs that did not decide the quantity.
     """
 
     title: str

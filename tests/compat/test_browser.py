@@ -62,3 +62,7 @@ def test_a_pause_goes_to_the_present_step(playback: Playback) -> None:
     assert (
         Transport(playback, 0, playing=False, play=print, speed=5, set_speed=print, to=print).args[3] is None
     )
+
+
+def test_the_selection_still_lists_the_properties(old):
+    assert old("analysis.browser.selection").properties is old("analysis.runs.outcomes").list_properties

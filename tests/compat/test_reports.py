@@ -3,9 +3,9 @@ from pathlib import Path
 import pytest
 from accord.analysis.questions import report_parts
 from accord.analysis.questions.report_parts import reproduction_lines
-from accord.analysis.reports import answer, interactions, tables
+from accord.analysis.reports import answer, interactions, methods, tables
 from accord.analysis.reports.first_screen import FirstScreen
-from accord.analysis.reports.methods import provenance
+from accord.analysis.reports.methods import describe_provenance
 from accord.analysis.statistics.directions import choose_baseline
 from accord.experiments import sweep
 from accord.experiments.frames import column_page
@@ -21,8 +21,8 @@ def test_provenance_has_the_command_of_the_given_session(
     result = sweep(Averaging, {"network": ["ring(n=5)"]}, out=tmp_path / "runs", workers=1)
     sessions = [{**result.sessions[0], "command": f"/bin/accord run {study}"} for study in ("a", "b", "c")]
     monkeypatch.setattr(type(result), "sessions", property(lambda _: sessions), raising=False)
-    expected = ["```\naccord run b\n```", *list(provenance(result))[1:]]
-    assert list(provenance(result, 1)) == expected
+    expected = ["```\naccord run b\n```", *list(describe_provenance(result))[1:]]
+    assert list(methods.provenance(result, 1)) == expected
     assert reproduction_lines(result, session=1) == ["## How to reproduce", "", *expected]
 
 
@@ -55,3 +55,8 @@ def test_comparisons_give_their_lines_and_tables(tmp_path: Path) -> None:
     assert comparison.table()[0].shape == (2, 3)
     lines = interactions.write_interaction(result, ["final_disagreement"], pairs, tmp_path)
     assert lines[0] == "## Differences of differences"
+
+
+def test_a_first_screen_has_its_released_fields() -> None:
+    screen = FirstScreen("Why?", [], caveats=["A note."], warnings=["A caution."])
+    assert (screen.notes, screen.cautions, screen.signs) == (["A note."], ["A caution."], [])

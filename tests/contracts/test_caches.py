@@ -19,7 +19,7 @@ from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.conducts.breach import Breach
 from accord.analysis.measures.dispatch import _count_tolerated_traitors
-from accord.analysis.runs.rebuilding import rebuild
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.experiments.designs.plan import Plan
 from accord.models import Averaging, files
 from accord.models.bargaining import files as bargain_files
@@ -205,7 +205,7 @@ def test_a_run_is_repeated_with_the_file_that_it_read(tmp_path: Path) -> None:
         np.savetxt(file, np.full((nodes, nodes), 1 / nodes), delimiter=",")
         factors = {"weights": [{"name": "trust", "path": str(file)}], "max_steps": 1}
         runs = sweep("averaging", factors, out=tmp_path / f"with {nodes}").runs
-        assert rebuild(runs.iloc[0].to_dict()).network.n == nodes
+        assert rebuild_model(runs.iloc[0].to_dict()).network.n == nodes
 
 
 def test_a_run_is_repeated_with_the_attributes_in_the_latest_folder(tmp_path: Path) -> None:
@@ -213,7 +213,7 @@ def test_a_run_is_repeated_with_the_attributes_in_the_latest_folder(tmp_path: Pa
         graph = nx.Graph(PATH)
         nx.set_node_attributes(graph, age, "age")
         runs = sweep("averaging", {"network": [graph], "max_steps": 1}, out=tmp_path / str(age)).runs
-        assert rebuild(runs.iloc[0].to_dict()).network.attributes["age"] == (age,) * 3
+        assert rebuild_model(runs.iloc[0].to_dict()).network.attributes["age"] == (age,) * 3
 
 
 def test_a_stored_network_is_read_again_after_its_file_was_replaced(tmp_path: Path) -> None:

@@ -14,8 +14,9 @@ import pytest
 from accord import Result
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
-from accord.analysis.reports.tables import markdown
-from accord.analysis.statistics.endings import describe_endings, is_cut
+from accord.analysis.reports.tables import format_markdown_table
+from accord.analysis.statistics.ending_notes import describe_endings
+from accord.analysis.statistics.endings import is_cut
 from accord.core.errors import InputError
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
@@ -63,7 +64,9 @@ def test_a_measure_counts_cut_and_failed_runs(name: str) -> None:
     with suppress(InputError):  # some measures need a run that ended
         table = measure.of(short)
         assert ("hit the step or event limit" in describe_endings(table)) == is_cut(short.runs).any()
-        assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
+        assert not _NO_NUMBER.search(
+            " ".join([measure.answer(table), *format_markdown_table(measure.digest(table))])
+        )
 
 
 @pytest.mark.parametrize("name", _POINTS)
@@ -94,7 +97,9 @@ def test_undecided_properties_decide_no_share_of_a_measure(name: str) -> None:
             else:
                 assert ({*table[share]}, {*table[f"{share}_upper"]}) == ({0}, {1}), f"{share} is no range"
             assert table[f"{share}_{status}"].equals(table["runs"])
-        assert not _NO_NUMBER.search(" ".join([measure.answer(table), *markdown(measure.digest(table))]))
+        assert not _NO_NUMBER.search(
+            " ".join([measure.answer(table), *format_markdown_table(measure.digest(table))])
+        )
 
 
 @pytest.mark.parametrize("name", SHOWN)

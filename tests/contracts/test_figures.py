@@ -15,7 +15,7 @@ import pytest
 from accord import Result, sweep
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.figures import figures
-from accord.analysis.runs.verdicts import ATTACK
+from accord.analysis.runs.verdicts import ATTACK_FACTORS
 from accord.analysis.styles.style import GREY
 from accord.core.errors import InputError
 from accord.experiments.designs.design import paired
@@ -483,7 +483,7 @@ def test_levels_are_separated_or_named(name: str) -> None:
             apart.append(factor)
     panels = {figure.rows, figure.columns}
     if "traitors" in result.factors and not result.factors["traitors"][0]:
-        panels |= {*ATTACK}  # without traitors, these factors have no effect
+        panels |= {*ATTACK_FACTORS}  # without traitors, these factors have no effect
     apart = [each for each in apart if each not in panels]
     if not apart:
         return

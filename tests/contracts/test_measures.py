@@ -17,7 +17,7 @@ from accord.agents.language.scripted import scripted_server
 from accord.analysis.labels import number
 from accord.analysis.measures import measures
 from accord.analysis.runs.scenarios import described
-from accord.analysis.runs.verdicts import ATTACK
+from accord.analysis.runs.verdicts import ATTACK_FACTORS
 from accord.analysis.statistics.endings import GAPS
 from accord.analysis.statistics.summary_tables import list_key_columns
 from accord.core.errors import InputError
@@ -445,7 +445,7 @@ def test_separates_every_setting(name: str, tmp_path: Path) -> None:
         """Return whether the other level has no row, although the measure applies to it."""
         if field in whole.columns and levels[field] in set(whole[field]):
             return False
-        if field in ATTACK and not runs["traitors"].any():
+        if field in ATTACK_FACTORS and not runs["traitors"].any():
             return False  # it has no effect
         try:
             return len(table(field)) > 0 and len(table(field, "unchanged")) == len(alone)

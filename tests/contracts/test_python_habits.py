@@ -10,7 +10,7 @@ import mesa
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.runs.rebuilding import rebuild
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.commands.outcome_lines import show_result
 from accord.experiments.designs.design import grid
 from accord.experiments.frames.selecting import mark_points_with_levels
@@ -40,7 +40,7 @@ def test_a_mesa_model_gets_none_and_infinity(tmp_path: Path) -> None:
     assert caps.to_pandas()["total"].tolist() == [2, 7, 5]
     assert sorted(caps.summary("total")["total"]) == [2, 5, 7]
     assert caps.select(cap=inf).runs["total"].tolist() == [5]
-    assert [rebuild(row).mesa_model.total for row in caps.runs.to_dict("records")] == [2, 7, 5]
+    assert [rebuild_model(row).mesa_model.total for row in caps.runs.to_dict("records")] == [2, 7, 5]
 
 
 @pytest.mark.parametrize("factors", [{"cap": "many"}, {"cap": np.nan}, {"rate": None}])

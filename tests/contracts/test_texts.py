@@ -118,7 +118,11 @@ def report(result: Result) -> Path:
 
     with pytest.MonkeyPatch.context() as patch, plt.rc_context({"savefig.dpi": 50}):
         # the suggestions of other measures and figures have no names of the user, and take seconds
-        patch.setattr("accord.analysis.reports.report.fitting", lambda result: {"measure": (), "figure": ()})
+        for module in ("report", "suggestions"):
+            patch.setattr(
+                f"accord.analysis.reports.{module}.find_suitable_entries",
+                lambda result: {"measure": (), "figure": ()},
+            )
         patch.setattr(FigureCanvasPdf, "print_pdf", print_pdf)
         return result.report()
 

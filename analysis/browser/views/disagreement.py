@@ -15,7 +15,7 @@ from ....models.catalogue.exchange import Exchange
 from ....models.catalogue.matching import Matching
 from ....models.matching.matchings.replacement import Replacement
 from ....models.records import Column
-from ...runs.delay_bounds import stability
+from ...runs.delay_bounds import find_stability
 from ...styles.style import BLUE, GREY
 from ...subjects.bargaining import proposer_share
 from ...subjects.model_types import has_coalition_theory, has_protocol_theory, has_spectrum
@@ -123,7 +123,7 @@ def _marks(model: AgreementModel) -> dict[str, float]:
     given = {field: getattr(model.scenario, field) for field in type(model.scenario).model_fields}
     marks: dict[str, float] = {}
     if has_protocol_theory(model):
-        since = stability(given["channel"]).since
+        since = find_stability(given["channel"]).since
         if isfinite(since) and since > 0:
             marks["Start of bounded message delays"] = since
     decided = _predict_decision_step(model, given)

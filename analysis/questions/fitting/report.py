@@ -11,11 +11,11 @@ from ....core.shell import format_shell_command
 from ....experiments.result import Result
 from ...labels import plural
 from ...reports.document import Report, write_document
+from ...reports.escaping import escape_markdown, format_code, format_code_block
 from ...reports.exhibits import SavedFigure
-from ...reports.first_screen import MOST_ROWS, FirstScreen
+from ...reports.first_screen import MAX_ROWS, FirstScreen
 from ...reports.line_kinds import Heading
-from ...reports.plain_text import code, code_block, escaped
-from ...reports.tables import without_absolute_paths, write_csv
+from ...reports.tables import shorten_paths, write_csv
 from ..report_parts import range_lines, reproduction_lines, save_report_figure, table_lines
 from .diagnosis import FITS, UNBIASED
 from .figures import check_figure, persons_figure
@@ -54,7 +54,7 @@ def write_fit(found: Fit) -> tuple[Report, str]:
         _draw_exhibits(fit, folder, f"-{place + 1}" if place else "") for place, fit in enumerate(fits)
     ]
     winner = int(found.settings["probability"].argmax())
-    (settings,) = without_absolute_paths(found.settings)
+    (settings,) = shorten_paths(found.settings)
 
     # the first screen has the winner's main figure; with rivals, its table compares the settings
     main = exhibits[winner][0]
@@ -63,9 +63,12 @@ def write_fit(found: Fit) -> tuple[Report, str]:
     first = _build_first_screen(found, fits[winner], main)
 
     lines: list[str] = [Heading("Test of the fit"), ""]
-    lines += table_lines(settings, _SETTINGS, folder, "settings", shown=MOST_ROWS if found.rivals else 0)
+    lines += table_lines(settings, _SETTINGS, folder, "settings", shown=MAX_ROWS if found.rivals else 0)
     for place, fit in enumerate(fits):
-        lines += [Heading(f"The setting {code(fit.setting)}") if found.rivals else Heading("The fit"), ""]
+        lines += [
+            Heading(f"The setting {format_code(fit.setting)}") if found.rivals else Heading("The fit"),
+            "",
+        ]
         if place != winner:  # the first screen has the winner's conclusion
             lines += _format_conclusion(fit)
         for exhibit in exhibits[place]:
@@ -82,16 +85,16 @@ def write_fit(found: Fit) -> tuple[Report, str]:
 
 
 def _format_conclusion(fit: Fit) -> list[str]:
-    lines = [escaped(" ".join([fit.conclusion, *fit.notes])), ""]
+    lines = [escape_markdown(" ".join([fit.conclusion, *fit.notes])), ""]
     for warning in fit.warnings:
-        lines += [f"**Caution:** {escaped(warning)}", ""]
+        lines += [f"**Caution:** {escape_markdown(warning)}", ""]
     return lines
 
 
 def _write_exhibit(exhibit: _Exhibit, main: _Exhibit, folder: Path) -> list[str]:
     """Save the table of an exhibit. Return its lines, without what the first screen shows as the `main` exhibit."""
     figure = [] if exhibit.figure is main.figure else exhibit.figure.to_markdown()
-    shown = MOST_ROWS if exhibit.table is main.table else 0
+    shown = MAX_ROWS if exhibit.table is main.table else 0
     return [*figure, *table_lines(exhibit.table, exhibit.caption, folder, exhibit.name, shown=shown)]
 
 
@@ -99,28 +102,31 @@ def _write_methods(found: Fit, folder: Path) -> list[str]:
     """Save the observed data, and return the section about the runs, the data and the ranges."""
     observed = found.observed
     panel = observed.panel
-    (data,) = without_absolute_paths(observed.frame.reset_index() if panel is None else panel)
+    (data,) = shorten_paths(observed.frame.reset_index() if panel is None else panel)
     write_csv(data, folder / "tables" / "observed.csv")
 
     counted = plural(len(observed.statistics), "statistic") if panel is None else plural(len(data), "answer")
     lines: list[str] = [
         Heading("What was run"),
         "",
-        f"{plural(found.runs, 'run')} of the model {code(found.model)} were compared with "
+        f"{plural(found.runs, 'run')} of the model {format_code(found.model)} were compared with "
         f"{counted} of {plural(len(observed.frame), 'group')}. "
         "[tables/observed.csv](tables/observed.csv) has these data. Before the data are known, all values of a range "
         "are equally likely. "
-        + "".join(f"{code(condition)} is as in the data. " for condition in observed.conditions)
+        + "".join(f"{format_code(condition)} is as in the data. " for condition in observed.conditions)
         + "Other parameters have their defaults.",
         "",
     ]
     if observed.notes:
-        lines += [f"Notes on {code(observed.source)}: {escaped('; '.join(observed.notes))}.", ""]
+        lines += [
+            f"Notes on {format_code(observed.source)}: {escape_markdown('; '.join(observed.notes))}.",
+            "",
+        ]
 
     for fit in (found, *found.rivals):
         ranges = range_lines(fit.ranges, Result.open(fit.best["folder"]))
         if found.rivals and ranges:
-            lines += [f"{code(fit.setting)}:", ""]
+            lines += [f"{format_code(fit.setting)}:", ""]
         lines += ranges
     return lines
 
@@ -128,7 +134,7 @@ def _write_methods(found: Fit, folder: Path) -> list[str]:
 def _describe_replay(folder: Path, wave_folder: str, run: int) -> list[str]:
     # readers have the folder of the report, but perhaps in another place
     path = Path(folder.absolute().name) / wave_folder
-    command = code_block(format_shell_command("accord", "replay", path, run))
+    command = format_code_block(format_shell_command("accord", "replay", path, run))
     return [
         "This command repeats a run at the simulated point with the greatest likelihood:",
         "",
@@ -139,7 +145,7 @@ def _describe_replay(folder: Path, wave_folder: str, run: int) -> list[str]:
 
 def _build_first_screen(found: Fit, chosen: Fit, main: _Exhibit) -> FirstScreen:
     """Return the beginning of the report, about the `chosen` setting."""
-    model, data = code(found.model), code(found.observed.source)
+    model, data = format_code(found.model), format_code(found.observed.source)
     asked = f"Which values of {model}" if len(found.table) else f"Does {model}"
     question = f"Which setting of {model} fits {data} best?" if found.rivals else f"{asked} reproduce {data}?"
     answer = f"{found.comparison} {chosen.conclusion}".lstrip()
@@ -172,7 +178,7 @@ def _draw_check(found: Fit, folder: Path, suffix: str) -> _Exhibit:
             "Larger dots are equal answers. Exact predictions are on the line. Errors are root mean squares."
         )
     else:
-        (table,) = without_absolute_paths(found.check)
+        (table,) = shorten_paths(found.check)
         drawn = check_figure(found.check, found.observed)
         caption = "The observed means, and the predicted means with their 95 % ranges."
         marks = "The fitted model expects each observed mean in its range with a probability of 95 %."

@@ -8,7 +8,7 @@ from accord.agents.language.asking import answered_by
 from accord.agents.language.prompts import prompts_of
 from accord.agents.language.records import kept_in, recorded_in
 from accord.agents.language.scripted import any_valid, scripted_server
-from accord.analysis.reports.prompts import prompts
+from accord.analysis.reports.prompts import describe_prompts
 from accord.core.errors import InputError
 from accord.experiments.result import Result
 from accord.models import Market, Negotiation
@@ -54,7 +54,7 @@ def test_a_file_is_stored_with_the_results_and_printed(tmp_path: Path, as_factor
     file.unlink()
     result = Result(tmp_path / "out")
     assert "Be kind. Your offer" in json.dumps(result.replay(2).recorded_answers)
-    text = "\n".join(prompts(result))
+    text = "\n".join(describe_prompts(result))
     for part in ("needs the recorded answers", "Be kind. $state", "`first`", "`second`", "`mine.toml`"):
         assert part in text
 

@@ -7,7 +7,7 @@ from accord.analysis.browser.home import GAME, TOPICS, Home, picture_of
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import FIRST, named
 from accord.analysis.browser.site import SITE
-from accord.analysis.reports.games import review_session
+from accord.analysis.reports.game_results import review_session
 from accord.models.catalogue import models
 
 

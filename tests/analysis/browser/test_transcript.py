@@ -3,7 +3,7 @@
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.transcript import as_html, said
-from accord.analysis.reports.games import Line
+from accord.analysis.reports.games import MoveText
 from accord.models import Averaging, Negotiation
 
 
@@ -15,6 +15,6 @@ def test_all_tactics_have_a_transcript_up_to_the_present_step() -> None:
 
 
 def test_names_and_texts_are_escaped() -> None:
-    html = as_html([Line("<i>ann</i> left", "", "<b>&")])
+    html = as_html([MoveText("<i>ann</i> left", "", "<b>&")])
     assert "&lt;i&gt;ann" in html
     assert "<q>&lt;b&gt;&amp;</q>" in html

@@ -8,7 +8,7 @@ import pytest
 from accord import sweep
 from accord.analysis.figures.efficiency_liars import efficiency_liars
 from accord.analysis.measures.liars import liars
-from accord.analysis.reports.tables import markdown
+from accord.analysis.reports.tables import format_markdown_table
 from accord.analysis.statistics.intervals import mean_interval
 from accord.core.errors import InputError
 
@@ -56,7 +56,7 @@ def test_without_control_runs_the_effect_of_lies_is_unknown() -> None:
 def test_without_control_runs_no_change_is_called_insignificant() -> None:
     table = liars(sweep("market", {"traitors": 2, "conduct": "breach", "periods": 1}, replicates=2).runs)
     assert table[["honest_change_sure", "traitor_change_sure"]].isna().all(axis=None)
-    assert "sure" not in markdown(liars.digest(table))[0]
+    assert "sure" not in format_markdown_table(liars.digest(table))[0]
 
 
 def test_ways_of_detection() -> None:

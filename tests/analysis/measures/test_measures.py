@@ -9,7 +9,7 @@ import pandas as pd
 import pytest
 from accord import Result, sweep
 from accord.analysis.measures import Measure, measures
-from accord.analysis.reports.tables import plain
+from accord.analysis.statistics.cells import format_plain_table
 from accord.core.errors import InputError
 
 # columns without values in failed runs
@@ -78,7 +78,7 @@ def test_returns_a_table_with_counts_and_an_answer(measure: Measure, own: Result
     assert (table["runs"] > 0).all()
     assert (table["failed"] == 0).all()
     assert measure.caption.endswith(".")
-    assert measure.answer(table) == f"{measure.title}\n{plain(measure.digest(table))}"
+    assert measure.answer(table) == f"{measure.title}\n{format_plain_table(measure.digest(table))}"
     assert len(measure.digest(table))
 
 

@@ -45,7 +45,7 @@ def test_the_first_screen_counts_the_settings_and_keeps_the_bounds(found: Thresh
     first = first_screen(found)
     assert first.answer[0].startswith("At traitors = 1 to 2, in 2 of 4 settings.")
     assert first.answer[0].count("In 1,") == 2
-    assert "| path | 3 | 0 |  | -inf | inf | falls |  |" in first.lines()
+    assert "| path | 3 | 0 |  | -inf | inf | falls |  |" in first.to_markdown()
     assert first_screen(replace(found, table=found.table[2:])).answer[0].startswith("No threshold is known")
 
 

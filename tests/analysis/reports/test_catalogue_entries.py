@@ -3,8 +3,7 @@
 import pytest
 from accord.analysis.reports.catalogue_entries import (
     KINDS,
-    PARTIAL,
-    explain_entry,
+    MODEL_SPECIFIC_KINDS,
     find_entries,
     is_kind,
     list_accepting_models,
@@ -12,6 +11,7 @@ from accord.analysis.reports.catalogue_entries import (
     parse_kind,
     suggest_names,
 )
+from accord.analysis.reports.entry_texts import explain_entry
 from accord.core.errors import UnknownNameError
 from accord.experiments.frames.columns import listed
 from accord.models.catalogue import models
@@ -43,7 +43,7 @@ def test_three_names_are_suggested() -> None:
 
 
 def test_some_entries_fit_only_some_models() -> None:
-    assert PARTIAL == ("conduct", "protocol")
+    assert MODEL_SPECIFIC_KINDS == ("conduct", "protocol")
     assert list(list_accepting_models("protocol", "raft")) == ["servers", "settlement"]
     assert "Models: servers, settlement" in explain_entry("protocol", "raft")
 

@@ -2,7 +2,8 @@
 
 from accord.agents.bargaining.turns import Reply, Turn, played_by
 from accord.agents.bargaining.view import Answer
-from accord.analysis.reports.games import describe_decision, describe_results, describe_rules, describe_worth
+from accord.analysis.reports.game_results import describe_results
+from accord.analysis.reports.games import describe_decision, describe_rules, describe_worth
 from accord.models import Negotiation
 
 

@@ -6,7 +6,12 @@ from typing import Any
 
 import pytest
 from accord import sweep
-from accord.analysis.reports.methods import describe_replicates, design, provenance, tabulate_factors
+from accord.analysis.reports.methods import (
+    describe_design,
+    describe_provenance,
+    describe_replicates,
+    tabulate_factors,
+)
 from accord.experiments import resume
 
 QUICK = {"network": "petersen", "traitors": [0, 1], "max_steps": 3}
@@ -14,11 +19,11 @@ QUICK = {"network": "petersen", "traitors": [0, 1], "max_steps": 3}
 
 def test_the_runs_and_their_levels() -> None:
     result = sweep("averaging", QUICK, replicates=4, seed=7, where="traitors < 2")
-    first = next(design(result))
+    first = next(describe_design(result))
     assert first.startswith("8 runs (8 ok) of the model `averaging`: every combination of the levels below")
     assert first.endswith("for which `traitors < 2`, with 4 replicates each and seed 7.")
     assert tabulate_factors(result)["levels"].tolist() == ["`petersen`", "`0`, `1`", "`3`"]
-    assert any(line.startswith("Versions: python ") for line in provenance(result))
+    assert any(line.startswith("Versions: python ") for line in describe_provenance(result))
 
 
 def test_points_can_have_different_numbers_of_replicates() -> None:
@@ -41,7 +46,7 @@ def test_a_sweep_from_a_notebook_has_a_call_that_repeats_it(options: dict[str, A
         "/lib/ipykernel_launcher.py -f kernel.json"  # as earlier versions wrote it
     )
     names: dict[str, Any] = {}
-    exec(next(provenance(result)).strip("`"), names)
+    exec(next(describe_provenance(result)).strip("`"), names)
     assert names["result"].runs.drop(columns="seconds").equals(result.runs.drop(columns="seconds"))
     assert names["result"].manifest["plan"] == result.manifest["plan"]
 
@@ -50,7 +55,7 @@ def test_a_sample_from_a_notebook_has_a_command_that_repeats_it(tmp_path: Path) 
     factors = {**QUICK, "tolerance": "0.1..0.5"}
     result = sweep("averaging", factors, design="random", points=3, out=tmp_path / "first")
     result.sessions[0]["command"] = "python"
-    assert "```\naccord resume again\n```" in provenance(result)
+    assert "```\naccord resume again\n```" in describe_provenance(result)
     copytree(result.folder, tmp_path / "again", ignore=ignore_patterns("*.parquet"))
     again = resume(tmp_path / "again")
     assert again.runs.drop(columns="seconds").equals(result.runs.drop(columns="seconds"))
@@ -76,7 +81,7 @@ def test_the_command_covers_all_runs(commands: list[str], shown: str, tmp_path: 
     result = sweep("averaging", QUICK, replicates=2, out=tmp_path)
     for session, command in zip(result.sessions, commands, strict=True):
         session["command"] = command
-    assert shown in next(provenance(result))
+    assert shown in next(describe_provenance(result))
 
 
 def test_until_needs_the_earlier_commands_too(tmp_path: Path) -> None:
@@ -84,11 +89,11 @@ def test_until_needs_the_earlier_commands_too(tmp_path: Path) -> None:
     result = sweep("averaging", QUICK, replicates=2, until={"final_mean": 9}, out=tmp_path)
     for place, session in enumerate(result.sessions):
         session["command"] = f"{LARGER} --until final_mean=9" if place else FIRST
-    assert f"```\n{FIRST}\n{LARGER} --until final_mean=9\n```" in provenance(result)
+    assert f"```\n{FIRST}\n{LARGER} --until final_mean=9\n```" in describe_provenance(result)
 
 
 def test_the_design_states_a_few_ranges_of_prices() -> None:
     factors = {"tick": [0.01, 0.02, 0.05, 0.1, 0.25], "quorum": [False], "periods": 1}
-    [line] = [line for line in design(sweep("settlement", factors)) if "permit" in line]
+    [line] = [line for line in describe_design(sweep("settlement", factors)) if "permit" in line]
     assert line.startswith("The runs permit prices from 0 to 4 in steps of 0.01; prices from 0 to 4 in")
     assert "steps of 0.05; and at least 2 other ranges. Results can depend on" in line

@@ -67,3 +67,12 @@ def test_inconclusive_runs_are_counted_beside_the_violations(tmp_path: Path) -> 
     report = accord.sweep("price-ledger", factors, record=()).report(tmp_path).read_text()
     assert "1 of 3 runs violated `termination`" in report
     assert "2 of 3 runs were inconclusive about `termination`" in report
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_a_dash_in_the_name_of_a_level_needs_no_note(tmp_path: Path) -> None:
+    factors = {"network": {"Erdős–Rényi": "erdos-renyi(n=6, p=0.9)", "Ring": "ring(n=6)"}}
+    result = accord.sweep("averaging", factors, replicates=2, record=())
+    first_screen = result.report(tmp_path).first_screen
+    assert "Erdős–Rényi" in first_screen.table.to_string()
+    assert first_screen.explain_symbols() == []

@@ -94,9 +94,9 @@ def test_a_work_has_one_number_and_one_entry() -> None:
         'L. Lamport, R. Shostak, M. Pease, "The Byzantine generals problem", doi:10.1145/357172.357176'
     )
     castro = 'M. Castro, B. Liskov, "Practical Byzantine fault tolerance", OSDI 1999, 173-186.'
-    assert [references.number(each) for each in (byzantine, castro, f"{byzantine}, section 3.")] == [1, 2, 1]
-    assert references.listed() == [f"1. {byzantine}", f"2. {castro}"]
-    first, second = references.bibtex().split("\n\n")
+    assert [references.cite(each) for each in (byzantine, castro, f"{byzantine}, section 3.")] == [1, 2, 1]
+    assert references.format_list() == [f"1. {byzantine}", f"2. {castro}"]
+    first, second = references.format_bibtex().split("\n\n")
     assert first == read_bibtex_entries()["10.1145/357172.357176"]
     assert second == (
         "@misc{castro1999practical,\n"
@@ -110,5 +110,8 @@ def test_a_work_has_one_number_and_one_entry() -> None:
 
 def test_an_unusual_reference_keeps_its_text() -> None:
     references = References()
-    references.number("A. J. Wood & others, Power Generation, 3rd ed., Wiley 2013.")
-    assert "  note = {A. J. Wood \\& others, Power Generation, 3rd ed., Wiley 2013.}" in references.bibtex()
+    references.cite("A. J. Wood & others, Power Generation, 3rd ed., Wiley 2013.")
+    assert (
+        "  note = {A. J. Wood \\& others, Power Generation, 3rd ed., Wiley 2013.}"
+        in references.format_bibtex()
+    )

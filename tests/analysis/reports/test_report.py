@@ -10,7 +10,8 @@ import pytest
 from accord import Result, Study, sweep
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
-from accord.analysis.reports.report import fitting, write_report
+from accord.analysis.reports.report import write_report
+from accord.analysis.reports.suggestions import find_suitable_entries
 from accord.experiments import Answer, cell
 from accord.experiments.studies import studies
 
@@ -144,7 +145,7 @@ def test_a_study_that_names_nothing_still_has_a_report(result: Result, tmp_path:
 
 
 def test_the_runs_determine_which_measures_and_figures_fit(agreements: Result) -> None:
-    fit = fitting(agreements)
+    fit = find_suitable_entries(agreements)
     assert {"connectivity", "protocol-threshold", "message-cost"} <= set(fit["measure"])
     assert {"connectivity-threshold", "phase-diagram"} <= set(fit["figure"])
     assert not {"tolerance", "capture"} & set(fit["measure"])

@@ -4,12 +4,12 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.analysis.reports.short_summary import short_summary
+from accord.analysis.reports.short_summary import build_short_summary
 
 
 def test_it_has_all_levels_and_marks_lower_bounds() -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": range(1, 16)}, record=())
-    texts, remarks = short_summary(result)
+    texts, remarks = build_short_summary(result)
     assert [*texts.columns] == ["Max steps", "Runs", "Stopped at limit", "Agreed and stayed valid", "Steps"]
     assert texts.iloc[1].tolist() == ["2", "1", "1", "0.00–1.00 (1 inconclusive)", "≥ 2.0 (1 unfinished)"]
     assert len(texts) == 15
@@ -21,7 +21,7 @@ def test_it_has_all_levels_and_marks_lower_bounds() -> None:
 @pytest.mark.parametrize("replicates", [1, 2])
 def test_one_replicate_promises_no_intervals(replicates: int, tmp_path: Path) -> None:
     result = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 3]}, replicates=replicates)
-    remarks, report = short_summary(result)[1], result.report(tmp_path).read_text()
+    remarks, report = build_short_summary(result)[1], result.report(tmp_path).read_text()
     for text in (remarks, report, result.summary().attrs.get("note", "")):
         assert ("only one run" in text and "--replicates 20" in text) == (replicates == 1)
     for text in (remarks, report):

@@ -7,7 +7,7 @@ from accord.analysis.reports.sources import collect_references
 
 
 def cited(runs: pd.DataFrame) -> str:
-    first, *others = collect_references(runs).listed()
+    first, *others = collect_references(runs).format_list()
     assert first == f"1. {format_citation()}"
     return "\n".join(others)
 

@@ -1,23 +1,23 @@
 """Tables of reports: values with their intervals, in Markdown and in LaTeX."""
 
 import pandas as pd
-from accord.analysis.reports.tables import latex, markdown, tex
+from accord.analysis.reports.tables import escape_latex, format_markdown_table, typeset_table
 
 
 def test_tables_have_intervals_in_brackets_and_end_somewhere() -> None:
     table = pd.DataFrame({"a|b": ["x|y"], "mean": [0.123456], "mean_low": [0.1], "mean_high": [float("nan")]})
-    assert markdown(table)[2] == r"| x\|y | 0.1235 |"
-    assert len(markdown(pd.DataFrame({"n": range(1000)}))) == 42
+    assert format_markdown_table(table)[2] == r"| x\|y | 0.1235 |"
+    assert len(format_markdown_table(pd.DataFrame({"n": range(1000)}))) == 42
 
 
 def test_columns_without_values_are_left_out() -> None:
     table = pd.DataFrame({"n": [1, 2], "theory": [float("nan")] * 2, "note": ["", None]})
-    assert markdown(table) == ["| n |", "|---:|", "| 1 |", "| 2 |"]
-    assert "Brackets" not in latex(table, "Numbers.", "numbers")
+    assert format_markdown_table(table) == ["| n |", "|---:|", "| 1 |", "| 2 |"]
+    assert "Brackets" not in typeset_table(table, "Numbers.", "numbers")
 
 
 def test_latex_has_the_rows_of_the_report_and_says_so() -> None:
-    lines = latex(pd.DataFrame({"n": range(1000)}), "Numbers.", "numbers").splitlines()
+    lines = typeset_table(pd.DataFrame({"n": range(1000)}), "Numbers.", "numbers").splitlines()
     assert (
         lines[2]
         == r"\caption{Numbers. These are the first 40 of 1,000 rows, with 40 of the 1,000 levels of n.}"
@@ -27,23 +27,25 @@ def test_latex_has_the_rows_of_the_report_and_says_so() -> None:
 
 
 def test_latex_escapes_special_characters() -> None:
-    assert tex("`a_b` & 5 % of {x} \\ $ # ~ ^") == (
+    assert escape_latex("`a_b` & 5 % of {x} \\ $ # ~ ^") == (
         r"\texttt{a\_b} \& 5 \% of \{x\} \textbackslash{} \$ \# \textasciitilde{} \textasciicircum{}"
     )
     table = pd.DataFrame({"levels": ["[0, 1]"], "mean": [-1.5e-7]})
-    assert r"{[}0, 1] & $-$1.5$\cdot 10^{-7}$ \\" in latex(table, "", "x")
+    assert r"{[}0, 1] & $-$1.5$\cdot 10^{-7}$ \\" in typeset_table(table, "", "x")
 
 
 def test_texts_have_no_effects() -> None:
     table = pd.DataFrame({"party": ["<img src=x onerror=run()>", "[a](b) **c**\n| d", "--\\input{a}"]})
-    assert markdown(table)[2:] == [
+    assert format_markdown_table(table)[2:] == [
         "| &lt;img src=x onerror=run()> |",
         r"| [a]\(b) \*\*c\*\* \| d |",
         r"| --\input{a} |",
     ]
-    assert r"[a](b) **c** \textbar{} d \\".replace("[", "{[}") in latex(table, "", "x")
-    assert r"-{}-\textbackslash{}input\{a\} \\" in latex(table, "", "x")
+    assert r"[a](b) **c** \textbar{} d \\".replace("[", "{[}") in typeset_table(table, "", "x")
+    assert r"-{}-\textbackslash{}input\{a\} \\" in typeset_table(table, "", "x")
 
 
 def test_long_texts_are_wrapped() -> None:
-    assert r"\begin{tabular}{p{0.6\linewidth}}" in latex(pd.DataFrame({"levels": ["x" * 61]}), "", "x")
+    assert r"\begin{tabular}{p{0.6\linewidth}}" in typeset_table(
+        pd.DataFrame({"levels": ["x" * 61]}), "", "x"
+    )

@@ -6,12 +6,8 @@ from typing import Any
 import pytest
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.conducts.breach import Breach
-from accord.analysis.runs.deal_results import (
-    build_tiles,
-    describe_tiles,
-    find_honest_settings,
-    repeat_without_lies,
-)
+from accord.analysis.runs.deal_results import build_tiles, describe_tiles
+from accord.analysis.runs.honest_repeat import find_honest_settings, repeat_without_lies
 from accord.models import Averaging, Dispatch, Legislature, Market, Negotiation, Settlement
 from accord.models.catalogue import models
 

@@ -3,7 +3,7 @@
 from math import inf
 
 import pytest
-from accord.analysis.runs.delay_bounds import stability
+from accord.analysis.runs.delay_bounds import find_stability
 from pandas import DataFrame
 
 
@@ -18,4 +18,4 @@ from pandas import DataFrame
     ],
 )
 def test_predictions_use_the_promises_of_channels(channel: str, since: float, bound: float) -> None:
-    assert stability.of(DataFrame([{"model": "generals", "channel": channel}])).iloc[0] == (since, bound)
+    assert find_stability.of(DataFrame([{"model": "generals", "channel": channel}])).iloc[0] == (since, bound)

@@ -3,19 +3,24 @@
 import numpy as np
 import pandas as pd
 import pytest
-from accord.analysis.runs.frames import require, select_finished_runs, select_last_steps, select_marked_rows
+from accord.analysis.runs.frames import (
+    require_rows_and_columns,
+    select_finished_runs,
+    select_last_steps,
+    select_marked_rows,
+)
 from accord.core.errors import InputError
 
 
 def test_require_names_the_first_missing_column() -> None:
     frame = pd.DataFrame({"a": [1], "c": [2]})
-    require(frame, ["a", "c"], "somebody")
+    require_rows_and_columns(frame, ["a", "c"], "somebody")
     with pytest.raises(InputError, match=r"somebody needs the column 'b', but the frame has a, c"):
-        require(frame, ["a", "b", "d"], "somebody")
+        require_rows_and_columns(frame, ["a", "b", "d"], "somebody")
     with pytest.raises(InputError, match="needs rows"):
-        require(pd.DataFrame(), ["a"], "somebody")
+        require_rows_and_columns(pd.DataFrame(), ["a"], "somebody")
     with pytest.raises(InputError, match="needs rows"):
-        require(frame.iloc[:0], ["a"], "somebody")
+        require_rows_and_columns(frame.iloc[:0], ["a"], "somebody")
 
 
 def test_finished_leaves_out_whatever_did_not_end_by_itself() -> None:

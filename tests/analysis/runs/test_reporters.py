@@ -8,7 +8,7 @@ import matplotlib.pyplot as plt
 import mesa
 import pytest
 from accord.__main__ import main
-from accord.analysis.runs.reporters import find_reporters
+from accord.analysis.runs.reporter_names import find_reporters
 
 
 class Saver(accord.Negotiator):

@@ -4,13 +4,14 @@ import pandas as pd
 import pytest
 from accord import Result, sweep
 from accord.analysis.measures import measures
-from accord.analysis.runs.object_texts import merge_object_texts, spell_out_texts
-from accord.analysis.runs.rebuilding import rebuild
+from accord.analysis.runs.object_texts import merge_object_texts
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.analysis.runs.scenarios import described, join_run_settings
 from accord.analysis.runs.selections import select_honest_runs, select_typical_runs
-from accord.analysis.runs.setting_columns import list_settings, recorded_model
+from accord.analysis.runs.setting_columns import find_model_class, list_settings
 from accord.analysis.runs.sizes import count_parties
-from accord.analysis.runs.stored_scenarios import UNKNOWN, read_field_values
+from accord.analysis.runs.spelling import spell_out_texts
+from accord.analysis.runs.stored_fields import UNKNOWN, read_field_values
 from accord.core.errors import InputError
 from accord.models import Servers
 from accord.models.catalogue import models
@@ -77,11 +78,11 @@ def test_typical_runs_have_few_numbers_of_traitors(result: Result) -> None:
 
 def test_the_model_is_the_one_that_made_the_runs() -> None:
     columns = {"rule": ["linear"], "traitors": [1], "disagreement": [0.5]}
-    assert recorded_model(pd.DataFrame(columns)) is None
-    assert recorded_model(pd.DataFrame({"model": "generals", **columns})).__name__ == "Generals"
-    assert recorded_model(pd.DataFrame({"model": "absent.py:Absent", **columns})) is None
+    assert find_model_class(pd.DataFrame(columns)) is None
+    assert find_model_class(pd.DataFrame({"model": "generals", **columns})).__name__ == "Generals"
+    assert find_model_class(pd.DataFrame({"model": "absent.py:Absent", **columns})) is None
     with pytest.raises(InputError, match=r"several models \(averaging, generals\); select one model"):
-        recorded_model(pd.DataFrame({"model": ["averaging", "generals"]}))
+        find_model_class(pd.DataFrame({"model": ["averaging", "generals"]}))
 
 
 def test_a_frame_without_its_model_stays_as_it_is() -> None:
@@ -118,7 +119,7 @@ def test_an_outcome_with_the_name_of_a_setting_is_no_setting() -> None:
     told = described(runs)
     assert told["f"].tolist() == [3, 3]  # as in the other replicate
     assert "f" not in list_settings(Servers, told.columns)
-    assert rebuild(told.iloc[0].to_dict()).scenario.f is None
+    assert rebuild_model(told.iloc[0].to_dict()).scenario.f is None
 
 
 def test_failed_runs_have_as_many_parties_as_others_on_their_network() -> None:

@@ -8,7 +8,7 @@ import pytest
 from accord import Result, sweep
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.labels import level_labels
-from accord.analysis.runs.rebuilding import rebuild
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.analysis.runs.scenarios import described
 from accord.analysis.subjects.language import spoken
 from accord.analysis.sweep_plots.factor_labels import factor_labels
@@ -37,7 +37,7 @@ class Keeper(mesa.Model):
 
 
 def _rebuilt(result: Result) -> list[Any]:
-    return [rebuild(row).scenario for row in result.runs.to_dict("records")]
+    return [rebuild_model(row).scenario for row in result.runs.to_dict("records")]
 
 
 def test_each_role_stays_one_level_with_its_own_label(tmp_path: Path) -> None:

@@ -14,7 +14,7 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.selection import outcomes
 from accord.analysis.browser.small_sweep import SmallSweep
 from accord.analysis.questions.response import Response
-from accord.analysis.runs.outcomes import describe_equal_replicates
+from accord.analysis.runs.replicates import describe_equal_replicates
 from accord.analysis.sweep_plots.estimates import over_time
 from accord.core.errors import NoEffectWarning
 from accord.experiments.frames.outcomes import fill_idle_runs

@@ -8,7 +8,7 @@ from accord.analysis.statistics.digests import (
     build_digest,
     drop_implied_settings,
     select_levels,
-    select_settings,
+    select_representative_rows,
     split_into_parameters,
 )
 
@@ -45,10 +45,10 @@ def test_levels_are_evenly_spread() -> None:
 
 def test_a_long_table_begins_with_the_ends_of_all_settings_and_has_all_levels() -> None:
     table = pd.DataFrame(product(range(4), range(7), (None, 1, 2, 3)), columns=["a", "b", "c"]).assign(runs=1)
-    some = select_settings(table).fillna(-1)
+    some = select_representative_rows(table).fillna(-1)
     assert [sorted({*some[name][:12]}) for name in "abc"] == [[0, 3], [0, 3, 6], [-1, 3]]
     assert (len(some), *some[[*"abc"]].nunique()) == (12 + 2 + 4 + 2, 4, 7, 4)
-    assert len(select_settings(table.head(40))) == 40
+    assert len(select_representative_rows(table.head(40))) == 40
 
 
 def test_a_setting_stays_if_it_tells_rows_apart() -> None:

@@ -7,7 +7,8 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.agents import InputError
-from accord.analysis.statistics.endings import is_cut, read_outcome, read_values_at_steps
+from accord.analysis.statistics.endings import is_cut, read_outcome
+from accord.analysis.statistics.step_values import read_values_at_steps
 from accord.analysis.statistics.summary import summarise
 from accord.experiments.frames.outcomes import is_stopped
 from mesa.examples import BoltzmannWealth
@@ -123,7 +124,7 @@ def test_a_negotiation_that_ended_without_a_deal_is_no_agreement(model: dict[str
     runs = pd.DataFrame({"group": 0, **verdicts, "agreement_step": np.nan, **model})
     row = summarise(runs, ["group"], outcomes=["agreement"]).iloc[0]
     assert row[["agreement", "agreement_upper", "agreement_inconclusive"]].tolist() == [0.25, 0.5, 1]
-    assert read_outcome(runs, "agreement", as_stored=True).values.count() == 1
+    assert read_outcome(runs, "agreement", keep_stored_verdicts=True).values.count() == 1
 
 
 def test_a_cut_run_keeps_the_deals_that_it_has() -> None:

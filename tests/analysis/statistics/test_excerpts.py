@@ -7,8 +7,9 @@ import pandas as pd
 import pytest
 from accord.analysis.measures import measures
 from accord.analysis.reports.first_screen import FirstScreen
-from accord.analysis.reports.short_summary import short_summary
-from accord.analysis.reports.tables import latex, markdown, plain
+from accord.analysis.reports.short_summary import build_short_summary
+from accord.analysis.reports.tables import format_markdown_table, typeset_table
+from accord.analysis.statistics.cells import format_plain_table
 from accord.analysis.statistics.excerpts import describe_excerpt, select_excerpt
 
 GRID = pd.DataFrame(product(["ring", "grid", "star"], range(5), range(9)), columns=["network", "f", "k"])
@@ -21,8 +22,13 @@ def test_levels_come_before_the_limit(results: dict) -> None:
     assert select_excerpt(table, 17).index.tolist() == [*range(12), 18, 27, 36, 45, 90]
     assert describe_excerpt(table) == "These are 40 of 135 rows, with every level of each factor."
     assert describe_excerpt(table, 135) == ""
-    first = "\n".join(FirstScreen("", [], table=table).lines())
-    for text in (plain(table), "".join(markdown(table)), latex(table, "", ""), first):
+    first = "\n".join(FirstScreen("", [], table=table).to_markdown())
+    for text in (
+        format_plain_table(table),
+        "".join(format_markdown_table(table)),
+        typeset_table(table, "", ""),
+        first,
+    ):
         assert "star" in text
 
 
@@ -33,7 +39,7 @@ def test_summaries_have_the_last_level_and_those_in_the_middle() -> None:
         "split": [0, 0.1, 0.2, 0.3, 0.4],
     }
     result = accord.sweep("sampling", {**factors, "voters": 40, "max_steps": 1}, record=())
-    texts, remarks = short_summary(result)
+    texts, remarks = build_short_summary(result)
     assert (len(texts), *texts.iloc[:, :3].nunique()) == (40, 3, 5, 5)
     assert "These are 40 of 75 settings, with every level of each factor." in remarks
     table = result.summary()

@@ -69,7 +69,7 @@ def test_runs_without_randomness_have_no_interval() -> None:
     table = summarise(alike, ["point"], shares={"agreed": "agreement == 'held'"}, means=["steps"])
     assert table[["agreed", "steps"]].iloc[0].tolist() == [1, 5]
     assert table.filter(regex="_low|_high").isna().all(axis=1).tolist() == [True, False]
-    rare = summarise(alike, ["point"], shares={"agreed": "agreement == 'held'"}, chance=True)
+    rare = summarise(alike, ["point"], shares={"agreed": "agreement == 'held'"}, is_known_random=True)
     assert rare["agreed_low"][0] == share_interval(3, 3)[0]
 
 

@@ -4,8 +4,9 @@ import pandas as pd
 import pytest
 from accord import sweep
 from accord.analysis.measures import measures
-from accord.analysis.reports.tables import markdown
-from accord.analysis.statistics.endings import describe_endings, judge_properties
+from accord.analysis.reports.tables import format_markdown_table
+from accord.analysis.statistics.ending_notes import describe_endings
+from accord.analysis.statistics.endings import judge_properties
 from accord.analysis.statistics.summary import summarise
 from accord.analysis.statistics.summary_tables import spread_levels
 
@@ -22,7 +23,7 @@ RUNS = pd.DataFrame(
 
 def test_a_wide_table_keeps_the_counts() -> None:
     table = summarise(RUNS, ["network", "traitors"], shares={"agreed": judge_properties(RUNS, "agreement")})
-    assert markdown(spread_levels(table, "traitors", "agreed"))[2] == (
+    assert format_markdown_table(spread_levels(table, "traitors", "agreed"))[2] == (
         "| karate | 1 | 0.25–1 (3 inconclusive) | 0–1 (4 inconclusive) |"
     )
 

@@ -9,8 +9,8 @@ import pytest
 from accord import InputError, Society, sweep
 from accord.agents import SettingWarning
 from accord.analysis.browser.reopening import reopened
-from accord.analysis.runs.outcomes import describe_single_replicate
-from accord.analysis.runs.rebuilding import rebuild, rebuild_models
+from accord.analysis.runs.rebuilding import rebuild_model, rebuild_models
+from accord.analysis.runs.replicates import describe_single_replicate
 from accord.experiments import Result, bundle, merge, resume
 from accord.models.mesa_model import MesaModel
 
@@ -78,7 +78,7 @@ def test_all_ways_to_repeat_a_run_use_its_seed(tmp_path):
     repeats = [
         result.replay(1),
         unpacked.replay(1, model=Savings),
-        rebuild(result.runs.iloc[1].to_dict()),
+        rebuild_model(result.runs.iloc[1].to_dict()),
         [*rebuild_models(result.runs)][1],
         kind(address.scenario(kind), rng=address.seed, replicate=address.replicate),
     ]

@@ -83,7 +83,7 @@ def test_a_copy_is_killed_before_it_has_a_process_group(monkeypatch):
 INTERRUPTED = """
 import os, signal
 import accord
-from accord.analysis.reports.side_by_side import side_by_side
+from accord.analysis.reports.parallel import call_in_parallel
 
 def interrupt():
     os.kill(os.getpid(), sent)
@@ -94,7 +94,7 @@ def sweep():
 
 signal.signal(signal.SIGINT, signal.default_int_handler)
 os.register_at_fork(after_in_parent=interrupt)
-for sent, work in ((2, sweep), (15, sweep), (2, lambda: side_by_side([int, int], 2))):
+for sent, work in ((2, sweep), (15, sweep), (2, lambda: call_in_parallel([int, int], 2))):
     try:
         work()
     except KeyboardInterrupt:

@@ -7,7 +7,7 @@ import pytest
 from accord.analysis.questions.response import Response
 from accord.analysis.statistics.directions import choose_baseline, compute_directions
 from accord.analysis.statistics.endings import read_outcome
-from accord.analysis.statistics.of_result import Pairs
+from accord.analysis.statistics.pairs import Pairs
 from accord.analysis.statistics.summary import summarise
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
 from accord.core.errors import InputError
@@ -108,7 +108,7 @@ def test_padding_grows_with_the_fraction_of_whole_differences(before, after, exp
     size = len(before)
     runs = make_runs(before + after)
     pairs = Pairs([], [], np.arange(2 * size) < size, np.arange(size, 2 * size), np.arange(size))
-    change = pairs.difference(read_outcome(runs, "true_share"))
+    change = pairs.subtract_partners(read_outcome(runs, "true_share"))
     assert (
         summarise(runs[size:], ["model"], outcomes={"true_share": change}).loc[0, ENDS].tolist() == expected
     )

@@ -7,7 +7,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.agents import InputError
-from accord.analysis.reports.short_summary import short_summary
+from accord.analysis.reports.short_summary import build_short_summary
 from accord.analysis.statistics.summary import summarise
 from accord.experiments import Result, compare, sweep
 from accord.experiments.frames.estimates import estimates
@@ -66,7 +66,7 @@ def test_tables_for_readers_show_every_value_in_its_own_column(result: Result) -
     headings, row = (line.removesuffix(r" \\").split(" & ") for line in result.latex().splitlines()[6:9:2])
     assert [*map(float, row)] == [3, 3, 5, 7, 1, *VALUES]
     assert len({*headings}) == len(row)
-    assert short_summary(result)[0].iloc[0].astype(float).tolist() == [3, 3, 5, 7, 1, *VALUES[:4]]
+    assert build_short_summary(result)[0].iloc[0].astype(float).tolist() == [3, 3, 5, 7, 1, *VALUES[:4]]
 
 
 def test_every_summary_keeps_its_factors() -> None:

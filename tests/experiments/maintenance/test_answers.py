@@ -12,7 +12,7 @@ from accord import sweep
 from accord.agents.language.answer_files import AnswerFiles
 from accord.agents.language.records import key_of
 from accord.agents.language.scripted import any_valid, scripted_server
-from accord.analysis.runs.rebuilding import rebuild
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.core.errors import InputError
 from accord.experiments import Result, bundle, compare, merge, read_run, resume, verify, write_run
 from accord.experiments.maintenance.answers import check_same_answers
@@ -94,7 +94,9 @@ def test_replays_and_figures_read_the_records(first: Result, caplog: pytest.LogC
     for row in Result.open(first.folder).runs.head(6).to_dict("records"):
         replayed = Result.open(first.folder).replay(row["run"])
         assert (
-            replayed.recorded().run["tokens"] == rebuild(row).run().recorded().run["tokens"] == row["tokens"]
+            replayed.recorded().run["tokens"]
+            == rebuild_model(row).run().recorded().run["tokens"]
+            == row["tokens"]
         )
     assert "cannot be repeated" not in caplog.text
 

@@ -2,8 +2,8 @@
 
 from accord.analysis.measures.reputation import reputation
 from accord.analysis.measures.reputation_limits import reputation_limits
-from accord.analysis.reports.catalogue_entries import explain_entry
-from accord.analysis.reports.methods import design
+from accord.analysis.reports.entry_texts import explain_entry
+from accord.analysis.reports.methods import describe_design
 from accord.experiments.studies import studies
 
 QUOTA, OWN = "Ban by 3 accusers, 2 accusations each", "Own experience"
@@ -33,4 +33,4 @@ def test_its_explanation_names_each_level_once() -> None:
 
 def test_its_report_names_the_file_of_values_without_its_folder() -> None:
     result = studies["reputation"].but(where="placement == 'first(after=20)'", replicates=1).run()
-    assert "(path='\\_reputation_values.csv'" in "\n".join(design(result))
+    assert "(path='\\_reputation_values.csv'" in "\n".join(describe_design(result))

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from accord.agents import SettingWarning
-from accord.analysis.runs.setting_columns import recorded_model
+from accord.analysis.runs.setting_columns import find_model_class
 from accord.core.errors import InputError
 from accord.experiments import Result, sweep
 from accord.experiments.user_code.loading import find_known_model, get_model_address, load_model
@@ -45,7 +45,7 @@ def test_results_name_a_model_as_the_user_did_but_without_absolute_paths(
     assert made.runs["model"].tolist() == [f"{shown}:Walk"]
     model = load_model(address)
     assert find_known_model(f"{shown}:Walk") is model
-    assert recorded_model(made.runs) is model
+    assert find_model_class(made.runs) is model
 
     manifest = json.loads(Path("out/manifest.json").read_text())
     del manifest["plan"]["model_name"]  # as in earlier versions
@@ -53,7 +53,7 @@ def test_results_name_a_model_as_the_user_did_but_without_absolute_paths(
     monkeypatch.chdir("/")
     runs = Result.open(tmp_path / "out").runs
     assert runs["model"].tolist() == [f"{shown}:Walk"]
-    assert recorded_model(runs) is model
+    assert find_model_class(runs) is model
 
 
 def test_the_catalogues_models_go_by_their_names() -> None:

@@ -10,9 +10,9 @@ import pandas as pd
 import pytest
 from accord.analysis.measures import measures
 from accord.analysis.runs.object_texts import merge_object_texts
-from accord.analysis.runs.rebuilding import rebuild
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.analysis.runs.scenarios import described
-from accord.analysis.runs.stored_scenarios import read_field_values
+from accord.analysis.runs.stored_fields import read_field_values
 from accord.core.errors import InputError
 from accord.experiments import Result, read_run, resume, sweep, write_run
 from accord.experiments.folders.store import Store
@@ -48,7 +48,7 @@ def test_runs_are_rebuilt_with_the_content_of_the_sweep(
     change(network)
     assert measures["contraction"].of(opened)["rate"].tolist() == pytest.approx([RATE])
     assert len(opened.select(**{list(named)[-1]: str(network)}).runs) == 1
-    assert rebuild(opened.runs.iloc[0].to_dict()).network.m == 8
+    assert rebuild_model(opened.runs.iloc[0].to_dict()).network.m == 8
     assert [result.replay(0).network.m for result in (made, opened)] == [8, 8]
     for before, after in zip(texts, (described(opened.runs), merge_object_texts(opened.runs)), strict=True):
         assert after.equals(before)
@@ -82,7 +82,7 @@ def test_every_kind_of_file_is_stored(
     (tmp_path / name).unlink()
     result = Result.open(tmp_path / "results")
     row = result.runs.iloc[0]
-    for again in (result.replay(0), rebuild(row.to_dict()).run()):
+    for again in (result.replay(0), rebuild_model(row.to_dict()).run()):
         recorded = again.recorded().run
         outcome = {column: value for column, value in recorded.items() if pd.notna(value)}
         assert {column: row[column] for column in outcome} == outcome
@@ -99,7 +99,7 @@ def test_only_the_file_of_the_run_matters(
     changed(network)
     assert result.replay(1).network.m == 5
     missing = "mine.csv has changed or is missing, and no copy of it was stored; restore the file"
-    for repeat in (lambda: result.replay(0), lambda: rebuild(result.runs.iloc[0].to_dict())):
+    for repeat in (lambda: result.replay(0), lambda: rebuild_model(result.runs.iloc[0].to_dict())):
         with pytest.raises(InputError, match=missing):
             repeat()
     assert len(read_field_values(result.runs, "network")) == 2

@@ -8,7 +8,7 @@ import pytest
 from accord import InputError, Result, sweep
 from accord.agents import NoEffectWarning
 from accord.agents.bargaining.tactics import Tactic
-from accord.analysis.reports.short_summary import short_summary
+from accord.analysis.reports.short_summary import build_short_summary
 from accord.models import Averaging, Market, Negotiation, Settlement
 
 TRADE = "trade(value=80, cost=30)"
@@ -115,7 +115,7 @@ def test_gains_with_roles_are_means_per_party() -> None:
 def test_the_total_gain_follows_the_efficiency() -> None:
     result = sweep("negotiation", domain=TRADE)
     assert result.summary()["total_gain"].tolist() == [50]
-    assert "Realised efficiency, Total gain" in ", ".join(short_summary(result)[0].columns)
+    assert "Realised efficiency, Total gain" in ", ".join(build_short_summary(result)[0].columns)
 
 
 class NumpyOffer(Tactic):

@@ -6,7 +6,7 @@ import pytest
 from accord import Negotiator, sweep
 from accord.agents.bargaining.outcomes import Categorical, Integer, Space
 from accord.agents.bargaining.profile import Profile
-from accord.analysis.reports.short_summary import short_summary
+from accord.analysis.reports.short_summary import build_short_summary
 from accord.models import Negotiation
 from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.domains import Domain
@@ -101,7 +101,7 @@ def test_the_price_of_a_run_is_the_mean_of_its_unbroken_deals():
 def test_summaries_and_plots_show_the_price_and_the_split():
     result = sweep("negotiation", {"domain": "trade(value=80, cost=30)", "deadline": [10, 11]}, seed=1)
     assert result.summary("price")["price"].tolist() == [59, 49]
-    shown = short_summary(result)[0][["Price", "First party gain", "Other parties gain"]]
+    shown = build_short_summary(result)[0][["Price", "First party gain", "Other parties gain"]]
     assert shown.astype(float).to_numpy().tolist() == [[59, 21, 29], [49, 31, 19]]
     for name, label in (("price", "Price"), ("round", "Rounds before the deal")):
         assert result.plot(name, ax=Figure().add_subplot()).get_ylabel().startswith(label)
@@ -127,5 +127,5 @@ def test_a_reporter_keeps_the_name_of_an_issue():
 )
 def test_the_examples_have_a_price_under_another_name(domain, issue):
     result = sweep("negotiation", {"domain": domain}, seed=1, record=["deals"])
-    shown = float(short_summary(result)[0][issue.capitalize()][0])
+    shown = float(build_short_summary(result)[0][issue.capitalize()][0])
     assert result.summary("price")["price"][0] == shown == result.deals[f"issue_{issue}"][0]

@@ -9,7 +9,7 @@ import pytest
 from accord.agents import Buyer, Dealer, Seller, SettingWarning
 from accord.agents.conducts.breach import Breach
 from accord.agents.market.traders.shaded import Shaded
-from accord.analysis.runs.reporters import find_reporters
+from accord.analysis.runs.reporter_names import find_reporters
 from accord.models import Market, Schedules
 from accord.models.market.institutions import institutions
 

@@ -11,7 +11,7 @@ import accord
 import mesa
 import pytest
 from accord import InputError, bargain, clear, deals
-from accord.analysis.runs.reporters import find_reporters
+from accord.analysis.runs.reporter_names import find_reporters
 from accord.core.errors import NoEffectWarning, SettingWarning
 from accord.models import Market, Negotiation
 from accord.models.mesa_bridge.versions import count_steps_begun

@@ -6,7 +6,7 @@ from pathlib import Path
 import accord
 import mesa
 import pytest
-from accord.analysis.runs.rebuilding import rebuild
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.commands.sweeps import sweep
 
 
@@ -33,4 +33,4 @@ def test_a_repeated_run_gets_the_same_type(level, tmp_path: Path) -> None:
 
     assert result.select(limit="inf").runs["is_number"].tolist() == [level == inf]
     assert result.replay(0).mesa_model.limit == level
-    assert rebuild(result.runs.iloc[0].to_dict()).mesa_model.limit == level
+    assert rebuild_model(result.runs.iloc[0].to_dict()).mesa_model.limit == level

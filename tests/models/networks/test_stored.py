@@ -64,8 +64,9 @@ def test_another_process_can_repeat_the_runs_of_a_sweep(tmp_path: Path) -> None:
     plot = ["plot", "r", "--measure", "conservation", "--figure", "disagreement"]
     program = f"""
 from accord.__main__ import main
-from accord.analysis.reports import report
-report.fitting = lambda result: dict(measure=(), figure=())  # as the fixture `no_suggestions` does
+from accord.analysis.reports import report, suggestions
+report.find_suitable_entries = lambda result: dict(measure=(), figure=())  # as the fixture `no_suggestions` does
+suggestions.find_suitable_entries = report.find_suitable_entries
 for command in {[["resume", "r"], ["replay", "r", "1"], plot]}:
     try:
         main(command)

@@ -1,7 +1,7 @@
 """Escape users' strings for Markdown and CSV files.
 
 The name of a node can contain HTML, a link or a formula. A reader who opens a report must see this name, and no program
-may run it. The function `accord.analysis.reports.tables.tex` does the same for LaTeX.
+may run it. The function `accord.analysis.reports.tables.escape_latex` does the same for LaTeX.
 """
 
 import csv
@@ -13,7 +13,15 @@ from urllib.parse import quote
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["code", "code_block", "csv_text", "escaped", "for_spreadsheets", "image", "link"]
+__all__ = [
+    "escape_formulas",
+    "escape_markdown",
+    "format_code",
+    "format_code_block",
+    "format_csv",
+    "format_image",
+    "format_link",
+]
 
 # a text between two equally long series of backquotes
 _CODE = re.compile(r"(?<![`\\])(`+)(?!`)(?:.+?)(?<!`)\1(?!`)")
@@ -30,10 +38,10 @@ _MARKUP = re.compile(
 _ENTITIES = {"<": "&lt;", "&": "&amp;"}
 
 
-def escaped(text: str) -> str:
+def escape_markdown(text: str) -> str:
     r"""Return a text in Markdown, without line breaks. Markup is escaped, except in code between backquotes.
 
-    >>> print(escaped("5 * 3 <b>, [a](b), _c_, d_e and `<f>`"))
+    >>> print(escape_markdown("5 * 3 <b>, [a](b), _c_, d_e and `<f>`"))
     5 \* 3 &lt;b>, [a]\(b), \_c\_, d_e and `<f>`
     """
     parts = []
@@ -51,10 +59,10 @@ def _escape_character(found: re.Match[str]) -> str:
     return _ENTITIES.get(found[0], f"\\{found[0]}")
 
 
-def code(text: Any) -> str:
+def format_code(text: Any) -> str:
     """Return a text as code in Markdown, without line breaks.
 
-    >>> print(code("ring(n=5)"), code("a`b"))
+    >>> print(format_code("ring(n=5)"), format_code("a`b"))
     `ring(n=5)` ``a`b``
     """
     text = _join_lines(str(text))
@@ -63,7 +71,7 @@ def code(text: Any) -> str:
     return f"{fence}{blank}{text}{blank}{fence}"
 
 
-def code_block(text: str) -> str:
+def format_code_block(text: str) -> str:
     """Return a text as a block of code in Markdown."""
     fence = "`" * max(3, _count_consecutive_backquotes(text) + 1)
     return f"{fence}\n{text}\n{fence}"
@@ -74,28 +82,28 @@ def _count_consecutive_backquotes(text: str) -> int:
     return max(map(len, re.findall("`+", text)), default=0)
 
 
-def link(text: str, file: Path) -> str:
+def format_link(text: str, file: Path) -> str:
     r"""Return a link in Markdown to a file in a subfolder of the report.
 
-    >>> print(link("[x]", Path("report/figures/50 % (net).pdf")))
+    >>> print(format_link("[x]", Path("report/figures/50 % (net).pdf")))
     [\[x\]](figures/50%20%25%20%28net%29.pdf)
     """
     shown = re.sub(r"[\\\[\]`*_<&$~]", r"\\\g<0>", _join_lines(text))
     return f"[{shown}]({quote(f'{file.parent.name}/{file.name}')})"
 
 
-def image(title: str, file: Path) -> str:
+def format_image(title: str, file: Path) -> str:
     """Return a picture in Markdown, whose file is in a subfolder of the report."""
-    return f"!{link(title, file)}"
+    return f"!{format_link(title, file)}"
 
 
 def _join_lines(text: str) -> str:
     return " ".join(text.splitlines())
 
 
-def csv_text(table: "pd.DataFrame") -> str:
+def format_csv(table: "pd.DataFrame") -> str:
     """Return a table as the text of a CSV file, which spreadsheets can open safely. All CSV files come from here."""
-    table = for_spreadsheets(table)
+    table = escape_formulas(table)
     text = table.to_csv(index=False, lineterminator="\n")
     if "\r" in text:
         # Python's writer would leave this line break without quotes, so that it would begin a new row
@@ -103,15 +111,15 @@ def csv_text(table: "pd.DataFrame") -> str:
     return text
 
 
-def for_spreadsheets(table: "pd.DataFrame") -> "pd.DataFrame":
+def escape_formulas(table: "pd.DataFrame") -> "pd.DataFrame":
     """Return a table with an apostrophe before each text that a spreadsheet would read as a formula.
 
     This includes the names of the columns. A repeated name gets a number.
 
     >>> import pandas as pd
-    >>> for_spreadsheets(pd.DataFrame({"party": ["=1+1", "-2", "Ann"]}))["party"].tolist()
+    >>> escape_formulas(pd.DataFrame({"party": ["=1+1", "-2", "Ann"]}))["party"].tolist()
     ["'=1+1", '-2', 'Ann']
-    >>> for_spreadsheets(pd.DataFrame(columns=["step", "@Ann", "step"])).columns.tolist()
+    >>> escape_formulas(pd.DataFrame(columns=["step", "@Ann", "step"])).columns.tolist()
     ['step', "'@Ann", 'step (2)']
     """
     names = _number_duplicates([_escape_formula(name) for name in table.columns])

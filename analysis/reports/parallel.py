@@ -12,14 +12,14 @@ from typing import TypeVar
 
 from ...experiments.executors.forks import can_fork, postponed_interrupts
 
-__all__ = ["side_by_side"]
+__all__ = ["call_in_parallel"]
 
 T = TypeVar("T")
 
-_tasks: Sequence[Callable[[], object]] = ()  # set only in the worker processes that `side_by_side` starts
+_tasks: Sequence[Callable[[], object]] = ()  # set only in the worker processes that `call_in_parallel` starts
 
 
-def side_by_side(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
+def call_in_parallel(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     """Call functions without arguments, and return their results in the same order.
 
     Up to `workers` processes share the work. If the current process cannot be forked, it calls the functions one after

@@ -6,7 +6,13 @@ from io import StringIO
 
 import pandas as pd
 import pytest
-from accord.analysis.reports.plain_text import code, code_block, csv_text, escaped, for_spreadsheets
+from accord.analysis.reports.escaping import (
+    escape_formulas,
+    escape_markdown,
+    format_code,
+    format_code_block,
+    format_csv,
+)
 
 
 @pytest.mark.parametrize(
@@ -24,19 +30,19 @@ from accord.analysis.reports.plain_text import code, code_block, csv_text, escap
     ],
 )
 def test_markdown(text: str, markdown: str) -> None:
-    assert escaped(text) == markdown
+    assert escape_markdown(text) == markdown
 
 
 def test_code() -> None:
-    assert code("a`<b>") == "``a`<b>``"
-    assert code("`a\n``") == "``` `a `` ```"
-    assert code_block("a\n```\nb") == "````\na\n```\nb\n````"
+    assert format_code("a`<b>") == "``a`<b>``"
+    assert format_code("`a\n``") == "``` `a `` ```"
+    assert format_code_block("a\n```\nb") == "````\na\n```\nb\n````"
 
 
 def test_spreadsheets() -> None:
     texts = ["=1+1", "+a", "@b", "-c", "-1.5", "a=b", "", None]
     table = pd.DataFrame({"text": texts, "number": range(-4, 4)})
-    saved = for_spreadsheets(table)
+    saved = escape_formulas(table)
     assert saved["text"].tolist()[:7] == ["'=1+1", "'+a", "'@b", "'-c", "-1.5", "a=b", ""]
     assert saved["number"].equals(table["number"])
     assert table["text"][0] == "=1+1"  # the table itself does not change
@@ -46,5 +52,5 @@ def test_spreadsheets() -> None:
 
 def test_a_csv_file_has_no_formula_in_its_header_and_no_hidden_row() -> None:
     table = pd.DataFrame([["a\r=1+1", 1, 2, 3]], columns=["=1+1", "step", "step", "step (2)"])
-    rows = list(csv.reader(StringIO(csv_text(table), newline="")))
+    rows = list(csv.reader(StringIO(format_csv(table), newline="")))
     assert rows == [["'=1+1", "step", "step (3)", "step (2)"], ["a\r=1+1", "1", "2", "3"]]

@@ -6,21 +6,21 @@ import sys
 from functools import partial
 
 import pytest
-from accord.analysis.reports.side_by_side import side_by_side
+from accord.analysis.reports.parallel import call_in_parallel
 
 
 def test_returns_the_results_in_order() -> None:
     tasks = [partial(pow, 2, each) for each in range(5)]
-    assert side_by_side(tasks, workers=2) == side_by_side(tasks, workers=1) == [1, 2, 4, 8, 16]
-    assert side_by_side([], workers=2) == []
+    assert call_in_parallel(tasks, workers=2) == call_in_parallel(tasks, workers=1) == [1, 2, 4, 8, 16]
+    assert call_in_parallel([], workers=2) == []
 
 
 # a process without threads, unlike that of some test runners
 SCRIPT = """
 import os
-from accord.analysis.reports.side_by_side import side_by_side
+from accord.analysis.reports.parallel import call_in_parallel
 private = object()  # cannot be pickled
-found = side_by_side([lambda: (os.getpid(), id(private))] * 2, workers=2)
+found = call_in_parallel([lambda: (os.getpid(), id(private))] * 2, workers=2)
 print({each[1] for each in found} == {id(private)}, os.getpid() in {each[0] for each in found})
 """
 
@@ -34,5 +34,5 @@ def test_copies_have_the_data_of_the_process() -> None:
 @pytest.mark.parametrize("workers", [1, 2])
 def test_raises_the_error_of_a_task(workers: int) -> None:
     with pytest.raises(FileNotFoundError) as error:
-        side_by_side([os.getpid, partial(open, "/no/such/file")], workers=workers)
+        call_in_parallel([os.getpid, partial(open, "/no/such/file")], workers=workers)
     assert error.value.filename == "/no/such/file"

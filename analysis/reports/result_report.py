@@ -17,10 +17,10 @@ from ...experiments.study import Study, is_folder_name
 from .document import Report
 from .report import write_report
 
-__all__ = ["Report", "report_of", "study_of"]
+__all__ = ["Report", "rebuild_study", "write_result_report"]
 
 
-def study_of(result: Result) -> Study:
+def rebuild_study(result: Result) -> Study:
     """Return the study that the manifest of a folder describes. A plain sweep has no question and no measures."""
     plan = result.manifest["plan"]
     fields = _read_study_fields(result)
@@ -57,7 +57,7 @@ def _find_built_in_study(fields: Mapping[str, Any], model: str) -> Study | None:
     return study if is_same else None
 
 
-def report_of(
+def write_result_report(
     result: Result,
     folder: Path | str | None = None,
     against: Mapping[str, Any] | None = None,
@@ -68,7 +68,7 @@ def report_of(
         folder = _find_unused_folder(_name_report_folder(result))
     with use_interval(interval):
         return write_report(
-            result, study_of(result), result.folder if folder is None else folder, against=against
+            result, rebuild_study(result), result.folder if folder is None else folder, against=against
         )
 
 

@@ -1,0 +1,52 @@
+"""Why outcomes can lack intervals: each setting has one run (*replicate*), or all its runs are equal."""
+
+from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
+from ...experiments.result import Result
+from .outcomes import list_numeric_outcomes, list_properties
+
+__all__ = ["describe_equal_replicates", "describe_single_replicate", "has_shared_seeds"]
+
+
+def describe_single_replicate(result: Result) -> str:
+    """Return a note if each setting has only one run, and otherwise an empty text."""
+    # some designs repeat their settings without replicates: in blocks of runs, each with its own random numbers
+    block_size = result.design.block
+    has_several_blocks = 1 < block_size < len(result.design)
+    if result.replicates > 1 or has_several_blocks:
+        return ""
+    if "model_seed" in result.factors or "listed_seeds" in result.manifest["plan"]:
+        instead = " in place of the factor `model_seed`" if "model_seed" in result.factors else ""
+        return (
+            "Each setting has only one run, so there are no intervals. To get means with intervals, list several "
+            f"seeds{instead}, as in `accord.sweep(..., seed=[3, 7])`."
+        )
+    return (
+        "Each setting has only one run, with one random draw, so there are no intervals. To get means with intervals, "
+        "use `--replicates 20` (in Python, `replicates=20`)."
+    )
+
+
+def has_shared_seeds(result: Result) -> bool:
+    """Return whether replicates share their seed, so that they are not independent."""
+    columns = result.runs.filter(SEED_COLUMNS).to_dict("list")
+    return bool(describe_shared_seeds(columns, result.replicates))
+
+
+def describe_equal_replicates(result: Result) -> str:
+    """Return a note if independent replicates have the same outcomes at every setting; else an empty text."""
+    if has_shared_seeds(result):
+        return ""
+    runs = result.runs
+    if result.replicates < 2 or runs.empty or (runs["status"] != "ok").any():
+        return ""
+
+    columns = [*result.factors, *list_properties(result), *list_numeric_outcomes(result)]
+    distinct_rows = runs[columns].astype(str).drop_duplicates()
+    setting_count = len(result.design)
+    has_replicates = len(runs) > setting_count
+    replicates_differ = len(distinct_rows) > setting_count
+    if not has_replicates or replicates_differ:
+        return ""
+    return (
+        "All replicates have the same outcomes. If nothing in these runs is random, one replicate is enough."
+    )
