@@ -3,6 +3,13 @@
 The script spreads each day's price once for each conduct on the traitors' menu, and stores the entries. Expected
 welfare depends only on the errors of beliefs, so the search needs neither further ledgers nor any bargaining. Beliefs
 are fitted on half of the days, and measured on the others. The results are worth.csv and worth.png.
+
+The 95 % intervals treat each day as one observation, and hold the fitted beliefs fixed. They are only rough where few
+days cause all errors, as for `signed-quorum` with nine traitors.
+
+Wary buyers' regret, the worth that they would gain by refitting their beliefs to the measured days, is below 0.01.
+The exception is 18 traitors who want to do harm: buyers then all but ignore averages and votes, which leaves the
+traitors nearly indifferent, and the regret against their choice reaches 0.35.
 """
 
 from argparse import ArgumentParser

@@ -1,4 +1,8 @@
-"""The names of the columns in a summary. Users' names must differ from those that accord adds or derives."""
+"""The names of the columns in a summary. Users' names must differ from those that accord adds or derives.
+
+A result named like `runs` or `x_low` gets the ending `_mean`, and such a factor gets `_level`. Next to a factor
+`cut`, the number of runs that hit a limit is called `cut_runs`.
+"""
 
 from collections.abc import Collection, Sequence
 from typing import NamedTuple

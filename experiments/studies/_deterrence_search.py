@@ -1,4 +1,10 @@
-"""The search for the points of the study `deterrence`. ``python -m`` runs it, and prints `_deterrence_points.csv`."""
+"""The search for the points of the study `deterrence`. ``python -m`` runs it, and prints `_deterrence_points.csv`.
+
+The search covers up to 16 lies by a single trader and six attacks by four, all without whitewashing. It also tunes
+each reputation system, choosing the cap (1, 2 or none) and the deposit (1.6, 3.25 or 6.5) that minimise the liar's
+gain plus an honest trader's loss under attack. This choice rests on two to six runs per attack, with traitors who buy
+and ``price_rule=pairs``, so it need not be the best one in other markets.
+"""
 
 import csv
 import sys

@@ -6,6 +6,9 @@ of the study. This takes some minutes. Names of rules, such as ``quota``, limit 
 An attack minimises the gains of the honest traders, as a share of the gains of the same traders without lies. The
 search uses successive halving: it runs all attacks once, and gives more runs to the most harmful ones. It uses other
 seeds than the study. `accord attack` cannot do this search, because it does not compare a run with a control run.
+
+For up to eight traitors, the attacks in the study come from a narrower search, except against escrow with bans. It
+covers `drain`, `careful` and `quiet` only against capped accusations, and mostly on one side of the market.
 """
 
 import sys

@@ -2,6 +2,14 @@
 
 A party's outside option in a session is the gain that it would give up for a deal in this session. With k free places,
 this is the k-th best gain among the latest offers in its other open sessions, and at least 0.
+
+Reported offers start a price war on the side whose offers become acceptable first, even if this side is scarce.
+Suppose that three firms, which value a worker at 80, compete for two applicants whose reservation wage is 30. The
+stable wage is 80, but each firm counts on both applicants, so the applicants undercut each other, down to 30 with
+``deadline=1000``. accord warns if such parties keep less than a quarter of their `stable_low`.
+
+With a capacity and without roles, all parties use `tactic`, even if the capacity does not bind. The column `rivals`
+then names the tactic that was played. If a capacity binds, theoretical gains such as `honest_due` are missing.
 """
 
 from bisect import bisect_left, insort

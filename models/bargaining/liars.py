@@ -4,6 +4,9 @@ A traitor is a dishonest party, and its conduct defines how it lies. The traitor
 be false. In the domain `trade`, `misreport` changes the value or the cost instead. Some conducts also change the
 traitor's bids: they choose the utility that the traitor asks for, and the traitor offers an outcome that is worth at
 least this utility.
+
+A bluffer is never caught. A traitor is caught only if it defaults on a deal, leaves without an offer, or cites an
+unsigned offer. With `single-text`, only the conduct `silent` counts as silence, and only if the session has no deal.
 """
 
 from collections.abc import Collection, Sequence

@@ -1,4 +1,8 @@
-"""Warnings about a network that decides more in a market than who can deal with whom."""
+"""Warnings about a network that decides more in a market than who can deal with whom.
+
+The two sides of a network are recognised if it is bipartite, or if its nodes have roles. An edge list in which some
+traders both buy and sell may therefore get no warning.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,23 @@
 """The price range and the tick size in a market, and the warnings if they do not suit the values.
 
 Most strategies start from the ends of the range. If the values that can trade fill little of it, few quotes meet. If
-these values span few ticks, rounding decides the prices. `docs/markets.md` has the measurements behind the limits.
+these values span few ticks, rounding decides the prices.
+
+Efficiency suffers even before accord warns. These are its means in the default double auction, for seeds 0 to 19:
+
+=====================================  =====  ====  ====  ====
+Share of the range that `smith` fills  62 %   25 %  20 %  10 %
+=====================================  =====  ====  ====  ====
+`zero-intelligence`                    0.93   0.79  0.74  0.51
+`shaded`                               0.88   0.93  0.87  0
+=====================================  =====  ====  ====  ====
+
+=====================================  =====  ====  ====  ====
+Ticks that `uniform` spans             1,000  100   50    10
+=====================================  =====  ====  ====  ====
+`zip`                                  0.94   0.93  0.71  0.38
+`gjerstad-dickhaut`                    0.98   0.98  0.99  0.51
+=====================================  =====  ====  ====  ====
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 Low efficiency alone does not show that the limit matters, because some strategies never agree. The traders must also
 still be making deals late in a period.
+
+Small losses, settings with traitors and models that run outside a sweep get no caution. More shouts cannot recover
+the part of a loss that a tax or a price control causes.
 """
 
 from typing import TYPE_CHECKING

@@ -1,4 +1,9 @@
-"""The caution about ZIP sellers without costs. Their margin is a share of the cost, so they cannot learn a price."""
+"""The caution about ZIP sellers without costs. Their margin is a share of the cost, so they cannot learn a price.
+
+The caution appears if such units make up at least a tenth of the equilibrium quantity, and each ask can set a price.
+It recommends `gjerstad-dickhaut`, which can learn whatever its cost. With posted prices, however, even these sellers
+can stay far below the equilibrium.
+"""
 
 from __future__ import annotations
 

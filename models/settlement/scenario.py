@@ -1,4 +1,10 @@
-"""The parameters of the model `Settlement`, and the checks that they fit together."""
+"""The parameters of the model `Settlement`, and the checks that they fit together.
+
+The warnings about the tick size and the price range rest on the mean efficiency of 20 markets with 6 buyers and 6
+sellers, whose values and costs are drawn from 1 to 9. Without liars, tick sizes of 0.01, 1, 2 and 4 give 1.00, 0.99,
+0.94 and 0.74. With two `extreme` liars, maximum prices of 10, 40 and 1,000 give 0.91, 0.91 and 1.00, but with
+``rule=linear`` only 0.44, 0 and 0.
+"""
 
 from collections.abc import Sequence
 from functools import cached_property
@@ -38,7 +44,7 @@ from ..stores.ledgers.scenario import ServersScenario
 
 __all__ = ["SettlementScenario"]
 
-_FEW_TICKS = 5  # `docs/settlement.md` has the measurements behind this limit
+_FEW_TICKS = 5  # the module's docstring has the measurements behind this limit
 
 
 class SettlementScenario(DealingScenario, FittedScenario):
