@@ -8,6 +8,11 @@ Python announces most of these operations as audit events before it performs the
 cancels the operation. The guard remembers the attempt, because the user's code may catch the exception. It protects
 against accidents, and is not a sandbox: it cannot see files that were opened earlier, threads that were started
 earlier, or compiled writers other than those of SQLite and pyarrow.
+
+Caches of compiled code, the null device, databases in memory and the thread of tqdm are allowed. A non-daemon thread
+may start, but ends when it opens a file for writing. Writes through `pyarrow.fs` go unnoticed. Two kinds of reading are
+stopped because they look like writing: a connection to an SQLite file without ``mode=ro``, and a path that is passed
+directly to a compiled function of pyarrow, such as `pyarrow.csv.read_csv`.
 """
 
 import logging

@@ -1,4 +1,9 @@
-"""Allegiance: the same run, in which one more party is a traitor, or one traitor is honest."""
+"""Allegiance: the same run, in which one more party is a traitor, or one traitor is honest.
+
+If the traitors have different conducts, a new one gets the most common of them. If there are more traitors than the
+protocol tolerates, the run gets `allow_below_bound`. Nodes cannot be chosen if the conduct picks its own victims, as
+`hunting` does.
+"""
 
 from statistics import mode
 from typing import TYPE_CHECKING, Any

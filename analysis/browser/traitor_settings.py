@@ -1,4 +1,8 @@
-"""The settings of the traitors that follow a change on a page. All controls and comparisons share these rules."""
+"""The settings of the traitors that follow a change on a page. All controls and comparisons share these rules.
+
+If the network or the number of traitors changes, the default placement replaces the chosen nodes, and the conducts of
+single nodes give way to the most common of them. Conducts of roles stay on a new network, but not with a new number.
+"""
 
 from collections.abc import Iterable
 from contextlib import suppress

@@ -2,6 +2,9 @@
 
 A conduct that quotes opinions chooses the price that each neighbour hears, and `misreport` multiplies the true price.
 `evidence.py` adds the signatures and proofs.
+
+`equivocating` spreads its prices over the range of the guesses, or over one unit of money if the guesses are exact.
+`replaying` stays silent if only one deal was closed.
 """
 
 from collections.abc import Callable, Iterable, Sequence

@@ -2,6 +2,8 @@
 
 The channel affects the messages of all servers that follow the mechanism. Lies bypass it, unless the task has
 `lies_use_channel`.
+
+If lies use the channel, those of the head start count as sent at time 0.
 """
 
 from collections import defaultdict

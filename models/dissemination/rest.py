@@ -3,6 +3,11 @@
 accord's own mechanisms only react to messages, so a silent round proves that their run is over. Code of the user may be
 waiting for a later round. Unless it declares that it `settles`, its run goes on until all entries are final, or until
 nothing has happened for `patience` rounds. The second kind of end proves nothing about the entries that are missing.
+
+A run waits for all honest messages that are under way, unless they only repeat earlier ones or all servers had already
+decided. It also waits for delayed lies that can change an entry, and up to `patience` rounds for lost ones. Under a
+faulty channel, `patience` ends the runs of servers that keep repeating themselves, and averaging over a link that
+delivers nothing.
 """
 
 from collections.abc import Collection

@@ -1,4 +1,8 @@
-"""Judge: whether the honest servers of a price ledger all recorded the true prices."""
+"""Judge: whether the honest servers of a price ledger all recorded the true prices.
+
+The step of a violation is the one at which it began. For opinions that converge, this is the step from which it
+persisted. The column `affected` names a server that shows the violation at the end.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass

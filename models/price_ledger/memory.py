@@ -1,4 +1,7 @@
-"""The memory of a run of `price-ledger`: an estimate for warnings, and a lower bound for refusals."""
+"""The memory of a run of `price-ledger`: an estimate for warnings, and a lower bound for refusals.
+
+Besides its messages, a signed quorum needs eight bytes for each pair of a server and a lying witness.
+"""
 
 from dataclasses import dataclass
 

@@ -1,4 +1,10 @@
-"""The choice between the arrays and the agents: which runs fit the fast path, and when it saves time."""
+"""The choice between the arrays and the agents: which runs fit the fast path, and when it saves time.
+
+The compiled loops need a perfect channel, no resends, and traitors that either crash or tell constant lies. Plain and
+trimmed averaging can also use numpy, with any built-in channel and any conduct, unless forged lies use a faulty
+channel. Channels such as `partition` still route each message singly, and the `quote` of a user's traitor is called
+for each listener, deal and round.
+"""
 
 from collections.abc import Iterable
 

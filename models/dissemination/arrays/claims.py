@@ -2,6 +2,9 @@
 
 No lie is assumed to fail. Each distinct claim is written with its real evidence and handed to the real mechanism, as if
 a server that knows nothing had received it. The loops then spread whatever this server has accepted.
+
+Equivocating hubs make thousands of distinct claims. Verifying them can take minutes if there are dozens of deals, or if
+each claim carries hundreds of signatures.
 """
 
 from math import isfinite

@@ -1,4 +1,8 @@
-"""Signs that servers were still active in a silent round, although their class declares that it `settles`."""
+"""Signs that servers were still active in a silent round, although their class declares that it `settles`.
+
+The signs are drawn random numbers and changed numeric attributes. Other kinds of waiting, such as for a value of
+`model.steps`, go unnoticed.
+"""
 
 import random
 from collections.abc import Callable, Mapping

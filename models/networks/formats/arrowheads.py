@@ -1,4 +1,8 @@
-"""The directions in a drawing of yEd, which marks every graph as directed. Only its arrowheads count."""
+"""The directions in a drawing of yEd, which marks every graph as directed. Only its arrowheads count.
+
+A line with no arrowhead or with two is a two-way link. With ``directed=true``, each line leads from its stored source
+to its target.
+"""
 
 from collections.abc import Mapping
 from typing import Final

@@ -2,6 +2,9 @@
 
 Without a header, the first further column with numbers has the weights, unless it has Unix times or the numbers of the
 edges. A header behind # can also name the weights.
+
+A column that numbers the rows has ids if it starts at 0, starts at 1000 or more, or has at least 20 rows. A column of
+0 and 1 says which pairs are linked. If many pairs are missing, it needs a name such as `tie`, or the user's `weight`.
 """
 
 import re

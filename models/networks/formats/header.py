@@ -1,4 +1,8 @@
-"""The header of a table of edges: its first row, if this row names the columns."""
+"""The header of a table of edges: its first row, if this row names the columns.
+
+The first row is a header, unless it has a number, a word that occurs again as a node, or the form of the rows below it,
+such as u17. If blanks separate the columns, a header also needs usual names, or numbers below it.
+"""
 
 import re
 from collections.abc import Sequence

@@ -2,6 +2,9 @@
 
 A code such as NA or -99 names nobody if it is never a source. NA stays Namibia among other codes of two letters. A
 note names each code, whether it is left out or stays.
+
+In columns of friends, the codes include 0, 99 and 999. The target ``Bob, Cy`` is two nodes if both also occur alone,
+and no source has a comma.
 """
 
 import re

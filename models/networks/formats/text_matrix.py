@@ -2,6 +2,10 @@
 
 A table with as many rows as columns of numbers is a matrix. A table of up to four rows is a list of edges if its first
 columns could be nodes, and its third column positive weights. A matrix without names that is not square has two modes.
+
+Rows match columns by name, also in forms such as ``Ann.Lee`` or ``Trust [Ann]``. If no names match, they are matched by
+order, but only with evidence: numbered rows, equal initials, symmetry, or an empty diagonal although rows have three
+links on average. Without such evidence, a table of 0 and 1 has two modes.
 """
 
 import csv

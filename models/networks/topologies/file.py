@@ -9,7 +9,7 @@
 * A list of neighbours (.adjlist, or a table). Each line has a node and all its neighbours.
 * An adjacency matrix (.npy, .npz, .mtx, or a table).
 
-All formats can be compressed (.gz, .bz2, .xz, .zip). `docs/files.md` explains all rules.
+All formats can be compressed (.gz, .bz2, .xz, .zip). `docs/files.md` explains how they are read.
 
 **Weights.** By default, the column or attribute weight or value has the weights.
 **Directions.** The network is directed if the file says so. The arc u→v means that v hears u. In a drawing of
