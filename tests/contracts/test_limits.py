@@ -18,6 +18,7 @@ from accord.models import StoreScenario, limits, models
 from accord.models.bargaining import files as bargaining_files
 from accord.models.bargaining.legislature import weighted
 from accord.models.chains import lags
+from accord.models.market.valuations import _table as market_table
 from accord.models.market.valuations import file as market_file
 from accord.models.market.valuations import uniform
 from accord.models.networks import files as network_files
@@ -128,6 +129,7 @@ def test_the_table_has_the_limits_of_the_code() -> None:
         for cell, number in zip(cells, numbers, strict=True):
             assert number is None or cell == f"{number:,.0f}".replace("inf", "no separate limit"), start
     assert f"{room.MAX_NODES:.0e} nodes, {room.MAX_EDGES:.0e} edges".replace("e+0", "e") in text
+    assert f"MiB, {market_table._MOST_UNITS:,} units |" in text
     for stated, most in (
         ("GraphML, GEXF, GML, Pajek, UCINET, JSON", network_files._GRAPH_BYTES),
         ("Bargaining problems", bargaining_files._BYTES),
