@@ -1,6 +1,6 @@
 """The choice and order of the tests, and the fixtures that keep them independent of each other.
 
-The tests of a file run in one process, and so do those of the folders in `SHARED`, because they share expensive
+The tests of a file run in one process, and so do those of each group in `SHARED`, because they share expensive
 fixtures. Otherwise each of several processes would create its own sweeps of all models, or start its own browser.
 """
 
@@ -16,10 +16,19 @@ import hypothesis
 import pytest
 from hypothesis.internal.conjecture import providers
 
-from .tiers import has_only_quick_tests, has_quick_tests
+from .tiers import has_only_quick_tests, has_quick_tests, is_economic
 from .waiting import PATIENCE
 
-SHARED = ("tests/browser/", "tests/analysis/", "tests/experiments/studies/")
+# The first path that matches a test gives its group.
+SHARED = {
+    "tests/browser/": "browser",
+    "tests/analysis/questions/": "questions",
+    "tests/analysis/browser/": "pages",
+    "tests/analysis/": "analysis",
+    "tests/experiments/studies/": "studies",
+    "tests/contracts/test_endings.py": "measures",
+    "tests/contracts/test_measures.py": "measures",
+}
 # These take longest, so they begin first, and all processes end at about the same time.
 LONGEST = (*SHARED, "tests/docs/", "tests/contracts/", "tests/models/market/", "tests/models/catalogue/")
 
@@ -58,19 +67,27 @@ def pytest_collection_modifyitems(config, items):
         quick_files = set(filter(has_quick_tests, {item.path for item in items}))
         tiers = {"quick": [], "rest": []}
         for item in items:
-            is_quick = item.path in quick_files and not item.get_closest_marker("slow")
+            is_quick = item.path in quick_files and not _is_slow(item)
             tiers["quick" if is_quick else "rest"].append(item)
         items[:] = tiers[config.option.tier]
     for item in items:
         file = item.nodeid.partition("::")[0]
-        group = next((folder for folder in SHARED if file.startswith(folder)), file)
+        group = next((name for path, name in SHARED.items() if file.startswith(path)), file)
         item.add_marker(pytest.mark.xdist_group(group))
-        if hasattr(
-            getattr(item, "obj", None), "hypothesis"
-        ):  # generated settings cause warnings now and then
+        if _uses_hypothesis(item):  # generated settings cause warnings now and then
             item.add_marker(pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"))
     yield
     items.sort(key=lambda item: [not item.nodeid.startswith(folder) for folder in LONGEST])
+
+
+def _is_slow(item) -> bool:
+    if item.get_closest_marker("slow"):
+        return True
+    return _uses_hypothesis(item) and not is_economic(item.path)
+
+
+def _uses_hypothesis(item) -> bool:
+    return hasattr(getattr(item, "obj", None), "hypothesis")
 
 
 def pytest_collection_finish() -> None:

@@ -1,12 +1,17 @@
 """The quick tier names existing tests, and covers what `make test` promises."""
 
 import pytest
+from accord.analysis.reports.catalogue_entries import CORE_MODELS
 
-from .tiers import EXCEPTIONS, QUICK, TESTS, has_only_quick_tests, has_quick_tests
+from .tiers import EXCEPTIONS, QUICK, QUICK_MODELS, TESTS, has_only_quick_tests, has_quick_tests
 
 
 def test_the_tiers_name_existing_files_and_folders():
     assert [name for name in (*QUICK, *EXCEPTIONS) if not (TESTS / name).exists()] == []
+
+
+def test_the_core_models_are_in_the_quick_tier():
+    assert set(CORE_MODELS) <= set(QUICK_MODELS)
 
 
 @pytest.mark.parametrize(
@@ -14,6 +19,8 @@ def test_the_tiers_name_existing_files_and_folders():
     [
         ("models/market/test_judge.py", True),
         ("models/bargaining/test_checks.py", False),
+        ("models/catalogue/test_price_ledger.py", True),
+        ("models/catalogue/test_swarm.py", False),
         ("contracts", True),
         ("contracts/test_models.py", True),
         ("contracts/test_figures.py", False),
@@ -34,5 +41,10 @@ def test_only_files_of_the_quick_tier_have_markers():
 
 def test_the_rest_leaves_out_only_files_that_the_quick_tier_runs_completely():
     assert has_only_quick_tests(TESTS / "docs/test_readme.py")
-    others = ("commands/test_sweeps.py", "contracts/test_figures.py", "models/market")
+    others = (
+        "agents/messages/test_keys.py",
+        "commands/test_sweeps.py",
+        "contracts/test_figures.py",
+        "models/market",
+    )
     assert not any(has_only_quick_tests(TESTS / name) for name in others)

@@ -1,20 +1,20 @@
 """The two tiers of tests: `make test` runs the quick tier, and `make test-all` adds the rest.
 
-A test belongs to the quick tier if its folder or file is in `QUICK`, unless the file is in `EXCEPTIONS` or the test has
-the marker `slow`. The quick tier may use only the packages of the extra `test`, and no browser.
+A test belongs to the quick tier if its folder or file is in `QUICK` and not in `EXCEPTIONS`, unless the test has the
+marker `slow`. Tests with Hypothesis belong to it only in `ECONOMIC`. The quick tier may use only the packages of the
+extra `test`, and no browser.
 """
 
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parent
 
-QUICK = (
-    # every model, with its known answers
-    "analysis/theory",
-    "contracts/test_judges.py",
-    "contracts/test_models.py",
-    "models/catalogue",
-    # the economic code, in which `make mutations` plants faults
+ECONOMIC_MODELS = ("market", "negotiation", "settlement")
+QUICK_MODELS = (*ECONOMIC_MODELS, "averaging", "generals", "price-ledger", "servers")
+"""The core models and `settlement`. The other tier tests all other models, with their theory and contracts."""
+
+ECONOMIC = (
+    *(f"models/catalogue/test_{model}.py" for model in ECONOMIC_MODELS),
     "agents/bargaining",
     "agents/conducts",
     "agents/language",
@@ -26,18 +26,38 @@ QUICK = (
     "models/deals",
     "models/market",
     "models/settlement",
+)
+"""The tests that must catch the faults that `make mutations` plants."""
+
+QUICK_THEORY = (
+    *("auctions", "false_bids", "reputation", "vcg", "zero_intelligence"),
+    *("bargaining", "bilateral_trade", "concession", "pie"),
+    *("bounded_confidence", "capture", "influence", "modes", "robustness", "spectral", "voter"),
+    *("ben_or", "bounds", "connectivity", "merkle", "message_cost", "quorums"),
+)
+
+QUICK = (
+    *ECONOMIC,
+    # the known answers and contracts of the models
+    *(f"models/catalogue/test_{model.replace('-', '_')}.py" for model in QUICK_MODELS),
+    *(f"analysis/theory/test_{subject}.py" for subject in QUICK_THEORY),
+    "contracts/test_judges.py",
+    "contracts/test_models.py",
     # averaging, quorum voting and Merkle proofs
     "agents/merkle",
     "agents/messages",
     "agents/opinions",
     "agents/test_quorum.py",
-    "models/price_ledger",
-    # from a sweep to a report, with workers, interruptions and folders of released versions
+    "models/price_ledger/test_array_rounds.py",
+    "models/price_ledger/test_arrays.py",
+    "models/price_ledger/test_faults.py",
+    "models/price_ledger/test_guarantees.py",
+    "models/price_ledger/test_lies.py",
+    "models/price_ledger/test_theory.py",
+    # from a sweep to a report, with workers and interruptions
     "analysis/statistics",
     "commands/test_sweeps.py",
-    "contracts/test_caches.py",
     "docs/test_readme.py",
-    "experiments/maintenance/test_released_folders.py",
     "experiments/test_sweeps.py",
     "models/test_seeds.py",
     "test_tiers.py",
@@ -50,6 +70,14 @@ EXCEPTIONS = (
     "agents/language/test_real_server.py",
     # it tries many generated cases
     "models/bargaining/test_checks.py",
+    # they run many sweeps
+    "analysis/statistics/test_by_factor.py",
+    "analysis/statistics/test_endings.py",
+    "analysis/statistics/test_of_result.py",
+    # they mainly serve models that are not in `QUICK_MODELS`
+    "agents/messages/protocols/test_ratification.py",
+    "agents/opinions/rules/test_geometric_median.py",
+    "models/bargaining/legislature",
 )
 
 
@@ -60,6 +88,14 @@ def has_quick_tests(path: Path) -> bool:
     return any(path.is_relative_to(TESTS / name) or (TESTS / name).is_relative_to(path) for name in QUICK)
 
 
+def is_economic(path: Path) -> bool:
+    """Return whether a file is a part of `ECONOMIC`."""
+    return any(path.is_relative_to(TESTS / name) for name in ECONOMIC)
+
+
 def has_only_quick_tests(path: Path) -> bool:
-    """Return whether a path is a file of the quick tier that does not mention the marker `slow`."""
-    return path.match("test_*.py") and has_quick_tests(path) and b"slow" not in path.read_bytes()
+    """Return whether a path is a file of the quick tier whose text shows that it has no test of the other tier."""
+    if not path.match("test_*.py") or not has_quick_tests(path):
+        return False
+    text = path.read_bytes()
+    return b"slow" not in text and (b"hypothesis" not in text or is_economic(path))

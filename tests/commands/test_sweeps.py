@@ -30,6 +30,7 @@ def test_sweep_leaves_a_folder_and_says_so(called: Called, capsys: pytest.Captur
     assert set(runs["network"]) == {"petersen"}
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
 def test_a_grown_sweep_says_that_its_report_is_old(
     called: Called, capsys: pytest.CaptureFixture[str]
@@ -92,6 +93,7 @@ def test_runs_that_fail_end_with_one_and_the_rest_is_kept(
     assert "connected='giant'" in told.err
 
 
+@pytest.mark.slow
 def test_a_stopped_sweep_says_how_to_go_on_and_resume_does(tmp_path: Path) -> None:
     arguments = [
         "sweep",
@@ -191,6 +193,7 @@ def test_a_setting_without_effect_gets_a_line(
     assert line.startswith("warning  conduct=misreport has no effect")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("blank_figures")
 def test_a_sweep_prints_its_summary_and_a_study_its_answer(
     called: Callable[..., int], capsys: pytest.CaptureFixture[str], tmp_path: Path

@@ -19,8 +19,12 @@ from accord.models.agreement import AgreementModel
 from accord.models.seeds import Seed
 from accord.models.stores.base import StoreModel
 
+from ..tiers import QUICK_MODELS
 
-@pytest.fixture(params=list(models))
+MODELS = [name if name in QUICK_MODELS else pytest.param(name, marks=pytest.mark.slow) for name in models]
+
+
+@pytest.fixture(params=MODELS)
 def model(request: pytest.FixtureRequest) -> type[AgreementModel]:
     return models[request.param]
 

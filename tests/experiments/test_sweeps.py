@@ -167,6 +167,7 @@ def assert_steps_equal(one: Result, two: Result) -> None:
     assert one.steps.equals(two.steps)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 def test_kill_9_loses_only_the_runs_under_way(

@@ -10,6 +10,8 @@ from accord.agents.conducts import conducts
 from accord.core.errors import InputError
 from accord.models import Market, Negotiation, models
 
+from ...tiers import QUICK_MODELS
+
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 
 TRADERS = {"valuation": "uniform(buyers=3, sellers=3)", "periods": 2}
@@ -21,10 +23,11 @@ SIX: dict[str, dict[str, Any]] = {
     "exchange": {"network": "ring(n=6)", "max_steps": 10},
     "dispatch": {"max_steps": 30},
 }
+MODELS = [name if name in QUICK_MODELS else pytest.param(name, marks=pytest.mark.slow) for name in SIX]
 
 
 @pytest.mark.parametrize("conduct", ["bluff", "extreme", "silent", "breach"])
-@pytest.mark.parametrize("name", SIX)
+@pytest.mark.parametrize("name", MODELS)
 def test_everybody_can_lie(name: str, conduct: str) -> None:
     n = models[name](**SIX[name], rng=1).network.n
     model = models[name](**SIX[name], conduct=conduct, traitors=n, rng=1, record=["steps", "parties"]).run()
@@ -34,7 +37,7 @@ def test_everybody_can_lie(name: str, conduct: str) -> None:
 
 
 @pytest.mark.parametrize("conduct", ["bluff(share=0.4)", "extreme", "silent", "breach"])
-@pytest.mark.parametrize("name", SIX)
+@pytest.mark.parametrize("name", MODELS)
 def test_each_traitor_follows_only_its_own_conduct(name: str, conduct: str) -> None:
     """A traitor that claims the truth changes nothing, whatever the other one does."""
     kind, settings = models[name], SIX[name] | ({"faulty_servers": 0} if name == "settlement" else {})

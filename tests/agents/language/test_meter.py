@@ -56,6 +56,7 @@ def test_a_page_has_one_budget(server):
     assert server.requests == 1
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 def test_another_model_stops_a_sweep_and_its_continuation(server, tmp_path, workers):
@@ -80,6 +81,7 @@ def test_versions_are_the_same_model_and_sizes_are_not():
     assert [each for each in same + other if is_same_model(*each.split())] == same
 
 
+@pytest.mark.slow
 def test_an_empty_account_stops_all_runs(server, tmp_path, monkeypatch):
     monkeypatch.setenv("ACCORD_LLM_PARALLEL", "1")
     usual, refused = server.answer, []

@@ -33,7 +33,6 @@ def test_a_share_with_inconclusive_runs_is_a_range_without_the_untested_runs() -
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "cut"),
     [
@@ -58,7 +57,6 @@ def test_a_model_without_a_verdict_is_cut_only_if_it_can_end() -> None:
     assert not is_cut(pd.DataFrame({"steps": [9, 9], "max_steps": 9})).any()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "factors", "name", "value", "gap"),
     [

@@ -13,7 +13,6 @@ FACTORS = np.arange(10, 61) / 20  # 0.5 to 3 by steps of 0.05; 20 / 20 is exactl
 
 
 # Costs of R. D. Zimmerman et al., MATPOWER, case30; optima solved independently, by bisection, on the same grid
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("unit", "factor", "honest", "gain", "excess"),
     [

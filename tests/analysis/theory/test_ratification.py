@@ -48,7 +48,6 @@ def test_certain_votes() -> None:
     assert [passes(10, 7, 0, willing=willing) for willing in (5, 6)] == [0, 1]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("levels", "reservation"), [(2, 0.5), (3, 0.7), (10, 0.25), (10, 1.0)])
 def test_approval_is_that_of_the_domain(levels: int, reservation: float) -> None:
     rng = np.random.default_rng(1)

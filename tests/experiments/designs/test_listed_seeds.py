@@ -50,6 +50,7 @@ def test_runs_with_the_same_seed_are_paired():
     assert table["total_high"].iloc[-1] == pytest.approx(3 * np.mean(DRAWS) + half_width)
 
 
+@pytest.mark.usefixtures("copied_workers")
 def test_a_folder_grows_only_if_seeds_are_appended(tmp_path):
     sweep_savings(seed=SEEDS[:2], out=tmp_path)
     for other in ([3, 7], [7], [7, 4, 5], 0):

@@ -331,7 +331,6 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     assert set(older) - set(included) <= {*LATER, *OWN, *FAULTS, *elsewhere}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in LATER if name in CORRECTIONS and name != "played-rivals"])
 def test_runs_of_c6e0ccd0_from_before_a_correction_open_but_get_no_new_ones(tmp_path, monkeypatch, name):
     monkeypatch.chdir(tmp_path)
@@ -354,7 +353,6 @@ def code_folder(tmp_path_factory):
     return tmp_path_factory.mktemp("own")
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*an earlier version of accord", "ignore:.*only the input of party 0")
 @pytest.mark.parametrize("name", OWN)
 def test_runs_of_c6e0ccd0_with_own_code_grow_unless_their_results_have_changed(
@@ -411,7 +409,6 @@ def test_old_runs_with_a_capacity_name_the_rival_that_played(tmp_path, monkeypat
         assert later_sweep("played-rivals", 4, folder).runs["rivals"].tolist() == ["micro"] * 4
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [each for each in SWEEPS if each in CORRECTIONS])
 def test_runs_from_before_a_correction_open_but_get_no_new_ones(tmp_path: Path, name: str) -> None:
     folder, (model, factors) = released(name, tmp_path), SWEEPS[name]

@@ -98,6 +98,7 @@ def test_the_price_of_a_run_is_the_mean_of_its_unbroken_deals():
     assert prices[2] == Negotiation(**factors, rng=2, replicate=2).run().outcome()["issue_price"]
 
 
+@pytest.mark.slow
 def test_summaries_and_plots_show_the_price_and_the_split():
     result = sweep("negotiation", {"domain": "trade(value=80, cost=30)", "deadline": [10, 11]}, seed=1)
     assert result.summary("price")["price"].tolist() == [59, 49]

@@ -74,7 +74,6 @@ def test_clients_that_lie_harm_no_disk_but_their_own() -> None:
 # Liars ------------------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["corrupting", "forging", "stale", "stubborn", "corrupting(p=0.5)"])
 @pytest.mark.parametrize("channel", ["constant", "uniform(low=0, high=3)"])
 def test_one_honest_server_is_enough_against_any_number_of_liars(conduct: Any, channel: str) -> None:
@@ -155,7 +154,6 @@ ONE_LIE = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "keys", "law"),
     [

@@ -56,7 +56,6 @@ def test_with_several_exponents_rates_come_together_elsewhere_than_at_the_price_
     assert max(off) < 0.1
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "mean", "steps"), [("coin", 1, 300), ("split", 5, 30), ("split", 10, 30), ("split", 100, 30)]
 )
@@ -128,7 +127,6 @@ def singly(first: NDArray[Any], second: NDArray[Any], n: int) -> Iterator[NDArra
     yield from (np.array([each]) for each in range(len(first)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("rule", [PRICED, "coin", "split"])
 @pytest.mark.parametrize("conduct", ["misreport", "breach(p=0.5)", "random", "equivocating", "ring + silent"])
 @pytest.mark.parametrize("network", ["complete(n=40)", "karate"])
@@ -149,7 +147,6 @@ def test_waves_are_one_encounter_after_the_other(
 # What always holds ------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @given(
     st.sampled_from([*exchanges, "barter(a=0.2, spread=0.1)"]),
     st.sampled_from(["complete(n=7)", "star(n=6)", "ring(n=8)", "erdos-renyi(n=9, p=0.5)"]),
@@ -304,14 +301,12 @@ def test_a_claim_that_is_the_truth_changes_no_price(truth: Exchange) -> None:
     assert (truth.units == run(**WITH_PRICES, traitors=4, conduct="misreport(factor=1)").units).all()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", DEALING)
 def test_every_lie_about_prices_makes_a_difference(truth: Exchange, conduct: str) -> None:
     lied = run(**WITH_PRICES, traitors=4, conduct=conduct)
     assert (lied.units != truth.units).any() == conducts.choose(conduct).lies
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("conduct", [*DEALING, "extreme(side=low)", "drift(rate=-1)", "stubborn(value=-1)"])
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_of_money_there_is_nothing_to_claim_and_no_price_to_quote(
@@ -330,7 +325,6 @@ def test_a_silent_party_keeps_its_goods_and_is_caught() -> None:
         assert set(model.caught) == set(model.traitors.tolist())
 
 
-@pytest.mark.slow
 def test_a_party_that_never_pays_gets_all_the_money() -> None:
     model = run(exchange="coin", network="complete(n=10)", traitors=2, conduct="breach", max_steps=2000)
     assert not model.wealth[model.honest].any()
@@ -378,7 +372,6 @@ def test_a_liar_is_caught_by_the_honest_only() -> None:
         assert set(model.caught) == {1}  # the first meets nobody but the second
 
 
-@pytest.mark.slow
 def test_placements_that_try_several_take_the_one_that_costs_the_honest_most() -> None:
     model = run(
         exchange=PRICED, network="complete(n=6)", traitors=1, conduct="silent", placement="worst(draws=6)"

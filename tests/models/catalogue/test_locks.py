@@ -42,7 +42,6 @@ def test_messages_for_each_turn() -> None:
         assert row["longest_wait"] < 4 * 9  # almost in the order of the requests
 
 
-@pytest.mark.slow
 def test_waits_that_have_not_ended_count() -> None:
     model = Locks(lock="quorum", threads=64, max_steps=4000, rng=1).run()
     waits, unfinished = model.waits()
@@ -52,7 +51,6 @@ def test_waits_that_have_not_ended_count() -> None:
     assert model.outcome()["mean_wait"] > 45  # 64 if all had ended; without the others, it was about 41
 
 
-@pytest.mark.slow
 def test_the_traffic_of_waiting_threads_depends_on_the_lock() -> None:
     def traffic(lock: str, hold: int) -> float:
         row = Locks(lock=lock, threads=16, hold=hold, max_steps=2000, rng=1).run().outcome()

@@ -20,7 +20,6 @@ def test_gradient_descent_converges_to_the_known_point(step: float, error: float
     assert model.verdict.violated == ("agreement", "optimality")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("algorithm", EXACT)
 @pytest.mark.parametrize("loss", ["quadratic", "logistic", "huber"])
 def test_other_algorithms_find_the_optimum(algorithm: str, loss: str) -> None:
@@ -40,7 +39,6 @@ def test_a_falling_step_size_reduces_the_error_of_gradient_descent() -> None:
     assert errors[1] < errors[0] / 10
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("algorithm", "stable", "unstable", "limit"),
     [

@@ -161,7 +161,6 @@ def test_nothing_is_owed_where_messages_are_lost_and_all_is_kept() -> None:
     assert model.outcome()["answered_reads"] == 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["abd", "dissemination", "masking", "read-one"])
 def test_a_client_that_crashes_in_the_middle_of_a_write_is_borne(protocol: str) -> None:
     for seed in range(10):
@@ -177,7 +176,6 @@ def test_clients_that_lie_are_not() -> None:
     assert model.outcome()["uncovered"] == "abd tolerates only crash faults of clients"
 
 
-@pytest.mark.slow
 def test_a_violating_run_is_made_again_and_shrunk() -> None:
     weak = {"protocol": "abd(quorum=1)", "allow_below_bound": True, "channel": "uniform(low=0, high=5)"}
     model = next(

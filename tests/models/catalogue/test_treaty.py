@@ -119,7 +119,6 @@ def test_drafts(draft: str, drafts: tuple[int, int]) -> None:
 # Safety and liveness
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", VOTED)
 @pytest.mark.parametrize("conduct", ACTING)
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
@@ -257,7 +256,6 @@ def test_whatever_happens_safety_holds(data: st.DataObject) -> None:
 # Replay
 
 
-@pytest.mark.slow
 def test_it_is_made_again_and_shrunk() -> None:
     model = split("colluding", 7, 2, 4)
     again = Schedule.of(model).replay(model)

@@ -8,7 +8,13 @@ from accord.models import models
 from accord.models.declarations import Feature
 from accord.models.seeds import Seed
 
-DEALING = [name for name, model in models.items() if Feature.DEALS in (model.has or ())]
+from ...tiers import QUICK_MODELS
+
+DEALING = [
+    name if name in QUICK_MODELS else pytest.param(name, marks=pytest.mark.slow)
+    for name, model in models.items()
+    if Feature.DEALS in (model.has or ())
+]
 
 
 @pytest.mark.parametrize("name", DEALING)

@@ -36,7 +36,13 @@ def played(monkeypatch: pytest.MonkeyPatch, *, fast: bool, **parameters: Any) ->
 @pytest.mark.parametrize("clear", [True, False])
 @pytest.mark.parametrize(
     ("trader", "sellers"),
-    [*((name, None) for name in SHOUTING), ("zip", "gjerstad-dickhaut"), ("truthful", "zip")],
+    [
+        *((name, None) for name in SHOUTING if name != "gjerstad-dickhaut"),
+        ("truthful", "zip"),
+        # compiling gjerstad-dickhaut takes long
+        pytest.param("gjerstad-dickhaut", None, marks=pytest.mark.slow),
+        pytest.param("zip", "gjerstad-dickhaut", marks=pytest.mark.slow),
+    ],
 )
 def test_all_traders_do_the_same(
     monkeypatch: pytest.MonkeyPatch, trader: str, sellers: str | None, clear: bool
@@ -56,6 +62,26 @@ def test_all_traders_do_the_same(
         session.open()
     assert np.array_equal(plain.session.prices(everybody), fast.session.prices(everybody), equal_nan=True)
     assert plain.session.turns.random() == fast.session.turns.random()
+
+
+@pytest.mark.parametrize("sellers", [None, "gjerstad-dickhaut(memory=2)"])
+def test_the_loop_keeps_growing_memories(monkeypatch: pytest.MonkeyPatch, sellers: str | None) -> None:
+    """The loop and the trader's functions run as plain Python, so that this test can be in the quick tier."""
+    from accord.models.market import loops
+
+    monkeypatch.setattr(loops, "period", loops.period.py_func)
+    for name in ("compiled_quote", "compiled_hear"):
+        monkeypatch.setattr(
+            f"accord.agents.market.traders.gjerstad_dickhaut.{name}", lambda function: function
+        )
+
+    plain = played(monkeypatch, fast=False, trader="gjerstad-dickhaut", sellers=sellers)
+    with np.errstate(over="ignore"):  # the random number generator computes modulo 2**64
+        looped = played(monkeypatch, fast=True, trader="gjerstad-dickhaut", sellers=sellers)
+    assert looped.session.compile_strategies()
+    assert len(plain.deals) > 5
+    assert plain.deals == looped.deals
+    assert plain.recorded() == looped.recorded()
 
 
 def test_long_blocks_give_the_turns_of_a_finished_trader_to_others(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,6 +1,7 @@
 """The price range and the tick size: warnings whose fixes work, and shocks that change no earlier period."""
 
 import re
+from itertools import product
 
 import numpy as np
 import pandas as pd
@@ -111,10 +112,16 @@ def test_the_ranges_of_a_market_have_its_limits_and_shocks():
 CALM = Schedules(((9, 6), (7,)), ((3,), (4, 8)), 2, 10)
 WIDE = Schedules(((19, 16), (17,)), ((11,), (12, 18)), 0, 25)
 TRADERS = ["zero-intelligence", "shaded", "zip", "gjerstad-dickhaut", "q-learning", "roth-erev"]
+SLOW_TO_COMPILE = ("gjerstad-dickhaut", "continuous-double-auction")
 
 
-@pytest.mark.parametrize("institution", ["continuous-double-auction", "dutch", "call-auction"])
-@pytest.mark.parametrize("trader", TRADERS)
+@pytest.mark.parametrize(
+    ("trader", "institution"),
+    [
+        pytest.param(*pair, marks=pytest.mark.slow) if pair == SLOW_TO_COMPILE else pair
+        for pair in product(TRADERS, ["continuous-double-auction", "dutch", "call-auction"])
+    ],
+)
 def test_a_shock_changes_no_earlier_period_and_permits_its_prices(trader, institution):
     settings = {"trader": trader, "institution": institution, "tick": 0.25, "rng": 2}
     calm = Market(valuation=CALM, periods=2, **settings).run()

@@ -37,6 +37,7 @@ def test_only_asks_that_matter_get_a_caution(settings, warns):
     assert [caution.subject for caution in cautions] == (["sellers"] if warns else [])
 
 
+@pytest.mark.slow  # compiling gjerstad-dickhaut takes long
 def test_the_advised_sellers_approach_the_equilibrium():
     """The equilibrium prices are 7 to 8. In five periods, prices approach them from below."""
     with pytest.warns(SettingWarning, match='use sellers="gjerstad-dickhaut"'):

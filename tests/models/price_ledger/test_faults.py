@@ -91,6 +91,7 @@ def test_averaging_reaches_the_same_limit_through_a_faulty_channel(faults):
     assert model.verdict.violated == ("agreement", "validity")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("channel", CHANNELS)
 @pytest.mark.parametrize("mechanism", ["quorum", "signed-quorum", "merkle"])
 @pytest.mark.parametrize("lies_use_channel", [False, True])

@@ -87,6 +87,7 @@ def test_one_party_fewer_is_too_few(in_layers: Callable[..., Any], at_random: Ca
     assert broken(in_layers, at_random, 5, 300)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", [{"propose": 3}, {"propose": 5}, {"adopt": 3}, {"decide": 3}])
 def test_mutants_are_broken(
     mutant: dict[str, int], in_layers: Callable[..., Any], at_random: Callable[..., Any]

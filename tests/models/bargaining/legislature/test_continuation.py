@@ -112,7 +112,6 @@ def test_the_share_of_the_proposer_is_that_of_the_theory(sizes: tuple[int, int],
         assert 1 - paid == pytest.approx(theory(n, quota, discount)[0], abs=1e-12)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("text", ["path(n=6)", "star(n=6)", "petersen", "karate"])
 def test_settled_values_are_those_that_were_not_looked_for(
     text: str, monkeypatch: pytest.MonkeyPatch

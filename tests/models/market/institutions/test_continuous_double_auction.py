@@ -102,7 +102,12 @@ def test_learners_of_cliff_find_the_equilibrium_within_four_days(kind: str) -> N
 @pytest.mark.parametrize(
     ("trader", "learns"), [("zip", True), ("gjerstad-dickhaut", True), ("zero-intelligence", False)]
 )
-def test_smiths_alpha_falls_if_traders_learn(trader: str, learns: bool) -> None:
+def test_smiths_alpha_falls_if_traders_learn(
+    monkeypatch: pytest.MonkeyPatch, trader: str, learns: bool
+) -> None:
+    # The compiled form of this trader makes the same deals, and takes long to compile.
+    monkeypatch.setattr("accord.agents.market.traders.gjerstad_dickhaut._Beliefs.form", lambda self: None)
+
     # Smith 1962, chart 1: the coefficient of convergence falls from period to period
     alphas = np.array(
         [
