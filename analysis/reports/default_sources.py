@@ -7,22 +7,23 @@ This file lists the sources for the parameters of built-in rules, protocols and 
 those of its own parameters in its `Assumptions`. A source is either another parameter or one of these quantities:
 
 - "n": the number of parties
-- "f": the number of faults that a protocol must tolerate
+- `FAULTS`: the number of faults that a protocol must tolerate
 - "has_network": whether the model was given a network
 """
 
+from collections.abc import Collection
 from typing import Any
 
 from ...core.parameters import Parameters, get_public_name, is_of_accord
 from ...models.declarations import Assumptions
 from ...models.scenario import Scenario
 
-__all__ = ["find_sources", "read_source"]
+__all__ = ["FAULTS", "find_sources", "read_source"]
 
+FAULTS = "tolerated_faults"
 _SPECTRUM = ("network", "weights")  # these determine the eigenvalues of the weight matrix
 
-_SEPARATE_QUORUMS = ("read_quorum", "write_quorum")
-
+# The usual sources, by the path of the parameter in the scenario.
 _SOURCES: dict[str, tuple[str, ...]] = {
     "rule.f": ("traitors",),
     "rule.meetings": ("n",),
@@ -32,75 +33,79 @@ _SOURCES: dict[str, tuple[str, ...]] = {
     "controller.proportional": _SPECTRUM,
     "controller.integral": _SPECTRUM,
     "controller.double": _SPECTRUM,
-    "protocol.trim": ("f",),
-    "protocol.adopt": ("f",),
-    "protocol.amplify": ("f",),
-    "protocol.deliver": ("f",),
-    "protocol.vouchers": ("f",),
-    "protocol.m": ("f",),
-    "protocol.rounds": ("f",),
-    "protocol.phases": ("f",),
-    "protocol.echo": ("n", "f"),
-    "protocol.propose": ("n", "f"),
-    "protocol.decide": ("n", "f"),
-    "protocol.support": ("n", "f"),
-    "protocol.keep": ("n", "f"),
-    "protocol.prepare": ("n", "f"),
-    "protocol.commit": ("n", "f"),
-    "protocol.change": ("n", "f"),
-    "protocol.quorum": ("n", "f"),
-    "protocol.read_quorum": ("n", "f", "protocol.write_quorum"),
-    "protocol.write_quorum": ("n", "f", "protocol.read_quorum"),
+    "protocol.trim": (FAULTS,),
+    "protocol.adopt": (FAULTS,),
+    "protocol.amplify": (FAULTS,),
+    "protocol.deliver": (FAULTS,),
+    "protocol.vouchers": (FAULTS,),
+    "protocol.m": (FAULTS,),
+    "protocol.rounds": (FAULTS,),
+    "protocol.phases": (FAULTS,),
+    "protocol.echo": ("n", FAULTS),
+    "protocol.propose": ("n", FAULTS),
+    "protocol.decide": ("n", FAULTS),
+    "protocol.support": ("n", FAULTS),
+    "protocol.keep": ("n", FAULTS),
+    "protocol.prepare": ("n", FAULTS),
+    "protocol.commit": ("n", FAULTS),
+    "protocol.change": ("n", FAULTS),
+    "protocol.quorum": ("n", FAULTS),
+    "protocol.read_quorum": ("n", FAULTS, "protocol.write_quorum"),
+    "protocol.write_quorum": ("n", FAULTS, "protocol.read_quorum"),
     "protocol.phase1": ("n",),
     "protocol.phase2": ("n",),
-    "approximate.rounds": ("n", "f", "protocol"),
-    "ben-or.propose": ("n",),
-    "ben-or.adopt": (),
-    "ben-or.decide": ("f",),
-    "raft.quorum": ("n",),
 }
-"""What determines a parameter that is None. A specific key, such as "raft.quorum", overrides "protocol.quorum"."""
 
-_ALTERNATIVES = {"susceptibility": ("stubbornness",), "quorum": ("quorums", *_SEPARATE_QUORUMS)}
-"""If a rule is given `stubbornness`, it computes no default for `susceptibility`. The same holds for the quorums."""
+# The protocols that differ from this table, by their name and that of the parameter.
+_SOURCES_IN_PROTOCOL: dict[tuple[str, str], tuple[str, ...]] = {
+    ("approximate", "rounds"): ("n", FAULTS, "protocol"),
+    ("ben-or", "propose"): ("n",),
+    ("ben-or", "adopt"): (),  # the default is a constant
+    ("ben-or", "decide"): (FAULTS,),
+    ("raft", "quorum"): ("n",),
+}
 
 
 def find_sources(
     declared: Assumptions[Any], scenario: Scenario, part: Parameters, name: str
 ) -> tuple[str, ...]:
-    """Return the quantities from which a run will compute a parameter; empty if it already has a value.
+    """Return the quantities from which a run will compute a parameter.
+
+    There are none if the parameter has a value, if the run does not use it, or if it belongs to the user's own part.
 
     `scenario` holds all parameters of a run. `name` is a path in it, such as "rule.f", and `part` is the object that
     has the parameter, here the rule. For a name without a dot, `part` is the scenario itself.
     """
     field = name.rpartition(".")[2]
-    given = vars(part)
+    given = {key: value for key, value in vars(part).items() if value is not None}
+
+    # unless the user gives a number for `f`, the model chooses one, and can tell it before the run
     if name == "f" and declared.count_tolerated_faults(scenario) is not None:
-        # `f` is its own source, because `read_source` can ask the model which number it will choose
-        return () if isinstance(given["f"], int) else ("f",)
+        return () if isinstance(given.get("f"), int) else (FAULTS,)
 
-    has_value = any(given.get(other) is not None for other in (field, *_ALTERNATIVES.get(field, ())))
-    return () if has_value else _look_up_sources(declared, scenario, part, name)
+    if field in given or _is_unused(field, given):
+        return ()
+    if part is scenario:
+        return declared.default_sources.get(name, ())
+    if not _is_built_in_field(part, field):
+        return ()
 
-
-def _look_up_sources(
-    declared: Assumptions[Any], scenario: Scenario, part: Parameters, name: str
-) -> tuple[str, ...]:
-    """Return the sources of an unset parameter from the model's declaration, or else from `_SOURCES`."""
-    field = name.rpartition(".")[2]
-    given = vars(part)
-    is_built_in = _is_built_in_field(part, field)
-    if name in declared.default_sources and (is_built_in or part is scenario):
+    if name in declared.default_sources:
         return declared.default_sources[name]
-    if not is_built_in:
-        return ()  # a parameter of the user's own part can have the same name and another meaning
-    if field in _SEPARATE_QUORUMS and all(given.get(size) is None for size in _SEPARATE_QUORUMS):
-        return ()  # `quorum` serves both reads and writes
+    usual_sources = _SOURCES.get(name, ())
+    return _SOURCES_IN_PROTOCOL.get((get_public_name(type(part)), field), usual_sources)
 
-    specific_name = f"{get_public_name(type(part))}.{field}"  # such as "raft.quorum" for "protocol.quorum"
-    if specific_name in _SOURCES:
-        return _SOURCES[specific_name]
-    return _SOURCES.get(name, ())
+
+def _is_unused(field: str, given: Collection[str]) -> bool:
+    """Return whether another parameter takes the place of an unset one. `given` has the parameters with a value."""
+    has_separate_quorums = "read_quorum" in given or "write_quorum" in given
+    if field == "quorum":
+        return has_separate_quorums or "quorums" in given
+    if field in ("read_quorum", "write_quorum"):
+        return not has_separate_quorums  # `quorum` then serves both reads and writes
+    if field == "susceptibility":
+        return "stubbornness" in given
+    return False
 
 
 def _is_built_in_field(part: Parameters, field: str) -> bool:
@@ -113,8 +118,9 @@ def read_source(declared: Assumptions[Any], scenario: Scenario, source: str) -> 
     """Return the value of a quantity that `_SOURCES` names, or a text that changes with it."""
     if source == "n":  # in a market, the valuation can determine the number of parties
         return scenario.count_parties() or str(getattr(scenario, "valuation", None))
-    if source == "f" and (faults := declared.count_tolerated_faults(scenario)) is not None:
-        return faults
+    if source == FAULTS:
+        chosen = declared.count_tolerated_faults(scenario)
+        return getattr(scenario, "f", None) if chosen is None else chosen
     if source == "has_network":
         return getattr(scenario, "network", None) is not None
 

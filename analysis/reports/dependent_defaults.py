@@ -18,7 +18,7 @@ from ...core.by_party import walk_named_parts
 from ...models.declarations import Assumptions
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
-from .default_sources import find_sources, read_source
+from .default_sources import FAULTS, find_sources, read_source
 from .escaping import format_code
 
 __all__ = ["describe_dependent_defaults"]
@@ -62,20 +62,20 @@ def describe_dependent_defaults(
         The model's `reported_assumptions`.
     """
     fingerprints: dict[_Parameter, dict[Hashable, str]] = {}
-    thresholds = set()  # parameters that a protocol computes from `f`, the number of faults to tolerate
+    computed_from_f = set()  # such as the size of a quorum; `f` is the number of faults to tolerate
     for point, scenario in scenarios.items():
         for parameter, sources, fingerprint in _list_defaults(declared, scenario):
             if parameter.name.partition(".")[0] not in unknown[point]:
                 fingerprints.setdefault(parameter, {})[point] = fingerprint
-            if parameter.name != "f" and "f" in sources:
-                thresholds.add(parameter)
+            if parameter.name != "f" and FAULTS in sources:
+                computed_from_f.add(parameter)
 
     factors_by_parameter = {
         parameter: _find_deciding_factors(pd.Series(by_point), levels)
         for parameter, by_point in fingerprints.items()
         if len(set(by_point.values())) > 1
     }
-    return _write_sentence(_drop_obvious_parameters(factors_by_parameter, thresholds))
+    return _write_sentence(_drop_obvious_parameters(factors_by_parameter, computed_from_f))
 
 
 def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_Default]:
@@ -88,10 +88,12 @@ def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_
 
             parameter = _Parameter(name, type(part))
             sources = find_sources(declared, scenario, part, name)
+            # an explicit None asks for the default, too
+            is_unset = field not in part.model_fields_set or vars(part).get(field) is None
             if sources:
                 values = [read_source(declared, scenario, source) for source in sources]
                 yield _Default(parameter, sources, fingerprint=str(values))
-            elif vars(part).get(field) is None or field not in part.model_fields_set:
+            elif is_unset:
                 yield _Default(parameter, sources, fingerprint=str(getattr(part, field)))
 
 
@@ -120,20 +122,23 @@ def _find_deciding_factors(fingerprints: "pd.Series[str]", levels: pd.DataFrame)
 
 
 def _drop_obvious_parameters(
-    factors_by_parameter: Mapping[_Parameter, list[str]], thresholds: set[_Parameter]
+    factors_by_parameter: Mapping[_Parameter, list[str]], computed_from_f: set[_Parameter]
 ) -> dict[_Parameter, list[str]]:
-    """Keep only the parameters that readers would not expect to follow their factors."""
-    # either `f` follows some factors, or it can change only as a factor itself
-    factors_of_f = ["f"]
-    for parameter, factors in factors_by_parameter.items():
-        if parameter.name == "f":
-            factors_of_f = factors
-            break
+    """Leave out the parameters that readers expect to follow their factors.
+
+    There are three cases:
+
+    - The parameter is itself a factor, one of whose levels is None.
+    - It changes only through `f`. If `f` follows `traitors`, the sentence says so, but omits `protocol.quorum`.
+    - The number of traitors follows their share.
+    """
+    factors_by_name = {parameter.name: factors for parameter, factors in factors_by_parameter.items()}
+    factors_of_f = factors_by_name.get("f", ["f"])  # if `f` follows nothing, only the user can have varied it
 
     kept = {}
     for parameter, factors in factors_by_parameter.items():
         follows_itself = parameter.name in factors
-        follows_only_f = parameter in thresholds and factors == factors_of_f
+        follows_only_f = parameter in computed_from_f and factors == factors_of_f
         follows_own_share = parameter.name == "traitors" and factors == [SHARE]
         if not (follows_itself or follows_only_f or follows_own_share):
             kept[parameter] = factors
