@@ -59,7 +59,8 @@ class PriceLedgerScenario(PartyScenario):
         "quorum", "rule by which servers learn prices from their neighbours"
     )
     network: Annotated[Topology, *topologies.choice] = topologies.option(
-        "torus(rows=6, columns=6)", "network of the servers; the weights of its links play no role"
+        "torus(rows=6, columns=6)",
+        "network of the servers; the weights of its links matter only for `link-delay`",
     )
     witnesses: int | tuple[int | str, ...] | None = Field(
         None,
