@@ -11,6 +11,7 @@ from ...core.by_party import walk_named_parts
 from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code, is_of_accord
 from ..seeds import seed_global_numbers
+from .bounded_cache import BoundedCache
 from .network import Network
 
 __all__ = [
@@ -22,6 +23,13 @@ __all__ = [
     "count_nodes_and_edges",
 ]
 
+_random_parts = BoundedCache(capacity=250_000_000)  # the sizes are estimates, and must stay within 300 MB
+_MAX_UTILITIES = 2_500  # of a bargain in the cache
+
+# The estimates include what runs later store with a part, such as sorted utilities and the Pareto frontier.
+_BYTES_PER_PART = 10_000
+_BYTES_PER_UTILITY = 60
+_BYTES_PER_NODE_OR_ARC = 50
 
 _written = JSONEncoder().encode  # `json.dumps` creates an encoder at each call
 
@@ -80,7 +88,7 @@ def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any
         such networks.
     """
     given = vars(part).get("bargain")
-    if getattr(given, "entries", inf) <= _MOST_ENTRIES and is_of_accord(type(part)):
+    if getattr(given, "entries", inf) <= _MAX_UTILITIES and is_of_accord(type(part)):
         return given  # a small bargain from Python is ready, and its key would take a tenth of a run
     built = _draw_part(part, rng) if part.is_random else _build_fixed_part(Same(part))
     if (
@@ -133,30 +141,19 @@ def _build_uncached_part(part: Any, rng: np.random.Generator) -> Any:
         return part.build(rng)
 
 
-_random_parts: dict[tuple[Same, str], tuple[Any, Any]] = {}  # each with the state of the generator after it
-_MOST_PARTS = 400  # greater than the usual number of replicates, which take turns in a sweep
-_MOST_ENTRIES = 2_500  # with this limit, the cache takes at most about 50 MB
-
-
 def _draw_part(part: Any, rng: np.random.Generator) -> Any:
     """Draw a random part, or return it from the cache. In both cases, the generator has the same state afterwards."""
-    key = Same(part), str(rng.bit_generator.state)
-    found = _random_parts.pop(key, None)
-    if found is None:
-        found = _build_uncached_part(part, rng), rng.bit_generator.state
-        if getattr(found[0], "entries", inf) > _MOST_ENTRIES:
-            return found[0]
-        if len(_random_parts) >= _MOST_PARTS:
-            oldest = next(iter(_random_parts))  # the part that was not used for the longest time
-            _random_parts.pop(oldest, None)
-    _random_parts[key] = found
-    built, rng.bit_generator.state = found
+    key = "bargain", Same(part), str(rng.bit_generator.state)
+    known = _random_parts.get(key)
+    if known is not None:
+        built, rng.bit_generator.state = known
+        return built
+
+    built = _build_uncached_part(part, rng)
+    if getattr(built, "entries", inf) <= _MAX_UTILITIES:
+        size = _BYTES_PER_PART + _BYTES_PER_UTILITY * built.entries
+        _random_parts.add(key, (built, rng.bit_generator.state), size)
     return built
-
-
-_shared_networks: dict[tuple[Same, str], Network] = {}
-_MAX_SHARED_SIZE = 5_000_000  # nodes and arcs of all shared networks, which then take about 100 MB
-_MAX_SHARED_NETWORKS = 400
 
 
 def build_or_reuse_network(topology: Any, rng: np.random.Generator) -> Network:
@@ -164,21 +161,16 @@ def build_or_reuse_network(topology: Any, rng: np.random.Generator) -> Network:
 
     The caller must not use the generator again, because its state depends on whether the network was known.
     """
-    network: Network
     if not topology.is_random or has_own_code(topology):
+        unshared: Network = build(topology, rng)
+        return unshared
+
+    key = "network", Same(topology), str(rng.bit_generator.state)
+    network: Network | None = _random_parts.get(key)
+    if network is None:
         network = build(topology, rng)
-        return network
-
-    key = Same(topology), str(rng.bit_generator.state)
-    known = _shared_networks.get(key)
-    if known is not None:
-        return known
-
-    network = build(topology, rng)
-    size = sum(shared.n + len(shared.indices) for shared in [network, *_shared_networks.values()])
-    if size > _MAX_SHARED_SIZE or len(_shared_networks) >= _MAX_SHARED_NETWORKS:
-        _shared_networks.clear()
-    _shared_networks[key] = network
+        size = _BYTES_PER_PART + _BYTES_PER_NODE_OR_ARC * (network.n + len(network.indices))
+        _random_parts.add(key, network, size)
     return network
 
 
