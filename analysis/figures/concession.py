@@ -1,11 +1,13 @@
-"""Frequency, division and time of deals, by the speed of concession of both parties."""
+"""Frequency and division of deals, by the speed of concession of both parties."""
 
 from collections.abc import Sequence
+from math import ceil
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
-from matplotlib.ticker import FixedLocator, NullLocator
+from matplotlib.patches import Rectangle
+from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame, concat
 
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
@@ -14,93 +16,113 @@ from ..labels import plural
 from ..runs.scenarios import require_finished_runs
 from ..runs.stored_fields import read_field_values
 from ..statistics.endings import read_outcome
+from ..styles.style import GREY, colour_map
 from ..styles.undecided import cover_cells, note
 from ..subjects.tournaments import require_two_sides
 from . import Overview, figure
 
 __all__ = ["concession"]
 
-_COLOURS = "cividis"
-_QUANTITIES = ("deals", "share-of-the-first", "time-of-the-deal")
+_ROW_TITLES = {"deals": "Runs with a deal", "share-of-the-first": "First party's share"}
+_NO_DEAL = "No deal in any run"
+_MAX_COLUMN_LABELS = 5
 
 
 def _cases(result: Result) -> DataFrame:
-    """Return the runs three times, once for each row of panels."""
+    """Return the runs twice, once for each row of panels."""
     runs = require_finished_runs(result, ("tactic", "rivals"), "figure concession")
     require_two_sides(runs, "the figure concession")
     runs = runs[_betas(runs).notna().all(axis=1)]
     runs = runs.assign(deadline=runs["deadline"].astype(float)).sort_values("deadline", kind="stable")
-    return concat([runs.assign(quantity=each) for each in _QUANTITIES], ignore_index=True)
+    rows = [runs.assign(quantity=quantity, shown=title) for quantity, title in _ROW_TITLES.items()]
+    return concat(rows, ignore_index=True)
 
 
-def _colour_bar(page: Page, drawn: Sequence[Axes]) -> None:
-    bar = page.colorbar(drawn[0].collections[0], ax=list(drawn), shrink=0.6, aspect=30, pad=0.03)
-    bar.set_label("Share of runs, of the gains, or of the deadline (grey: no deal)")
+def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
+    """Add a colour bar, and explain the hatched cells if there are any."""
+    bar = page.colorbar(drawn[0].collections[0], ax=list(drawn), shrink=0.9, aspect=30, pad=0.03)
+    wholes = dict.fromkeys(str(ax.collections[0].get_label()) for ax in drawn)
+    bar.set_label(f"Share of {' or of '.join(wholes)}")
+    bar.ax.yaxis.set_major_formatter(PercentFormatter(1))
     bar.outline.set_visible(False)
+
+    cells = [cell for ax in drawn for cell in ax.patches]
+    hatched = [cell for cell in cells if cell.get_label() == _NO_DEAL]
+    if hatched:
+        page.legend(handles=hatched[:1], loc="outside lower center")
 
 
 @figure(
     features=("deals",),
     needs=("tactic", "rivals", "deadline", "deals", "tables", "share", "round"),
     cases=_cases,
-    rows="quantity",
+    rows="shown",
     columns="deadline",
     separates=lambda runs: _betas(runs),
-    key=_colour_bar,
-    aspect=1.0,
+    key=_add_key,
+    aspect=0.9,
     shared="xy",
     overview=Overview("settled", columns="rivals", rows="tactic"),
 )
 def concession(runs: DataFrame, *, ax: Axes) -> None:
-    """Share of runs with a deal, the first party's share of the gains, and time of the deal, by the beta of each party.
+    """Share of runs with a deal, and the first party's share of the surplus, by the beta of each party.
 
     Beta is a parameter of time-dependent tactics. With beta below 1, a party concedes only shortly before the deadline;
-    with beta above 1, it concedes early. The time is a share of the deadline. The first party's share and the time are
-    means over deals. Their cells are grey if there was no deal. Runs that hit the step limit before a deal cover their
-    part of a cell in pink. The share of runs with a deal can be greater than its colour by this part.
+    with beta above 1, it concedes early. The first party's share is a mean over deals, and its cell is hatched if there
+    was no deal. Runs that hit the step limit before a deal cover their part of a cell in pink. The share of runs with a
+    deal can be greater than its colour by this part.
 
     Parameters
     ----------
     runs
         `tactic`, `rivals`, `deadline`, `deals`, `tables`, `share` and `round`. Only time-dependent tactics are shown.
         The figure shows the share of runs with a deal, unless the column `quantity` is "share-of-the-first" or
-        "time-of-the-deal".
+        "time-of-the-deal". The time is a share of the deadline.
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "deals"
     settled = read_outcome(runs, "settled")
-    shown = {
-        "deals": settled.compute_range()[0],
-        "share-of-the-first": runs["share"],
-        "time-of-the-deal": (runs["round"] + 1) / runs["deadline"].astype(float),
-    }[quantity].astype(float)
+    deals = settled.compute_range()[0]
+    shown, whole = {
+        "deals": (deals, "the runs"),
+        "share-of-the-first": (runs["share"], "the surplus"),
+        "time-of-the-deal": ((runs["round"] + 1) / runs["deadline"].astype(float), "the deadline"),
+    }[quantity]
     is_open = settled.gaps["inconclusive"]
-    table, undecided = (
+    table, agreed, undecided = (
         _betas(runs)
-        .assign(value=each)
+        .assign(value=values.astype(float))
         .pivot_table(index="own", columns="other", values="value", dropna=False)
-        for each in (shown, is_open.astype(float))
+        for values in (shown, deals, is_open)
     )
     own, other = (np.asarray(each, dtype=float) for each in (table.index, table.columns))
-    ax.set_facecolor("#d9d9d9")
+
     ax.pcolormesh(
         np.arange(len(other) + 1) - 0.5,
         np.arange(len(own) + 1) - 0.5,
         np.ma.masked_invalid(table.to_numpy(dtype=float)),
-        cmap=_COLOURS,
+        cmap=colour_map(),
         vmin=0,
         vmax=1,
         edgecolors="white",
         linewidth=0.4,
+        label=whole,
     )
+    for row, column in np.argwhere(table.isna() & (agreed == 0)):
+        corner = column - 0.5, row - 0.5
+        ax.add_patch(
+            Rectangle(corner, 1, 1, fill=False, hatch="/////", edgecolor=GREY, linewidth=0, label=_NO_DEAL)
+        )
     cover_cells(ax, undecided.to_numpy(dtype=float), -0.5, -0.5)
     if is_open.any():
         note(ax, f"Pink: {is_open.sum():,} of {plural(len(runs), 'run')} cut before a deal")
-    for axis, levels in ((ax.xaxis, other), (ax.yaxis, own)):
-        axis.set_major_locator(FixedLocator(range(len(levels))))
-        axis.set_minor_locator(NullLocator())
-        axis.set_ticklabels([f"{each:g}" for each in levels])
-    ax.tick_params(axis="both", length=0)
-    ax.tick_params(axis="x", labelrotation=90)
+
+    stride = ceil(len(other) / _MAX_COLUMN_LABELS) or 1
+    labelled = range(stride - 1, len(other), stride)
+    ax.set_xticks(labelled, [f"{other[column]:g}" for column in labelled])
+    ax.set_yticks(range(len(own)), [f"{beta:g}" for beta in own])
+    ax.minorticks_off()
+    ax.tick_params(length=2)
+    ax.spines[:].set_visible(False)
     ax.set_xlabel("Second party's β")
     ax.set_ylabel("First party's β")
 

@@ -33,7 +33,7 @@ market_liars = Study(
     seed=1,
     record=(),
     measures=("liars",),
-    figures=("efficiency-liars",),
+    figures=("lie-effects",),
     answer=Answer(
         "With escrow, which leaves a defaulter nothing, liars gain significantly in only {gain} of {settings} settings "
         "and lose in {loss}, while honest traders lose significantly in {harm}. In market 4, equivocation changes the "

@@ -38,6 +38,7 @@ opinion_rules = Study(
     seed=1,
     record=(),
     measures=("tolerance",),
+    figures=("rule-tolerance",),
     answer=Answer(
         "On one dense network, W-MSR and the trimmed mean tolerated up to {most} traitors in every run, whichever lie "
         "was tested. Plain averaging and the voter rule never tolerated stubborn traitors, and the Sznajd rule did not "

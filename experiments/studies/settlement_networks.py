@@ -41,6 +41,7 @@ settlement_networks = Study(
     seed=1,
     record=(),
     measures=("defences",),
+    figures=("price-averaging",),
     small=Small(
         factors={"valuation": ["smith"], "conduct": ["extreme", "equivocating"], "placement": ["random"]},
         replicates=4,

@@ -409,6 +409,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     ),
     "incentives": ("market", {"traitors": (0, 1)}),
     "ledger-entries": ("price-ledger", {}),
+    "lie-effects": ("market", {}),
     "locks": ("locks", {}),
     "flock-order": ("swarm", {}),
     "lorenz": ("exchange", {}),
@@ -422,6 +423,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "optimisers": ("optimisation", {}),
     "phase-diagram": ("generals", {}),
     "network-gains": ("matching", {}),
+    "price-averaging": ("settlement", {}),
     "proof-cost": ("disks", {"conduct": ("corrupting", "silent"), "reads": (1.0, 0.5)}),
     "proposer-share": ("legislature", {}),
     "ratification": ("treaty", {}),
@@ -429,6 +431,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "reputation": ("market", {}),
     "deterrence": ("market", {"traitors": (1, 2)}),
     "consensus-rounds": ("generals", {"protocol": ("ben-or", "bracha"), "traitors": (0, 1)}),
+    "rule-tolerance": ("averaging", {}),
     "stability-region": ("biased-averaging", {}),
     "supply-demand": ("market", {}),
     "supply-demand-periods": ("market", {}),
@@ -513,9 +516,12 @@ def marks(page: Page, name: str) -> Counter[float]:
             if each.get_linestyle() in ("-", "None") and str(each.get_color()) != GREY
         ]
         values += [
-            each.get_xdata() if name in ("nemesis", "deterrence") else each.get_ydata() for each in lines
+            each.get_xdata() if name in ("nemesis", "deterrence", "lie-effects") else each.get_ydata()
+            for each in lines
         ]
-        if name == "deterrence":  # its segments are horizontal error bars
+        if name == "price-averaging":
+            values += [bars.datavalues for bars in ax.containers]
+        if name in ("deterrence", "lie-effects"):  # their segments are horizontal error bars
             continue
         many = [each for each in ax.collections if isinstance(each, LineCollection)]
         segments = [line for each in many for line in each.get_segments()]

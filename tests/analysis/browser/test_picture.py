@@ -29,7 +29,10 @@ def test_a_figure_that_does_not_fit_says_why(result: Result) -> None:
 
 
 def test_only_figures_that_fit_are_offered_and_those_of_the_study_come_first(result: Result) -> None:
-    assert offered(result) == ([], ["disagreement", "opinion-network", "tolerance-map", "trajectories"])
+    assert offered(result) == (
+        [],
+        ["disagreement", "opinion-network", "rule-tolerance", "tolerance-map", "trajectories"],
+    )
     result.manifest["study"] = {"figures": ["trajectories", "no-longer-there", "efficiency", "disagreement"]}
     own, others = offered(result)
     assert own == ["trajectories", "disagreement"]

@@ -41,3 +41,9 @@ def test_runs_without_a_deadline_have_their_own_panels() -> None:
     result = sweep("negotiation", {**tactics, "deadline": [10, None], "max_steps": 20}, record=())
     titles = [ax.get_title() for ax in concession.page(result).axes]
     assert titles[:2] == ["10 rounds", "No deadline"]
+
+
+def test_only_cells_with_runs_but_no_deal_are_hatched() -> None:
+    ax = concession(RUNS.assign(quantity="share-of-the-first"), ax=Figure().add_subplot())
+    assert [tuple(cell.get_center()) for cell in ax.patches if cell.get_hatch()] == [(0, 0)]
+    assert [text.get_text() for text in ax.figure.legends[0].get_texts()] == ["No deal in any run"]

@@ -48,6 +48,8 @@ PANELS: dict[str | None, set[str]] = {
         "Share of safe runs",
         "Share of live runs",
     },
+    "side": {"Liars", "Honest traders"},
+    "forwarding": {"With proofs", "Without proofs"},
     "who": {"All", "Honest", "Liars"},
     "tactic": {"Time-dependent", "Equilibrium", "MiCRO"},
     "liars": {
@@ -98,6 +100,7 @@ def own(
     markets: Result,
     bluffers: Result,
     jobs: Result,
+    settlements: Result,
     sweeps: tuple[Result, ...],
 ) -> Result:
     """Runs of a model that the figure applies to."""
@@ -107,10 +110,12 @@ def own(
         return jobs
     if figure is figures["incentives"]:
         return bluffers
-    if figure in (figures["reputation"], figures["collusion"]):
+    if figure in (figures["reputation"], figures["collusion"], figures["lie-effects"]):
         return markets
     if figure is figures["deterrence"]:
         return sweep("market", {"traitors": [0, 1], "periods": 1, "conduct": "breach"}, replicates=2)
+    if figure is figures["price-averaging"]:
+        return settlements
     if figure is figures["clusters"]:
         return bounded
     if figure is figures["offered-load"]:

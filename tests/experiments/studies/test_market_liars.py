@@ -1,5 +1,7 @@
 """The study of liars in markets: honest traders lose from broken deals, and the traitors that break them are caught."""
 
+import pytest
+from accord.analysis.figures import figures
 from accord.analysis.measures.liars import liars
 from accord.experiments.studies import studies
 
@@ -28,3 +30,25 @@ def test_its_small_size_shows_the_effect_of_each_lie(small) -> None:
     heard = lied[lied["conduct"] == "equivocating"].groupby("institution")["caught"].mean()
     assert heard[["continuous-double-auction", "posted-prices"]].eq(1).all()
     assert heard["call-auction"] == 0
+
+
+def test_its_figure_shows_the_mean_changes_of_the_table(small) -> None:
+    result = small("market-liars")
+    table = liars.of(result).query("conduct != 'honest'")
+    panels = figures[STUDY.figures[0]].page(result).axes
+    assert [ax.get_title() for ax in panels] == ["Liars", "Honest traders"]
+    assert [text.get_text() for text in panels[0].get_yticklabels()] == [
+        "Misreporting",
+        "Equivocation",
+        "Defaulting",
+    ]
+    conducts = ["misreport(factor=1.2)", "equivocating", "breach"]
+
+    for ax, column in zip(panels, ("traitor_change", "honest_change"), strict=True):
+        drawn = {
+            (label.lower().replace(" ", "-"), conducts[round(height)]): change
+            for marks, label in zip(*ax.get_legend_handles_labels(), strict=True)
+            for change, height in marks.get_xydata()
+        }
+        means = table.groupby(["institution", "conduct"], observed=True)[column].mean()
+        assert drawn == pytest.approx(means.to_dict())

@@ -1,7 +1,9 @@
 """The study of settlement on networks: averaging brings prices together, but it saves no gains."""
 
 import pytest
+from accord.analysis.figures import figures
 from accord.analysis.measures.defences import defences
+from accord.experiments.studies import studies
 
 
 def test_its_small_size_shows_when_averaging_helps_and_when_it_harms(small) -> None:
@@ -16,3 +18,27 @@ def test_its_small_size_shows_when_averaging_helps_and_when_it_harms(small) -> N
     assert gains["complete", "all defences"] == pytest.approx(gains["complete", "no averaging"])
     assert gains["random-regular", "no proofs"] < gains["random-regular", "no averaging, no proofs"] - 0.2
     assert gains["ring", "all defences"] < gains["ring", "no averaging"] - 0.2
+
+
+def test_its_figure_shows_the_worst_cases_of_the_table_with_their_intervals(small) -> None:
+    result = small("settlement-networks")
+    table = defences.of(result)
+    names = {
+        ("With proofs", "No averaging"): "no averaging",
+        ("With proofs", "Trimmed averaging"): "all defences",
+        ("Without proofs", "No averaging"): "no averaging, no proofs",
+        ("Without proofs", "Trimmed averaging"): "no proofs",
+    }
+
+    for ax in figures[studies["settlement-networks"].figures[0]].page(result).axes:
+        networks = [text.get_text().lower().replace(" ", "-") for text in ax.get_xticklabels()]
+        for bars, intervals in zip(ax.containers, ax.collections, strict=True):
+            rows = table[table["defences"] == names.pop((ax.get_title(), bars.get_label()))]
+            assert len(bars) == 3
+            for bar, interval in zip(bars, intervals.get_segments(), strict=True):
+                network = networks[round(bar.get_center()[0])]
+                worst = rows[rows["network"].str.startswith(network)].nsmallest(1, "gain").iloc[0]
+                assert bar.get_height() == pytest.approx(worst["gain"])
+                ends = worst[["gain_low", "gain_high"]].dropna().tolist()
+                assert [height for _, height in interval] == pytest.approx(ends)
+    assert not names

@@ -1,0 +1,67 @@
+"""The cells and the key of maps that show the share of runs that agreed and stayed valid."""
+
+from collections.abc import Sequence
+
+import numpy as np
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure as Page
+from matplotlib.patches import Patch
+from matplotlib.ticker import PercentFormatter
+from pandas import DataFrame
+
+from ..labels import level_labels
+from ..runs.quantities import quantities
+from ..styles.heat_map import heat_map
+from ..styles.style import GREY
+from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK
+
+__all__ = ["add_tolerance_key", "draw_tolerance_cells"]
+
+_ROOM = 120  # largest number of cells for which the map shows numbers
+_LETTERS = 30  # number of digits that fit below a panel; with more, some columns have no label
+_SHOWN = quantities["tolerated"]
+
+
+def add_tolerance_key(page: Page, drawn: Sequence[Axes]) -> None:
+    """Add a colour bar, and explain the colour of undecided runs if there are any."""
+    mesh = drawn[0].collections[0]
+    bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
+    bar.set_label(f"{_SHOWN.title} (share of runs)")
+    bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
+    bar.outline.set_visible(False)
+    if any(each.get_label() == UNDECIDED_LABEL for ax in drawn for each in ax.patches):
+        label = f"{UNDECIDED_LABEL}: inconclusive (range) or not tested (?)"
+        page.legend([Patch(**UNDECIDED_LOOK)], [label], loc="outside lower center")
+
+
+def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFrame, ax: Axes) -> None:
+    """Draw tables with a row for each level of a factor, and a column for each number of traitors.
+
+    `share` and `upper` are the two ends of the share of successes. `undecided` is the part of each cell to cover, and
+    is missing if the cell has no runs.
+    """
+    labels = level_labels(share.index)
+    percent = 100 * np.array([share, upper], dtype=float)
+    percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent).round()
+    ax.set_facecolor("#f0f0f0")
+    heat_map(
+        share.to_numpy(dtype=float),
+        ax,
+        numbers=percent[0] if share.size <= _ROOM else None,
+        form=".0f",
+        vmin=0,
+        vmax=1,
+        undecided=undecided.to_numpy(dtype=float),
+        upper=percent[1],
+    )
+    for row, column in np.argwhere(undecided.isna().to_numpy()):
+        ax.fill_between(
+            [column, column + 1], row, row + 1, hatch="////", facecolor="none", edgecolor=GREY, linewidth=0
+        )
+    counts = [str(each) for each in share.columns]
+    stride = 1 + len("".join(counts)) // _LETTERS
+    ax.set_xticks(np.arange(len(counts))[::stride] + 0.5, counts[::stride])
+    ax.set_yticks(np.arange(len(labels)) + 0.5, list(labels.values()))
+    ax.tick_params(axis="both", length=0)
+    ax.set_xlabel("Traitors")
+    ax.set_ylabel("")

@@ -1,0 +1,51 @@
+"""Opinion rules, ranked by how often they withstand the most harmful lie."""
+
+from matplotlib.axes import Axes
+from pandas import DataFrame
+
+from ..statistics.endings import read_outcome
+from . import Overview, figure
+from ._tolerance_cells import add_tolerance_key, draw_tolerance_cells
+
+__all__ = ["rule_tolerance"]
+
+
+@figure(
+    features=("opinions",),
+    needs=("rule", "conduct", "traitors", "agreement", "validity"),
+    separates=("rule", "traitors"),
+    combines=("conduct",),
+    key=add_tolerance_key,
+    aspect=1.15,
+    overview=Overview("tolerated", columns="traitors", rows="rule", worst=("conduct",)),
+)
+def rule_tolerance(runs: DataFrame, *, ax: Axes) -> None:
+    """Percentage of runs in which the honest parties agreed and stayed within the range of their initial opinions.
+
+    Each cell shows the most harmful conduct that was tried against a rule, and the most successful rules come first.
+    Inconclusive runs, such as those that had not agreed at the step limit, can give a range: they count first as
+    failures, and then as successes. The colour shows the lower end. Hatched cells have no runs.
+
+    Parameters
+    ----------
+    runs
+        `rule`, `conduct`, `traitors`, `agreement` and `validity`, one row for each run.
+    """
+    tolerated = read_outcome(runs, "tolerated")
+    lower, upper = tolerated.compute_range()
+    outcomes = DataFrame({"lower": lower, "upper": upper, "untested": lower.isna()}, dtype=float)
+    attacks = outcomes.groupby([runs["rule"].map(str), runs["traitors"], runs["conduct"].map(str)]).mean()
+
+    # the two ends of a range can come from different conducts
+    cells = attacks.groupby(["rule", "traitors"]).agg({"lower": "min", "upper": "min", "untested": "max"})
+    cells["undecided"] = (cells["upper"] - cells["lower"]).fillna(0).clip(lower=cells["untested"])
+    ranking = cells["lower"].groupby("rule").mean().sort_values(ascending=False, kind="stable").index
+    shares, upper_shares, undecided = (
+        cells[name].unstack("traitors").reindex(ranking) for name in ("lower", "upper", "undecided")
+    )
+
+    draw_tolerance_cells(shares, upper_shares, undecided, ax)
+    for text in ax.texts:  # with many rules, a cell is too low for two lines
+        text.set_text(text.get_text().replace("\n", ""))
+    if runs["conduct"].nunique() > 1:
+        ax.set_xlabel("Traitors (worst lie tried)")
