@@ -1,6 +1,5 @@
 """Commands that write reports, figures and descriptions for papers."""
 
-from difflib import get_close_matches
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -19,6 +18,7 @@ from accord.commands.options import (
     with_own_parts,
 )
 from accord.core.errors import InputError, UnknownNameError
+from accord.core.hints import find_similar_names
 
 from .outcome_lines import write_report
 
@@ -151,9 +151,7 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
             }
             known |= own
             meant = (
-                []
-                if get_close_matches(name, known)
-                else get_close_matches(name, list(load_catalogue(kind)), n=1)
+                [] if find_similar_names(name, known) else find_similar_names(name, load_catalogue(kind))[:1]
             )
             error = UnknownNameError(kind, name, known, meant=meant)
             raise add_reporter_advice(error, result, name) from None

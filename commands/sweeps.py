@@ -177,7 +177,8 @@ def sweep(
             "servers also record operations (one row for each command of a client) and leaders, and settlement "
             "records evidence (one row for each party that contradicted itself). Models with deals record "
             "deals (one row for each deal), negotiation records offers (one row for each offer and answer, with its "
-            "text), market records accusations, and Mesa models the tables of their DataCollector. Separate "
+            "text), market records offers (one row for each bid and ask) and accusations, "
+            "and Mesa models record the tables of their DataCollector. Separate "
             "several names by commas, or repeat this option. With none, only the results are recorded. Default: steps.",
         ),
     ] = None,

@@ -28,6 +28,7 @@ from .fixes import (
     strip_affixes,
     try_build_scenario,
 )
+from .hints import find_terms
 from .message_loss import state_loss
 from .parameters import get_name_for_errors, is_of_accord
 from .scenario_protocol import ScenarioLike
@@ -97,6 +98,8 @@ def advise_on_settings(
             return f"{unknown}{quote_value(name)}; {text}"
         if name not in fixes and (elsewhere := _refer_to_other_models(kind, name, given[name])):
             return f"{unknown}{quote_value(name)}{elsewhere}"
+        if name not in fixes and (text := _advise_on_term(kind, name)):
+            return f"{unknown}{quote_value(name)}; {text}"
     if not fixes:
         return "" if wrong else _suggest_usable_entries(kind, given)
     first = next((name for name in fixes if name not in kind.__pydantic_fields__), None)
@@ -272,6 +275,14 @@ def _find_refusal(kind: type[ScenarioLike], field: str, value: Any, settings: Ma
         kind(**{field: value})
     except InputError as error:
         return str(error)
+    return ""
+
+
+def _advise_on_term(kind: type[ScenarioLike], name: str) -> str:
+    """Return how a built-in model expresses a term such as "reserve_price"; empty for other names."""
+    for term in find_terms(name):
+        if is_of_accord(kind) and term.model == get_name_for_errors(kind):
+            return term.advice
     return ""
 
 

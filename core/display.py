@@ -4,6 +4,7 @@ The layers `models` and `experiments` cannot import `analysis`, which draws. The
 their methods import `accord.analysis` when they are called. A class that users see can therefore inherit from them.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Literal, overload
@@ -26,7 +27,10 @@ if TYPE_CHECKING:
             """Return a plain DataFrame whose factors have the labels of `Result.to_pandas`, for a merge with it."""
 
 
-__all__ = ["Displayed", "Summarised"]
+__all__ = ["FRAME_WORDS", "Displayed", "Summarised"]
+
+FRAME_WORDS = re.compile(r"((to|as|get)_?)?(df|data_?frame|frame|pandas|data|table|results)", re.IGNORECASE)
+"""The attributes under which users look for the DataFrame of a result or a summary."""
 
 
 def _analysis(module: str) -> Any:
@@ -45,7 +49,11 @@ def _describe_missing_attribute(result: object, name: str) -> str:
             "or write a table with result.to_pandas().to_csv('runs.csv')"
         )
     if hasattr(DataFrame, name):
-        return f"a result is not a DataFrame, but it has one; use result.runs.{name}"
+        return f"a result is not a DataFrame, but it has one; use result.to_pandas().{name}"
+    if FRAME_WORDS.fullmatch(name):
+        return f"a result has no attribute {name!r}; for a DataFrame, use result.to_pandas()"
+    if name == "get_model_vars_dataframe":
+        return f"a result has no attribute {name!r}; for a DataFrame, use result.to_pandas('steps')"
     return f"{type(result).__name__!r} object has no attribute {name!r}"
 
 

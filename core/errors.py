@@ -11,13 +11,13 @@ array. `quote_value` and `shorten_text` limit a quotation.
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from difflib import get_close_matches
 from importlib.util import find_spec
 from typing import Any
 
 from pydantic import ValidationError
 
 from .fields import BOUNDS
+from .hints import find_similar_names, find_terms
 from .notebook_errors import render_refusal
 from .shell import format_shell_command
 
@@ -174,18 +174,11 @@ class UnknownNameError(InputError, KeyError):
         most: int | None = None,
         meant: Sequence[str] = (),
     ) -> None:
-        known = sorted(known)
-        near = get_close_matches(str(name)[:_QUOTED], known[:_COMPARED], n=1, cutoff=0.8 if meant else 0.6)
-        hint = f"did you mean {quote_value(near[0])}? Known" if near else "known"
-        # a name from the literature can stand for certain values of the entry's parameters
-        if meant and near in ([], [meant[0]]):
-            names, shown = (
-                " or ".join(map(quote_value, near or meant)),
-                format_shell_command("accord", "show", meant[0]),
-            )
-            hint = f"did you mean {names}? Check the settings with {shown}. Known"
+        known = sorted({*known})
+        hint = _suggest_name(str(name)[:_QUOTED], known[:_COMPARED], meant)
+        heading = f"{hint} Known" if hint else "known"
         listed = ", ".join(known)[:most] or "none"
-        super().__init__(f"unknown {noun} {quote_value(str(name))}; {hint}: {listed}")
+        super().__init__(f"unknown {noun} {quote_value(str(name))}; {heading}: {listed}")
 
     def __str__(self) -> str:  # KeyError would show the message in quotes
         return str(self.args[0])
@@ -193,6 +186,22 @@ class UnknownNameError(InputError, KeyError):
     def __reduce__(self) -> tuple[object, ...]:
         """Pickle as an `InputError` with the same message, so that a worker process can return it."""
         return (InputError, self.args)
+
+
+def _suggest_name(name: str, known: Sequence[str], meant: Sequence[str]) -> str:
+    """Return the sentences that suggest a replacement for an unknown name; empty if none is likely."""
+    near = find_similar_names(name, known, cutoff=0.8 if meant else 0)[:1]
+    for term in find_terms(name):
+        if {*term.names} <= {*known} and not find_similar_names(name, known, cutoff=0.9):
+            names = " or ".join(map(quote_value, term.names))
+            return f"did you mean {names}?"
+
+    # a name from the literature can stand for certain values of the entry's parameters
+    if meant and near in ([], [meant[0]]):
+        names = " or ".join(map(quote_value, near or meant))
+        command = format_shell_command("accord", "show", meant[0])
+        return f"did you mean {names}? Check the settings with {command}."
+    return f"did you mean {quote_value(near[0])}?" if near else ""
 
 
 @contextmanager

@@ -10,6 +10,7 @@ from pydantic import BeforeValidator
 
 from .errors import InputError
 from .fields import list_entry_names
+from .hints import find_terms
 from .message_loss import LOSS_WORDS, read_loss, state_loss
 from .parameters import Parameters, get_public_name, is_of_accord, spelled
 from .scenario_protocol import ScenarioLike
@@ -59,7 +60,7 @@ _SYNONYMS = {
         "conduct",
     ),
     "attack adversary lie behaviour behavior": ("conduct", "behaviour", "lie", "attack"),
-    "mechanism auction": ("institution", "procedure"),
+    "mechanism auction auction_type auction_format": ("institution", "procedure"),
     "opinions initial_opinions initial_values opening inputs": ("initial",),
 }
 """Words, and the parameters that they can mean, the most likely one first."""
@@ -116,6 +117,7 @@ def propose_fixes(
         yield from _propose_for_side(kind, side[1], value, settings)
     elif not find_sweep_argument(name):
         yield from _propose_parameters_in_use(kind, word, value, settings)
+        yield from _propose_for_term(kind, name, value, settings)
         synonyms, choosers = list_synonyms(kind, name), list_choosers(kind, value)
         similar = get_close_matches(name, fields, cutoff=0.8)
         likely = [field for field in (*synonyms, *similar) if field in choosers]
@@ -135,6 +137,19 @@ def _propose_parameters_in_use(
     for field in kind.__pydantic_fields__:
         if word in getattr(type(find_part(kind, field, settings)), "model_fields", ()):
             yield Fix(f"{field}.{word}", {f"{field}.{word}": value}, owner=field)
+
+
+def _propose_for_term(
+    kind: type[ScenarioLike], name: str, value: Any, settings: Mapping[str, Any]
+) -> Iterator[Fix]:
+    """Yield the parameters of the model and of its parts for which a term such as "patience" stands."""
+    for term in find_terms(name):
+        parameter, *others = term.names
+        if others or parameter == strip_affixes(name):
+            continue
+        if parameter in kind.__pydantic_fields__ and parameter not in settings:
+            yield Fix(parameter, {parameter: value})
+        yield from _propose_parameters_in_use(kind, parameter, value, settings)
 
 
 def _propose_for_side(

@@ -39,7 +39,7 @@ class Detail(StrEnum):
     LEADERS = "leaders"  # one row for each new leader; only models whose servers elect leaders
     EVIDENCE = "evidence"  # one row for each convicted party; only models whose parties sign their entries
     DEALS = "deals"  # one row for each deal; only models with deals
-    OFFERS = "offers"  # one row for each offer and answer; only negotiations and markets
+    OFFERS = "offers"  # one row for each offer, answer, bid or ask; only negotiations and markets
     ACCUSATIONS = "accusations"  # one row for each accusation and listener; only markets
     TABLES = "tables"  # the tables of the DataCollector; only Mesa models
 

@@ -7,11 +7,11 @@ The catalogues are imported only when they are needed. Help and tab completion a
 """
 
 from collections.abc import Iterable, Iterator
-from difflib import get_close_matches
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...core.errors import UnknownNameError
+from ...core.hints import find_similar_names
 from ...core.name_search import also_known_as, listed_words, named_like
 
 if TYPE_CHECKING:
@@ -168,7 +168,7 @@ def find_entries(kinds: Iterable[str], text: str) -> Matches:
 
 
 def suggest_names(kinds: Iterable[str], text: str) -> list[str]:
-    """Return the three names that are most similar to a text. At most one comes from the literature.
+    """Return up to three names of which a text can be a misspelling. At most one comes from the literature.
 
     >>> suggest_names(["rule"], "medain")[0]
     'median'
@@ -182,6 +182,5 @@ def suggest_names(kinds: Iterable[str], text: str) -> list[str]:
             names.update(entries.synonyms)
         literature_names.update(listed_words(entries.modules))
 
-    suggestions = get_close_matches(text.lower(), sorted(literature_names), n=1, cutoff=0.75)
-    suggestions += get_close_matches(text.lower(), sorted(names), n=3, cutoff=0)
-    return list(dict.fromkeys(suggestions))[:3]
+    from_literature = find_similar_names(text, literature_names, cutoff=0.8)[:1]
+    return find_similar_names(text, [*names, *from_literature])[:3]

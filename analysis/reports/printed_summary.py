@@ -7,11 +7,13 @@ traitors. `versus` compares these differences between the levels of a second fac
 from collections.abc import Mapping, Sequence
 from html import escape
 from textwrap import fill
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from ...core.display import FRAME_WORDS
 from ...core.errors import InputError
+from ...core.notebook_errors import mark_as_refusal
 from ...core.printing import escape_unprintable_text
 from ...experiments.frames.interval_choice import use_interval
 from ...experiments.result import Result
@@ -63,6 +65,17 @@ class _Summary(pd.DataFrame):
                 "combine it with other tables"
             )
         return build_summary_frame(self, self.attrs["plain_factors"])
+
+    if not TYPE_CHECKING:  # type checkers keep the signature from pandas
+
+        def __getattr__(self, name: str) -> Any:
+            """Name `to_pandas` if a user guesses another way to a DataFrame."""
+            if FRAME_WORDS.fullmatch(name) and name not in self.columns:
+                message = (
+                    f"a summary has no attribute {name!r}; for a plain DataFrame, use summary.to_pandas()"
+                )
+                raise mark_as_refusal(AttributeError(message))
+            return super().__getattr__(name)
 
     def __repr__(self) -> str:
         rows, lines = self._choose_rows_and_notes()

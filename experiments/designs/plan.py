@@ -48,7 +48,7 @@ _MODELS_WITH_DETAIL: dict[str, str] = {
     Detail.LEADERS: "a model such as servers",
     Detail.EVIDENCE: "a model such as settlement",
     Detail.DEALS: "a model such as market",
-    Detail.OFFERS: "a model such as negotiation",
+    Detail.OFFERS: "a model such as negotiation or market",
     Detail.ACCUSATIONS: "a model such as market",
     Detail.TABLES: "a Mesa model whose DataCollector has tables",
 }

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
-from difflib import get_close_matches
 from logging import getLogger
 from os import PathLike, fspath
 from typing import TYPE_CHECKING, Any, Final
@@ -12,6 +11,7 @@ import numpy as np
 from pydantic import TypeAdapter, ValidationError
 
 from ...core.errors import InputError, UnknownNameError, quote_value, shorten_text
+from ...core.hints import find_similar_names
 from ...core.permissions import is_existing_permitted_file
 from ...core.text_form import parse_text_form, text_to_value
 from ...models.files import Encoding, use_encoding
@@ -112,7 +112,7 @@ def _points(sheet: Spreadsheet, objects: dict[str, list[Any]] | None, known: lis
     unused = [each for each in sheet.columns if each.partition(".")[0] not in known]
     for column in unused:
         if not sheet.is_index(column) and column not in sheet.tested:
-            close = get_close_matches(column.lower(), known, 1)
+            close = find_similar_names(column, known)
             raise InputError(
                 f"{name}: the column {quote_value(column)} is not a parameter of the model; "
                 + (f"did you mean {quote_value(close[0])}? Otherwise " if close else "")

@@ -8,6 +8,8 @@ too. It also ends when no events are left, or when it reaches the limit of steps
 **Emergence.** The protocol, the network and the traitors determine together whether parties agree.
 **Objectives.** Honest parties pursue no goal. They follow the protocol, and do not learn.
 **Sensing.** A party knows its own input and the messages that it received. It does not know which parties are traitors.
+
+**Names.** Byzantine generals problem; single-decree Paxos.
 """
 
 from collections.abc import Collection, Sequence

@@ -10,6 +10,8 @@ that breaks a deal keeps what it received. A reputation system lets traders refu
 **Emergence.** Prices and gains result from the quotes of all traders and from the institution.
 **Learning.** The strategy of a trader defines whether it learns from earlier quotes and deals.
 **Sensing.** A trader knows the values or costs of its own units. The institution defines which quotes it hears.
+
+**Names.** Auction, double auction.
 """
 
 from collections.abc import Collection, Mapping, Sequence

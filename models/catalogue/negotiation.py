@@ -16,6 +16,8 @@ different utility than an honest party would, or break a deal that it has signed
 **Objectives.** Each party wants a deal with a high utility. Its tactic defines how far it concedes.
 **Sensing.** A party knows its own preferences and the offers in its sessions. With complete information, it also knows
 the preferences of the others.
+
+**Names.** Bargaining, haggling.
 """
 
 import re

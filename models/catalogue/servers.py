@@ -8,6 +8,8 @@ or when it reaches the limit of steps or events.
 **Emergence.** The protocol and the faults determine together whether all servers have the same ledger.
 **Objectives.** Parties pursue no goal. Clients send random commands, and honest servers follow the protocol.
 **Sensing.** A party knows only the messages that it received. It does not know which parties are faulty.
+
+**Names.** Replicated log with PBFT, Raft or HotStuff.
 """
 
 from typing import TYPE_CHECKING, Any, ClassVar

@@ -18,6 +18,7 @@ from ...agents.messages.machine import Seat, Value
 from ...agents.messages.protocols import Faults, Timing
 from ...agents.party.parts import Agents
 from ...agents.party.stage import find_parts_with_agents
+from ...core.catalogue import find_catalogue
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ..networks.built import check_enough_honest_parties
@@ -136,6 +137,16 @@ def _count_assumed_traitors(scenario: MessageScenario, n: int) -> int:
     return f if isinstance(scenario.f, int) else max(f, effective_traitors(scenario))
 
 
+def _refer_to_models_with(protocol: str) -> str:
+    """Return a clause that names the built-in models that accept a protocol; empty if there are none."""
+    owners = [
+        name
+        for name, model in find_catalogue("model").items()
+        if "protocol" in model.Scenario.model_fields and protocol in model.Scenario.choices("protocol")
+    ]
+    return f"; for {protocol}, use the model {' or '.join(owners)}" if owners else ""
+
+
 def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> None:
     """Raise InputError if a scenario does not fit the network, or breaks a bound without `allow_below_bound`."""
     n, traitors, protocol = network.n, scenario.traitors, scenario.protocol
@@ -144,6 +155,7 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
         fitting = ", ".join(type(scenario).choices("protocol"))
         raise InputError(
             f"protocol={protocol}: {_name(scenario)} is not for this model; use one of {fitting}"
+            f"{_refer_to_models_with(_name(scenario))}"
         )
 
     parties = scenario.senders(n)

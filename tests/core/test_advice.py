@@ -221,7 +221,7 @@ def test_factors_can_be_arguments() -> None:
     assert result.manifest["identity"] == sweep("negotiation", {"deadline": [10, 50]}).manifest["identity"]
     with pytest.raises(InputError, match="give each factor once"):
         sweep("negotiation", {"deadline": 5}, deadline=10)
-    with pytest.raises(AttributeError, match=r"use result\.runs\.groupby"):
+    with pytest.raises(AttributeError, match=r"use result\.to_pandas\(\)\.groupby"):
         result.groupby  # type: ignore[attr-defined]  # noqa: B018
 
 

@@ -37,9 +37,10 @@ def test_a_name_in_a_catalogue_comes_before_names_from_the_literature() -> None:
     assert find_entries(KINDS, "nosuch") == ([], True)
 
 
-def test_three_names_are_suggested() -> None:
+def test_up_to_three_similar_names_are_suggested() -> None:
     assert suggest_names(["conduct"], "silnt")[0] == "silent"
-    assert len(suggest_names(KINDS, "silnt")) == 3
+    assert suggest_names(KINDS, "silnt") == ["silent"]
+    assert len(suggest_names(KINDS, "averagin")) == 3
 
 
 def test_some_entries_fit_only_some_models() -> None:

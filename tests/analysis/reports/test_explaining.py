@@ -36,7 +36,7 @@ def test_a_mesa_model_without_defaults_shows_its_parameters(
 
 
 def test_unknown_names_get_suggestions() -> None:
-    with pytest.raises(InputError, match="closest names are w-msr"):
+    with pytest.raises(InputError, match="closest name is w-msr"):
         accord.show("w-msrr")
 
 
