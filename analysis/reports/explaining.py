@@ -11,7 +11,7 @@ w-msr (rule)
 True
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from html import escape
 from importlib.util import find_spec
 from inspect import getdoc
@@ -20,6 +20,7 @@ from textwrap import wrap
 from typing import Any
 
 from ...core.errors import InputError, quote_value
+from ...core.hints import find_terms
 from ...core.name_search import summary
 from ...core.printing import escape_unprintable_text
 from ...core.shell import format_shell_command
@@ -142,9 +143,20 @@ def _summarise_entries(kind: str) -> Iterator[str]:
         kind in MODEL_SPECIFIC_KINDS
     )  # a protocol, for example, is written for certain models
     for name in list_names(kind):
-        yield f"{name:<{width}}  {summary(entries.modules, name)}"
+        size = f"{_describe_study_size(name):>12}  " if kind == "study" else ""
+        yield f"{name:<{width}}  {size}{summary(entries.modules, name)}"
         if fits_only_some_models:
             yield f"{'':<{width}}  models: {', '.join(list_accepting_models(kind, name))}"
+
+
+def _describe_study_size(name: str) -> str:
+    """Return words such as "6,000 runs". They are empty for a study that is not part of accord."""
+    from ...experiments.studies._run_counts import RUN_COUNTS
+
+    if name not in RUN_COUNTS:
+        return ""
+    full, _ = RUN_COUNTS[name]
+    return f"{full:,} runs"
 
 
 def _is_class_address(name: str) -> bool:
@@ -195,8 +207,7 @@ def _explain_name_of_kind(kind: str, name: str) -> str:
     if matches.entries:
         return _explain_matches(matches)
     raise InputError(
-        f"unknown {kind} {quote_value(name)}; the closest names are "
-        f"{', '.join(suggest_names([kind], name))}; accord list {kind} shows all names"
+        f"unknown {kind} {quote_value(name)}; {_format_hint([kind], name)}accord list {kind} shows all names"
     )
 
 
@@ -209,13 +220,26 @@ def _explain_name_of_any_kind(name: str) -> str:
 
     matches = find_entries(KINDS, name)
     if matches.entries:
-        return _explain_matches(matches)
+        # an entry may only mention a term, as a lie about one's BATNA does
+        terms = find_terms(name) if matches.is_from_literature else []
+        notes = [f"In the model {term.model}, {term.advice}." for term in terms]
+        return "\n\n".join([*notes, _explain_matches(matches)])
     if is_existing_permitted_file(name):
         return _summarise_file_as_network(name)
     raise InputError(
-        f"unknown name {quote_value(name)}; the closest names are "
-        f"{', '.join(suggest_names(KINDS, name))}; accord list all shows all names"
+        f"unknown name {quote_value(name)}; {_format_hint(KINDS, name)}accord list all shows all names"
     )
+
+
+def _format_hint(kinds: Iterable[str], name: str) -> str:
+    """Return the clauses that lead from an unknown name to known ones; empty if none is likely."""
+    if terms := find_terms(name):
+        return "".join(f"in the model {term.model}, {term.advice}; " for term in terms)
+
+    similar = suggest_names(kinds, name)
+    if len(similar) > 1:
+        return f"the closest names are {', '.join(similar)}; "
+    return f"the closest name is {similar[0]}; " if similar else ""
 
 
 def _explain_matches(matches: Matches) -> str:

@@ -17,7 +17,7 @@ the page with its reasons and limits. [Terms](terms.md) defines words such as *t
 
 The command `accord run NAME` runs a study, and writes its tables and figures to `results/NAME/report.md`. Add
 `--small` for a quick version, `--out FOLDER` for another folder, or `--workers N` for parallel processes.
-`accord show NAME` prints the design.
+`accord list studies` gives the number of runs of each study, and `accord show NAME` prints its design.
 """
 # A table is the only grid that GitHub shows. On the site, docs/site/static/manual.css fits its cells to the window.
 COLUMNS = 3
@@ -50,6 +50,8 @@ GROUPS = {
 }
 # These results come from a script, docs/examples/NAME.py, and have the page docs/NAME.md.
 EXAMPLES = {"Averaging, quorum voting and Merkle proofs": ["worth"]}
+# These studies take so long that the gallery recommends their small versions.
+LONG_STUDIES = ("byzantine-threshold",)
 
 
 def gallery() -> str:
@@ -57,7 +59,7 @@ def gallery() -> str:
     parts = [HEAD]
     for group, names in GROUPS.items():
         cards = [
-            _write_card(f"studies/{name}.md", f"accord run {name}", f"accord-run-{name}")
+            _write_card(f"studies/{name}.md", _format_command(name), f"accord-run-{name}")
             for name in names.split()
         ]
         cards += [
@@ -69,6 +71,10 @@ def gallery() -> str:
             parts += ["<tr>", *cards[first : first + COLUMNS], "</tr>"]
         parts.append("</table>\n")
     return "\n".join(parts)
+
+
+def _format_command(study: str) -> str:
+    return f"accord run {study} --small" if study in LONG_STUDIES else f"accord run {study}"
 
 
 def _write_card(path: str, command: str, anchor: str) -> str:

@@ -239,12 +239,12 @@ def test_show_of_a_kind_lists_its_entries(called: Called, capsys: pytest.Capture
         ),
         (
             "boulwear",
-            r"unknown name 'boulwear'; the closest names are boulware, [\w-]+, [\w-]+; accord list .*",
+            r"unknown name 'boulwear'; the closest name is boulware; accord list .*",
         ),
-        ("conduct:randon", r"unknown conduct 'randon'; the closest names are random, [\w-]+, [\w-]+; .*"),
+        ("conduct:randon", r"unknown conduct 'randon'; the closest name is random; .*"),
     ],
 )
-def test_an_unknown_name_is_answered_with_the_three_closest(
+def test_an_unknown_name_is_answered_with_the_closest_names(
     called: Called, typed: str, told: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert called("show", typed) == 2
@@ -277,3 +277,16 @@ def test_show_of_each_kind_has_its_entries(called: Called, capsys: pytest.Captur
     assert shown["exchange"].startswith("exchange (model)")
     assert shown["network"].startswith("network (kind of entries)")
     assert "network (view)" in shown["network"]
+
+
+def test_the_list_of_studies_gives_their_runs_without_loading_them() -> None:
+    code = (
+        "import sys, accord\n"
+        "print(accord.catalogue('studies'))\n"
+        "print('LOADED', *{'mesa', 'pandas', 'accord.experiments.study'} & set(sys.modules))"
+    )
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+    *lines, loaded = done.stdout.splitlines()
+    assert loaded == "LOADED"
+    assert all(re.match(r"\S+ +[\d,]+ runs  \w", line) for line in lines)
+    assert "byzantine-threshold  788,800 runs  The Byzantine threshold" in done.stdout

@@ -15,6 +15,7 @@ from accord.analysis.reports.overview import build_overview
 from accord.analysis.reports.study_answer import fill_in_answer
 from accord.analysis.runs.headlines import find_headlines
 from accord.experiments.studies import studies
+from accord.experiments.studies._run_counts import RUN_COUNTS
 
 _NUMBER = re.compile(r"(?<![\w.])[-+]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?")
 _COUNT = re.compile(r"\bin (\d+)|(\d+) significant|\[(\d+) runs?\]")
@@ -74,6 +75,8 @@ def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> Non
         result = study.at_small_size().but(where=where).run()
     else:
         result = small(name)
+        _, announced_runs = RUN_COUNTS[name]
+        assert len(result.runs) == announced_runs
     tables = {measure: measures[measure].of(result) for measure in study.measures}
     text = fill_in_answer(answer, result, tables)
     counted = [key for key, cell in answer.cells.items() if cell.of_rows == "count"]
