@@ -12,7 +12,7 @@ from ...experiments.result import Result
 from ..figures import figures as figure_catalogue
 from .exhibits import SavedFigure
 from .line_kinds import Heading
-from .methods import describe_random_numbers, describe_replicates
+from .methods import describe_replicates
 from .sections import FigureSection
 
 __all__ = ["FurtherFigures", "choose_further_figures", "explain_figures"]
@@ -89,9 +89,11 @@ def explain_figures(result: Result, sections: list[FigureSection]) -> list[str]:
     """Return what a reader must know about all figures of a study, including the main one."""
     notes = []
     if sections and result.manifest["plan"]["replicates"] > 1:
-        sentences = [f"Each setting has {describe_replicates(result)}.", describe_random_numbers(result)]
-        if not result.design.own_seeds:  # the settings share their random numbers
-            sentences.append("The points of a figure are therefore not independent.")
+        sentences = [f"Each setting has {describe_replicates(result)}."]
+        if not result.design.own_seeds:
+            sentences.append(
+                "The points of a figure share their random numbers, so they are not independent."
+            )
         sentences.append("Marks that would hide each other are drawn next to each other.")
         notes += [" ".join(sentences), ""]
     if any(section.hides_levels for section in sections):

@@ -21,6 +21,7 @@ from ..labels import heading, number, plural
 from .document import Report, write_document
 from .escaping import escape_markdown, format_code
 from .findings import compute_findings
+from .first_screen import FirstScreen
 from .further_figures import choose_further_figures, explain_figures
 from .line_kinds import Heading
 from .methods import (
@@ -34,11 +35,17 @@ from .prompts import describe_prompts
 from .sections import MeasureSection
 from .sources import collect_references
 from .suggestions import find_suitable_entries
-from .tables import write_latex
+from .tables import format_markdown_table, write_latex
 
 __all__ = ["write_report"]
 
 _MAX_ERRORS = 5  # largest number of different errors in the report
+_INTERVALS_NOTE = (
+    "Brackets contain 95 % confidence intervals: Student's t intervals for means, and Clopper and Pearson's "
+    "intervals for shares of runs. A padded t interval includes an added 0 and 1, each weighted by the squared "
+    "fraction of runs that are exactly 0 or 1. Each replicate is one observation. A single replicate has no interval, "
+    "and nor does a model without randomness. Tables leave out columns without values."
+)
 
 
 def write_report(
@@ -95,17 +102,28 @@ def write_report(
     further_figures = choose_further_figures(sections.figures, overview.figures, first_screen.figure, folder)
     figure_notes = explain_figures(selected, sections.figures)
 
+    # a table that the first screen shows in full needs no section, so its caption follows it there
+    lines: list[str] = []
+    further_tables = []
+    for table in tables:
+        if _is_shown_in_full(table, first_screen):
+            lines += _complete_main_table(table, first_screen)
+        else:
+            further_tables.append(table)
+
     # describe the runs
-    lines: list[str] = [Heading("What was run"), "", *describe_design(result), ""]
+    lines += [Heading("What was run"), "", *describe_design(result), ""]
     lines += _describe_study(study, selected, findings.answer_error)
     lines += _write_factor_table(result, folder)
     if not further_figures.has_section:  # the main figure still needs the notes
         lines += figure_notes
+    if any(measure.digest for measure in sections.measures):
+        lines += [_INTERVALS_NOTE, ""]
     lines += _describe_selection(only or {})
     lines += _describe_failed_runs(result)
 
     # show the results
-    lines += _format_tables(tables)
+    lines += _format_tables(further_tables)
     for section in overview.sections:
         lines += section.to_markdown()
     lines += further_figures.to_markdown(figure_notes)
@@ -137,7 +155,7 @@ def _format_question(study: Study, result: Result) -> str:
 def _split_off_passed_checks(
     sections: list[MeasureSection],
 ) -> tuple[list[MeasureSection], list[MeasureSection]]:
-    """Return the measures for the section "Tables", and those that only confirm theory, which end the report."""
+    """Return the measures with the main results, and those that only confirm theory, which end the report."""
     tables = sections[:1]  # the main table stays, even if it confirms theory
     passed_checks = []
     for section in sections[1:]:
@@ -184,21 +202,33 @@ def _suggest_measures_and_figures(result: Result) -> Iterator[str]:
         yield ""
 
 
-def _format_tables(sections: list[MeasureSection]) -> list[str]:
-    """Return the section of the report with the tables."""
-    if not sections:
-        return []
-    return [
-        Heading("Tables"),
-        "",
-        "Brackets contain 95 % confidence intervals: Student's t intervals for means, and Clopper and Pearson's "
-        "intervals for shares of runs. A padded t interval includes an added 0 and 1, each weighted by the squared "
-        "fraction of runs that are exactly 0 or 1. "
-        "Each replicate is one observation. A single replicate has no interval, and "
-        "nor does a model without randomness. Columns without values are left out.",
-        "",
-        *(line for section in sections for line in section.to_markdown()),
-    ]
+def _is_shown_in_full(section: MeasureSection, first_screen: FirstScreen) -> bool:
+    """Return whether the first screen has all the rows that the section of a measure would show."""
+    if section.digest is None or section.digest.rows is not first_screen.table:
+        return False
+    rows = section.digest.rows
+    return rows.empty or format_markdown_table(rows) == format_markdown_table(first_screen.rows)
+
+
+def _complete_main_table(section: MeasureSection, first_screen: FirstScreen) -> Iterator[str]:
+    """Yield what the first screen lacks of its table's section: the rest of the caption, the links and any figure."""
+    if section.digest:
+        caption = section.digest.format_caption()
+        if len(first_screen.table):
+            for sentence in (first_screen.title, *first_screen.notes):
+                caption = caption.replace(f"{sentence} ", "", 1)
+        yield from (caption, "")
+    if section.figure:
+        yield from section.figure.to_markdown()
+
+
+def _format_tables(sections: list[MeasureSection]) -> Iterator[str]:
+    """Yield the section of the report with the tables, or with the reasons why they are missing."""
+    if sections:
+        have_all_failed = all(section.failure for section in sections)
+        yield from (Heading("Missing tables" if have_all_failed else "Tables"), "")
+    for section in sections:
+        yield from section.to_markdown()
 
 
 def _describe_selection(only: Mapping[str, Any]) -> list[str]:

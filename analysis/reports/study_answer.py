@@ -9,6 +9,7 @@ This cell is the value in the column `traitor_gain` and the row with 8 traitors.
 `of_rows`, a cell can also be the least or the greatest value of several rows, or their count.
 """
 
+import re
 from collections.abc import Callable, Mapping
 from string import Formatter
 from typing import Any, NamedTuple
@@ -29,6 +30,8 @@ from ..statistics.tallies import count_gaps
 
 __all__ = ["fill_in_answer", "list_cited_columns"]
 
+_WHOLE_RANGE = re.compile(r" \(0(\.0+)?–100(\.0+)? %\)")  # an interval that excludes no share
+
 
 class _Bounds(NamedTuple):
     """The value of a cell, and the most that it could be if runs were inconclusive or unfinished.
@@ -43,6 +46,8 @@ class _Bounds(NamedTuple):
 def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataFrame]) -> str:
     """Return the text of an answer with its numbers. `tables` has the tables of the study's measures.
 
+    If an interval reaches from 0 to 100 %, as in a preview, one sentence replaces all intervals.
+
     Raises InputError if a cell is missing, or the cells do not meet the answer's condition.
     """
     bounds_by_cell = {
@@ -53,16 +58,21 @@ def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataF
         raise InputError(f"these runs do not meet its condition {answer.holds}")
 
     pieces = []
+    intervals = []
     for text, name, format_spec, conversion in Formatter().parse(answer.text):
-        pieces.append(text)
-        if not name:  # the text after the last placeholder
-            continue
-        pieces.append(_format_bounds(bounds_by_cell[name], format_spec or ""))
-        if conversion == "i":  # "{gain!i}" adds the confidence interval
+        # the text after the last placeholder has no name
+        value = _format_bounds(bounds_by_cell[name], format_spec or "") if name else ""
+        interval = ""
+        if name and conversion == "i":  # "{gain!i}" adds the confidence interval
             cell = answer.cells[name]
-            table = _find_table(cell, result, tables)
-            pieces.append(_format_interval(name, cell, table, format_spec or ""))
-    return "".join(pieces)
+            interval = _format_interval(name, cell, _find_table(cell, result, tables), format_spec or "")
+        pieces.append(text + value)
+        intervals.append(interval)
+
+    # if only the widest intervals were left out, their values would seem the most certain
+    if any(_WHOLE_RANGE.fullmatch(interval) for interval in intervals):
+        return "".join(pieces) + " There are too few runs for useful intervals."
+    return "".join(piece + interval for piece, interval in zip(pieces, intervals, strict=True))
 
 
 def _format_interval(name: str, cell: Cell, table: pd.DataFrame, format_spec: str) -> str:

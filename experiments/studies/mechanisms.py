@@ -16,7 +16,9 @@ from ..study import Answer, Small, Study, cell
 __all__ = ["mechanisms"]
 
 _SCALE_FREE = "barabasi-albert(n=36, m=2)"
+_HUBS = "highest-degree(ties=random)"
 _EXAMPLE = {"network": _SCALE_FREE, "placement": "random", "traitors": 6}
+_LYING_HUBS = {**_EXAMPLE, "placement": _HUBS}
 
 mechanisms = Study(
     name="mechanisms",
@@ -29,7 +31,7 @@ mechanisms = Study(
             "watts-strogatz(n=36, k=4, p=0.2)",
             _SCALE_FREE,
         ],
-        "placement": ["random", "highest-degree(ties=random)"],
+        "placement": ["random", _HUBS],
         "traitors": [0, 1, 3, 6, 9, 12, 15, 18],
         "mechanism": ["averaging", "trimmed-averaging", "quorum", "signed-quorum", "merkle"],
         "witnesses": 13,
@@ -44,9 +46,10 @@ mechanisms = Study(
     small=Small(factors={"network": _SCALE_FREE, "traitors": [1, 6]}, replicates=2),
     answer=Answer(
         "Merkle proofs, given a trusted root: they recorded no false price, although traitors can cut servers off. "
-        "With 6 random traitors on the scale-free network, the share of true entries (with its interval) is "
+        "With 6 random traitors on the scale-free network, the share of true entries is "
         "{merkle!i:.0%} with proofs, {signed!i:.0%} with a signed quorum, {quorum!i:.0%} with a quorum of neighbours, "
-        "{trimmed!i:.0%} with trimmed averaging and {plain!i:.0%} with averaging.",
+        "{trimmed!i:.0%} with trimmed averaging and {plain!i:.0%} with averaging. If the traitors are the hubs, it is "
+        "{merkle_hubs!i:.0%} with proofs against {signed_hubs!i:.0%} with a signed quorum.",
         forged=cell("false_share", mechanism="merkle", of_rows="greatest"),
         cut_off=cell("missing_share", mechanism="merkle", of_rows="greatest"),
         merkle=cell("true_share", mechanism="merkle", **_EXAMPLE),
@@ -54,7 +57,9 @@ mechanisms = Study(
         quorum=cell("true_share", mechanism="quorum", **_EXAMPLE),
         trimmed=cell("true_share", mechanism="trimmed-averaging", **_EXAMPLE),
         plain=cell("true_share", mechanism="averaging", **_EXAMPLE),
+        merkle_hubs=cell("true_share", mechanism="merkle", **_LYING_HUBS),
+        signed_hubs=cell("true_share", mechanism="signed-quorum", **_LYING_HUBS),
         holds="forged == 0 and cut_off > 0 and merkle >= signed and merkle > quorum and merkle > trimmed "
-        "and merkle > plain",
+        "and merkle > plain and merkle_hubs >= signed_hubs",
     ),
 )

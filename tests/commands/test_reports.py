@@ -40,12 +40,12 @@ def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     assert figures.endswith("; select one with --figure NAME")
     assert called("plot", "first", "--measure", "tolerance") == 0
     report = (tmp_path / "first" / "report.md").read_text()
-    assert "### Tolerance" in report
+    assert "(tables/tolerance.csv)" in report
     assert called("plot", "first", "--figure", "tolerance-map", "--out", "second") == 0
     assert (tmp_path / "first" / "report.md").read_text() == report
     second = (tmp_path / "second" / "report.md").read_text()
     assert "(figures/tolerance-map.png)" in second.split("\n## ")[1]
-    assert "### Tolerance" not in second
+    assert "(tables/tolerance.csv)" not in second
     assert (tmp_path / "second" / "figures" / "tolerance-map.png").exists()
 
 

@@ -6,6 +6,7 @@ from typing import Any
 import accord
 import mesa
 import numpy as np
+import pandas as pd
 import pytest
 from accord.analysis.reports.answer import describe_comparison
 from accord.analysis.reports.comparison import Comparison
@@ -196,3 +197,18 @@ def test_ranges_and_bounds_stay_visible_in_lines_answers_and_estimates() -> None
         fill_in_answer(
             Answer("{n}", holds="n == 0", n=cell("steps", traitors=2, of_rows="count")), result, {}
         )
+
+
+@pytest.mark.parametrize(
+    ("low", "form", "expected"),
+    [
+        (0, ".0%", "60 % or 30 %. There are too few runs for useful intervals."),
+        (0, ".1%", "60.0 % or 30 %. There are too few runs for useful intervals."),
+        (0.1, ".0%", "60 % (10–100 %) or 30 % (0–40 %)."),
+    ],
+)
+def test_an_answer_has_no_intervals_if_one_excludes_nothing(result, low, form, expected) -> None:
+    table = pd.DataFrame({"a": [1, 2], "kept": [0.6, 0.3], "kept_low": [low, 0], "kept_high": [1, 0.4]})
+    cells = {"first": cell("kept", a=1), "second": cell("kept", a=2)}
+    answer = Answer(f"{{first!i:{form}}} or {{second!i:.0%}}.", holds="first > second", **cells)
+    assert fill_in_answer(answer, result, {"mine": table}) == expected

@@ -192,7 +192,7 @@ def test_one_that_fails_does_not_cost_the_rest(
     assert "ZeroDivisionError: a bug" in text
     assert "*Not available: unknown figure 'heat-map'" in text
     assert "![Disagreement]" in text
-    assert "### Validity" in text
+    assert "(tables/validity.csv)" in text
 
 
 @pytest.mark.usefixtures("blank_figures")
@@ -267,12 +267,31 @@ def test_no_table_is_repeated_and_no_section_is_empty(tmp_path: Path) -> None:
     text = write_report(found, mine, tmp_path / "study").read_text(encoding="utf-8")
     tables = re.findall(r"(?:^\|.*\n)+", text, re.MULTILINE)
     assert len(tables) == len(set(tables)) == 2
-    assert "### Validity\n\nSee the table under “Answer” above.\n" in text
+    assert "## Tables" not in text
+    assert "See the table under" not in text
+    assert "(tables/validity.csv), [LaTeX](tables/validity.tex)" in text.partition("## What was run")[0]
+    for sentence in (measures["validity"].title, "Replicate k uses", "Student's t intervals"):
+        assert text.count(sentence) == 1
     assert text.count("![") == 1
     assert "## Figures" not in text
-    assert "not independent" in text.partition("## Tables")[0]
+    assert "not independent" in text.partition("## How to reproduce")[0]
     text = write_report(found, mine, tmp_path / "column", columns=["final_disagreement"]).read_text(
         encoding="utf-8"
     )
     assert "## Changes" not in text
     assert "Holm" in text
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_the_section_of_tables_has_what_the_first_screen_lacks(tmp_path: Path) -> None:
+    found = sweep("averaging", {"network": "petersen", "traitors": [1, 2], "max_steps": 5})
+    text = write_report(found, study(measures=("validity", "tolerance")), tmp_path).read_text("utf-8")
+    assert "## Tables\n\n### Tolerance\n\n|" in text
+    text = write_report(found, study(measures=("validity", "no-such")), tmp_path).read_text("utf-8")
+    assert "## Tables" not in text
+    assert "unknown measure" in text.partition("## Missing tables")[2]
+
+    factors = {"network": "petersen", "traitors": 1, "rule": ["linear", "median"], "max_steps": range(1, 8)}
+    found = sweep("averaging", factors)
+    text = write_report(found, study(measures=("validity",)), tmp_path).read_text("utf-8")
+    assert "## Tables\n\n### Validity\n\n|" in text  # the first screen has only some of its rows

@@ -8,11 +8,14 @@ from pathlib import Path
 
 import accord
 import pytest
+from accord.analysis.measures import measures
 from accord.analysis.reports.report import write_report
+from accord.analysis.reports.study_answer import fill_in_answer
 from accord.commands.outcome_lines import show_report
 from accord.docs.examples import rankings
 from accord.experiments.designs.planning import build_plan
 from accord.experiments.studies import studies
+from accord.experiments.studies._run_counts import RUN_COUNTS
 
 STUDY = studies["mechanisms"]
 
@@ -47,11 +50,24 @@ def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys
     answer, _, rest = capsys.readouterr().out.partition("\ntable ")
     table = rest.partition("\nreport ")[0].splitlines()
     assert "Merkle proofs, given a trusted root" in answer
-    row = small("mechanisms").select(mechanism="averaging", placement="random", traitors=6).summary().iloc[0]
-    ends = [round(100 * row[f"true_share_{end}"]) for end in ("low", "high")]
-    assert f"({ends[0]}\N{EN DASH}{ends[1]} %) with averaging" in " ".join(answer.split())
+    assert "%)" not in answer
+    assert "There are too few runs for useful intervals." in " ".join(answer.split())
     assert len(table) == 7
     assert max(map(len, table)) <= 100
+
+
+def test_the_answer_quotes_random_traitors_and_lying_hubs_with_intervals():
+    result = STUDY.at_small_size().but(factors={"traitors": 6}, replicates=8).run()
+    answer = fill_in_answer(STUDY.answer, result, {"entries": measures["ledger-entries"].of(result)})
+    random, hubs = STUDY.factors["placement"]
+    for mechanism, placement, words in (
+        ("averaging", random, "with averaging. If the traitors are the hubs"),
+        ("merkle", hubs, "with proofs against"),
+        ("signed-quorum", hubs, "with a signed quorum."),
+    ):
+        row = result.select(mechanism=mechanism, placement=placement).summary().iloc[0]
+        mean, low, high = (round(100 * row[f"true_share{end}"]) for end in ("", "_low", "_high"))
+        assert f"{mean} % ({low}\N{EN DASH}{high} %) {words}" in answer
 
 
 @pytest.mark.skipif(shutil.which("make") is None, reason="needs make")
@@ -77,3 +93,6 @@ def test_make_run_starts_one_study(given, arguments):
     ).stdout
     assert [line.split()[2:] for line in lines.splitlines() if "accord run" in line] == [arguments.split()]
     assert set(re.findall(r"STUDY=([\w-]+)", lines)) <= set(studies)
+    for name, is_small in re.findall(r"STUDY=([\w-]+)( ARGS=--small)?", lines):
+        full_runs, _ = RUN_COUNTS[name]
+        assert is_small or full_runs < 100_000, "recommend the small version of such a large study"
