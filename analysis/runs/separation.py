@@ -80,7 +80,7 @@ def _number_levels(column: "pd.Series[Any]", rows: NDArray[Any]) -> NDArray[Any]
     """Give the levels in some rows the numbers 0, 1, ... as they appear. A missing value is a level, too."""
     cells = cast("NDArray[Any]", column.values)[rows]
     numbers, _ = pd.factorize(cells, use_na_sentinel=False)
-    return numbers
+    return np.asarray(numbers)
 
 
 def describe_shown_levels(

@@ -50,7 +50,8 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
         # a label such as "ndarray(50, 2)#1f3a9c0e" can mean another object in another folder, so it is not cached
         if "#" in levels_json:
             return kind.Scenario(**json.loads(levels_json))
-        return _build_cached_scenario(kind, levels_json, tuple(files.checksums.values()))
+        checksums = tuple(files.checksums.values())
+        return _build_cached_scenario(kind, levels_json, checksums)  # type: ignore[arg-type]  # classes are hashable
 
     columns = [name for name in list_settings(kind, row) if not _belongs_to_absent_rival(row, name)]
     return build_from_cells(build_from_levels, row, columns)
