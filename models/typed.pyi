@@ -1005,7 +1005,7 @@ class PriceLedger(_PriceLedger):
         Args:
             max_steps: maximal number of rounds
             mechanism: rule by which servers learn prices from their neighbours
-            network: network of the servers; the weights of its links play no role
+            network: network of the servers; the weights of its links matter only for `link-delay`
             witnesses: servers that receive the deals from the negotiators: a number of random servers, or a list of node ids or names; by default, just over a third of the servers
             traitors: number of servers that lie or crash; witnesses can be among them
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
