@@ -178,7 +178,7 @@ def suggest_names(kinds: Iterable[str], text: str) -> list[str]:
     for kind in kinds:
         entries = load_catalogue(kind)
         names.update(entries)
-        if kind == "network":
+        if kind == "network":  # its synonyms include common terms, such as "small-world"
             names.update(entries.synonyms)
         literature_names.update(listed_words(entries.modules))
 

@@ -87,7 +87,15 @@ def _lay_out_settings(comparison: Comparison) -> _Layout:
 
 
 def _choose_column_factors(comparison: Comparison) -> list[str]:
-    """Return the factors whose levels are the columns: the compared ones if they fit, or else the shared ones."""
+    """Return the factors whose levels are the columns.
+
+    For a sweep that compares numbers of traitors on several networks, the columns are the first of these that applies:
+
+    1. The numbers of traitors, if they leave room for intervals (3 numbers, 2 networks), or if they fit and the
+       networks would need at least as many columns (5 numbers, 8 networks).
+    2. The networks, if they fit (5 numbers, 2 networks).
+    3. Neither, so that each setting has its own row (8 numbers, 8 networks).
+    """
     if comparison.pairs is None or not comparison.pairs.shared:
         return []
     shared_factors = comparison.pairs.shared
@@ -148,7 +156,14 @@ def _arrange_cells(
 
 
 def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_interval: bool) -> str:
-    """Return the mean of a setting, with its change in brackets. Without a baseline, they have the mean's interval."""
+    """Return the mean of a setting, with its change or its interval in brackets.
+
+    - "55 (+5; +3 to +7)*": a significant change and its interval.
+    - "55 (+5)": a change whose interval is missing or not shown.
+    - "50": the baseline, or a setting that is neither higher nor lower.
+    - "50 (48 to 52)": the interval of the mean, if the sweep has no baseline.
+    - "50 [8 runs]": a mean that leaves out runs without a value.
+    """
     is_unfinished = setting["mean_unfinished"] > 0
     if pd.isna(setting["mean"]):
         return "unfinished" if is_unfinished else "no value"
@@ -159,8 +174,7 @@ def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_inte
 
     if _has_changed(setting):
         change = comparison.format_change(setting["min_change"], setting["max_change"])
-        is_exact = setting["min_change"] == setting["max_change"]
-        if shows_interval and is_exact and pd.notna(setting["change_low"]):
+        if shows_interval and _has_change_interval(setting):
             interval = comparison.format_change(setting["change_low"], setting["change_high"], share_unit="")
             change += f"; {interval}"
         text += f" ({change})"
@@ -173,6 +187,12 @@ def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_inte
 
 def _has_changed(setting: "pd.Series[Any]") -> bool:
     return setting.get("direction") in ("higher", "lower")  # without a baseline, there is no such column
+
+
+def _has_change_interval(setting: "pd.Series[Any]") -> bool:
+    """Return whether a change has an interval to show. One that is itself a range, such as "+2 to +5", has none."""
+    is_exact = setting["min_change"] == setting["max_change"]
+    return bool(is_exact and pd.notna(setting["change_low"]))
 
 
 def _has_star(setting: "pd.Series[Any]") -> bool:
@@ -207,5 +227,4 @@ def _has_intervals(comparison: Comparison) -> bool:
     settings = comparison.settings
     if comparison.pairs is None:
         return bool(settings["mean_low"].notna().any())
-    is_exact = settings["min_change"] == settings["max_change"]
-    return bool((is_exact & settings["change_low"].notna()).any())
+    return any(_has_change_interval(setting) for _, setting in settings.iterrows())

@@ -79,17 +79,18 @@ def find_sources(
     field = name.rpartition(".")[2]
     given = {key: value for key, value in vars(part).items() if value is not None}
 
-    # unless the user gives a number for `f`, the model chooses one, and can tell it before the run
+    # a model that runs a protocol computes `f`, the number of faults to tolerate, unless the user gives a number
     if name == "f" and declared.count_tolerated_faults(scenario) is not None:
         return () if isinstance(given.get("f"), int) else (FAULTS,)
 
     if field in given or _is_unused(field, given):
         return ()
-    if part is scenario:
+    if part is scenario:  # a parameter of the model itself, such as `witnesses` in `price-ledger`
         return declared.default_sources.get(name, ())
-    if not _is_built_in_field(part, field):
+    if not _is_built_in_field(part, field):  # a user's own `rule.f` can have any default
         return ()
 
+    # a model can overrule this file's tables: in `settlement`, "rule.f" depends on "n" instead of "traitors"
     if name in declared.default_sources:
         return declared.default_sources[name]
     usual_sources = _SOURCES.get(name, ())

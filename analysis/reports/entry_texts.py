@@ -134,7 +134,8 @@ def _shorten_paired_design(factors: dict[str, Any], small: dict[str, Any]) -> di
         "design": f"{points} chosen combinations of these levels",
     }
 
-    if varied and all(factor in small for factor in varied):
+    small_has_own_points = bool(varied) and all(factor in small for factor in varied)
+    if small_has_own_points:  # the quick version replaces every list, so show only the number of its points
         any_factor = min(varied)  # all lists have the same length
         fields["small"] = {"replicates": small["replicates"], "points": len(small[any_factor])}
     return fields

@@ -139,13 +139,10 @@ def _summarise_entries(kind: str) -> Iterator[str]:
     """Yield each name of one kind with a sentence about it."""
     entries = load_catalogue(kind)
     width = max(map(len, entries), default=0)
-    fits_only_some_models = (
-        kind in MODEL_SPECIFIC_KINDS
-    )  # a protocol, for example, is written for certain models
     for name in list_names(kind):
         size = f"{_describe_study_size(name):>12}  " if kind == "study" else ""
         yield f"{name:<{width}}  {size}{summary(entries.modules, name)}"
-        if fits_only_some_models:
+        if kind in MODEL_SPECIFIC_KINDS:
             yield f"{'':<{width}}  models: {', '.join(list_accepting_models(kind, name))}"
 
 
@@ -166,10 +163,13 @@ def _is_class_address(name: str) -> bool:
     (True, False)
     """
     prefix, _, class_name = name.rpartition(":")
-    if "." in prefix:
+    if "." in prefix:  # "mine.py:MyRule" or "package.module:MyRule"
         return True
-    if is_kind(prefix) or prefix in ("parties", "__main__"):
+    if is_kind(prefix) or prefix == "parties":  # "rule:median" or "parties:people.csv"
         return False
+    if prefix == "__main__":  # `find_spec` raises an error for the running script
+        return False
+    # "mine:MyRule" is an address only if Python can find the module `mine`
     return prefix.isidentifier() and class_name[:1].isupper() and find_spec(prefix) is not None
 
 
@@ -184,8 +184,7 @@ def _explain_name(name: str) -> str:
         from ...models.parties.tables import tables
 
         return str(tables.choose(entry).summary)
-    # a network, as in "file(path=links.csv)" or "links.csv", but not "domain:issues.csv"
-    if name.startswith("file(") or (not is_kind(prefix) and _has_network_suffix(name)):
+    if _is_network_file(name):
         return _summarise_network(name)
     if colon:
         return _explain_name_of_kind(parse_kind(prefix), entry)
@@ -268,9 +267,15 @@ def _explain_kind(word: str) -> str:
     return "\n\n".join([listing, *namesakes])
 
 
-def _has_network_suffix(name: str) -> bool:
+def _is_network_file(name: str) -> bool:
+    """Return whether a name stands for the file of a network, as "links.csv" and "file(path=links.csv)" do."""
+    if name.startswith("file("):
+        return True
+    if is_kind(name.rpartition(":")[0]):  # "domain:issues.csv" is left to the catalogue that it names
+        return False
+
     suffix = Path(name).suffix.lower()
-    if not suffix:
+    if not suffix:  # a plain name, such as "median", does not need the import below
         return False
     from ...models.networks.files import SUFFIXES
 

@@ -91,13 +91,15 @@ def _replace_default_answer(
     first_screen: FirstScreen, answer: str, sections: list[MeasureSection]
 ) -> FirstScreen:
     """Return the first screen with the author's answer, if the study or one of its measures has one."""
-    if not answer and not any(section.answer for section in sections):
+    has_authors_answer = bool(answer) or any(section.answer for section in sections)
+    if not has_authors_answer:
         return first_screen
 
     # a terminal prints a complete answer without the table, but the first measure can insist on its table
     has_main_table = bool(sections) and sections[0].digest is not None
     must_print_table = has_main_table and measures[sections[0].name].is_printed
-    return replace(first_screen, answer=[answer] if answer else [], answer_stands_alone=not must_print_table)
+    lines = [answer] if answer else []  # `_complete_findings` adds the conclusions of the measures
+    return replace(first_screen, answer=lines, answer_stands_alone=not must_print_table)
 
 
 def _complete_findings(

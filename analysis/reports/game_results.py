@@ -122,19 +122,28 @@ def _assess_deal(table: Table) -> Iterator[str]:
     """Yield whether a deal was possible, and whether the signed one is individually rational and Pareto optimal."""
     if _find_nash_outcome(table) is None:
         yield "Theory: no deal was possible that gives every party as much as no deal."
-    elif table.agreed is not None:
-        names = _name_seats(table)
-        distance = measure_session(table)["frontier_distance"]
-        losers = [names[seat] for seat in table.seats if table.gains()[seat] <= table.profiles[seat].rounding]
-        if losers:
-            yield f"For {' and '.join(losers)}, this deal is no better than no deal."
-        if distance > 0:
-            yield (
-                "Another deal was better for one party and worse for none. "
-                f"The distance to the Pareto frontier is {format_points(distance)}."
-            )
-        elif not losers:
-            yield "The deal is Pareto optimal: no other deal is better for one party and worse for none."
+        return
+    if table.agreed is None:
+        return
+
+    names = _name_seats(table)
+    losers = [names[seat] for seat in table.seats if _gains_nothing(table, seat)]
+    if losers:
+        yield f"For {' and '.join(losers)}, this deal is no better than no deal."
+
+    distance = measure_session(table)["frontier_distance"]
+    if distance > 0:
+        yield (
+            "Another deal was better for one party and worse for none. "
+            f"The distance to the Pareto frontier is {format_points(distance)}."
+        )
+    elif not losers:
+        yield "The deal is Pareto optimal: no other deal is better for one party and worse for none."
+
+
+def _gains_nothing(table: Table, seat: int) -> bool:
+    """Return whether a party's gain over no deal is negative, zero or only a rounding error."""
+    return bool(table.gains()[seat] <= table.profiles[seat].rounding)
 
 
 def _describe_ending(table: Table) -> str:
@@ -167,6 +176,7 @@ def _compute_gains(table: Table, outcome: int) -> Any:
 
 
 def _find_nash_outcome(table: Table) -> int | None:
+    """Return the Nash bargaining solution, or None if every deal gives some party less than no deal."""
     nash_utilities = solve_bargain(table.bargain).points[0]  # Nash's solution is the first of several
     if nash_utilities is None:
         return None
