@@ -23,12 +23,14 @@ FACTORS = {
 
 def measure() -> Iterator[str]:
     """Yield the ratio of the processor times, and the growth of the memory."""
-    with patch.object(built, "_random_parts", BoundedCache(capacity=0)):
-        plain_runs, plain_seconds = _time_sweep()
-
+    accord.sweep("negotiation", {"deadline": 10}, replicates=2, seed=0)  # imports all that a sweep needs
     memory = psutil.Process().memory_info().rss
     runs, seconds = _time_sweep()
     growth = psutil.Process().memory_info().rss - memory
+
+    with patch.object(built, "_random_parts", BoundedCache(capacity=0)):
+        plain_runs, plain_seconds = _time_sweep()
+
     pd.testing.assert_frame_equal(runs, plain_runs)
     yield (
         f"{len(runs)} runs: {seconds:.1f} s, {plain_seconds / seconds:.1f} times as fast as the {plain_seconds:.1f} s "
@@ -37,7 +39,6 @@ def measure() -> Iterator[str]:
 
 
 def _time_sweep() -> tuple[pd.DataFrame, float]:
-    accord.sweep("negotiation", {"deadline": 10}, replicates=2, seed=0)  # imports all that a sweep needs
     start = process_time()
     result = accord.sweep("negotiation", FACTORS, replicates=30, seed=1, workers=1, progress=False)
     seconds = process_time() - start
