@@ -31,7 +31,9 @@ def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) ->
 
     tiles = []
     for name, title in _choose_titles(model, results).items():
-        if name not in results or (name == "stolen" and results[name] == 0):
+        if name not in results:
+            continue
+        if name == "stolen" and results[name] == 0:  # theft gets a tile only if it occurred
             continue
         format_value = share if name in SHARE_TITLES else number
         value = format_value(results[name], short=True)
@@ -46,6 +48,7 @@ def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[
     price_titles = {name: heading(name.removeprefix("issue_")) for name in find_price_column(results)}
     titles = TITLES | price_titles | side_titles
 
+    # Without liars, "Gain per honest party" covers everybody. The gains of the sides replace it, if there are any.
     is_everybody_honest = "traitors" not in results
     if is_everybody_honest:
         del titles["honest"]

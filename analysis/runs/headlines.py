@@ -95,13 +95,18 @@ def _choose_default_names(result: Result) -> list[str]:
 
 
 def _is_taken_by_reporter(result: Result, name: str) -> bool:
-    """Return whether a value that the user's code reports has replaced the quantity of the same name."""
+    """Return whether a value that the user's code reports has replaced the quantity of the same name.
+
+    For example, if agents report their own `final_error`, this name no longer means the model's headline.
+    """
+    if name not in UNRESERVED:
+        return False  # other quantities keep their names, and the reporter is renamed
     stored = result.columns["runs"]
-    # only the quantities in `UNRESERVED` give up their names to reporters
-    if name not in UNRESERVED or not quantities[name].fits_columns(stored):
-        return False
-    columns = stored if name in stored else result.columns.get("parties", {})
-    return is_user_column(columns, name)
+    if not quantities[name].fits_columns(stored):
+        return False  # these runs have no such quantity, so the headline means the model's own column
+    if name in stored:
+        return is_user_column(stored, name)
+    return is_user_column(result.columns.get("parties", {}), name)  # a reporter without a stored mean
 
 
 def _order_society_results(result: Result, names: list[str]) -> list[str]:

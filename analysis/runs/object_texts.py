@@ -44,8 +44,10 @@ def merge_object_texts(frame: pd.DataFrame, fields: Collection[str] | None = Non
         field_columns = [name for name in columns if get_field_name(name) == field]
         points = find_design_points(frame, field_columns)  # the distinct combinations of these cells
         texts = [_merge_text(model_class, field, row) for row in points.rows]
+        # an unreadable object keeps the text of its cell, but without a column there is no such text
+        has_column = field in field_columns
         are_all_readable = None not in texts
-        if field in field_columns or are_all_readable:
+        if has_column or are_all_readable:
             column = pd.Series(texts, dtype=object).take(points.point_of_run).set_axis(frame.index)
             frame = frame.assign(**{field: column})
     return frame

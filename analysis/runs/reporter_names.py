@@ -21,7 +21,10 @@ def find_reporters(result: Result) -> dict[str, str]:
     An example is ``{"wealth": "wealth", "steps_reported": "steps"}``.
     """
     reporters = _list_numeric_reporters(result)
-    other_run_columns = result.columns["runs"].keys() - _find_possible_means(result, reporters)
+    # the column that stores a reporter's own mean does not compete for its name
+    other_run_columns = [
+        name for name in result.columns["runs"] if not _can_hold_mean(result, name, reporters)
+    ]
     step_columns = result.columns.get("steps", ())
     reserved_names = quantities.keys() - UNRESERVED  # of results that accord computes, such as `solved`
     taken = {*other_run_columns, *step_columns, *reserved_names}
@@ -40,41 +43,56 @@ def _list_numeric_reporters(result: Result) -> list[str]:
     columns = result.columns.get("parties", {})
     user_columns = [name for name in columns if is_user_column(columns, name)]
     names = [name for name in user_columns if columns[name].dtype in ("bool", "int64", "float64")]
+    clock_column = _find_clock_column(result, names)
+    return [name for name in names if name != clock_column]
+
+
+def _find_clock_column(result: Result, names: list[str]) -> str | None:
+    """Return the name of the column with the time of a Mesa model. It looks like a reporter, but accord adds it."""
     mesa_version = _read_mesa_version(result)
     if not mesa_version:
-        return names
-
-    # after Mesa 3.3, the frame also has the time of the model, which is no reporter
-    if "mesa_time" in names:
-        names.remove("mesa_time")
-    elif "time" in names and not mesa_version.startswith("3.3."):
-        names.remove("time")
-    return names
+        return None
+    if "mesa_time" in names:  # the clock gets this name if the user has taken `time`
+        return "mesa_time"
+    if mesa_version.startswith("3.3."):  # models have a clock of their own only in later versions
+        return None
+    return "time"
 
 
-def _find_possible_means(result: Result, reporters: list[str]) -> set[str]:
-    """Return the columns of the runs that can hold the mean of a reporter of the same name."""
-    columns = result.columns["runs"]
-    user_columns = {name for name in columns if is_user_column(columns, name)}
-    # if the mean of `wealth` was stored as `wealth_reported`, the column `wealth` is something else
-    possibly_renamed = user_columns.difference(reporters)
-    means = {name for name in user_columns if f"{name}_reported" not in possibly_renamed}
+def _can_hold_mean(result: Result, name: str, reporters: list[str]) -> bool:
+    """Return whether a column of the runs can hold the mean of the agents' reporter of the same name."""
+    if not is_user_column(result.columns["runs"], name):
+        return False  # a column of accord, such as `steps`
+    if _has_renamed_mean(result, name, reporters):
+        return False
+    if _is_mesa_sweep_begun_without_means(result):
+        # Only runs that were added later have means. A column without gaps holds a value of the whole model.
+        was_continued = len(result.manifest["sessions"]) > 1
+        return was_continued and result.runs[name].hasnans
+    return True
 
-    is_mesa_without_deals = bool(_read_mesa_version(result)) and "contracts" not in columns
-    if is_mesa_without_deals and not has_means(result.manifest):
-        return _select_means_added_later(result, means)
-    return means
 
+def _has_renamed_mean(result: Result, name: str, reporters: list[str]) -> bool:
+    """Return whether the sweep stored the mean of a reporter with the suffix `_reported`.
 
-def _select_means_added_later(result: Result, candidates: set[str]) -> set[str]:
-    """Return the columns that can hold means, in a folder that was begun before accord stored any.
-
-    Only runs that were added later have means. A column without gaps therefore holds a value of the whole model.
+    If a model and its agents both report `size`, the model's value is `size` and the agents' mean is `size_reported`.
     """
-    sweep_calls = len(result.manifest["sessions"])
-    if sweep_calls <= 1:
-        return set()
-    return {name for name in candidates if result.runs[name].hasnans}
+    renamed = f"{name}_reported"
+    if renamed in reporters:
+        return False  # the user gave this name to a second reporter
+    return is_user_column(result.columns["runs"], renamed)
+
+
+def _is_mesa_sweep_begun_without_means(result: Result) -> bool:
+    """Return whether the first runs of a Mesa model lack the means of its agents' reporters.
+
+    Earlier versions of accord stored these means only if the model made deals.
+    """
+    if not _read_mesa_version(result):
+        return False
+    has_deals = "contracts" in result.columns["runs"]
+    began_with_means = has_deals or has_means(result.manifest)
+    return not began_with_means
 
 
 def _read_mesa_version(result: Result) -> str:

@@ -47,9 +47,10 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     `names` lists the results that the caller needs. If none of them can lack its mean, the result is returned as it is.
     """
     runs = result.runs
-    complete_columns = runs.columns if has_means(result.manifest) else ()
-    possibly_incomplete = set(names).difference(complete_columns)
-    if possibly_incomplete.isdisjoint(find_reporters(result)):
+    names_to_compute = set(names).intersection(find_reporters(result))
+    if has_means(result.manifest):  # in an older folder, even a stored column can have gaps
+        names_to_compute -= set(runs.columns)
+    if not names_to_compute:
         return result
 
     by_step = average_reporters(result).set_index(["run", "step"])
@@ -64,7 +65,11 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
 
 
 def add_reporter_advice(error: Exception, result: Result, *names: str) -> Exception:
-    """Return an error about an unknown result, with advice if one of the names can be a reporter."""
+    """Return an error about an unknown result, with advice if one of the names can be a reporter.
+
+    A reporter has no mean in two cases: its values are not numbers, as with a `mood` of "calm", or an earlier version
+    of accord ran the sweep and did not store them.
+    """
     parties = result.columns.get("parties", {})
     numeric = find_reporters(result).values()
     party_columns = [name for name in names if name in parties]

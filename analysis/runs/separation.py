@@ -117,18 +117,23 @@ def describe_shown_levels(
             settled_fields.add(field)
         elif len(shown_levels) < len(all_levels):
             settled_fields.add(field)
-            omitted = [level for level in all_levels if level not in shown_levels]
-            are_too_many_shown = len(shown_levels) > _MAX_LISTED_LEVELS
-            if are_too_many_shown and len(omitted) < len(shown_levels):
-                clauses["Not shown"].append(_describe_levels(column, omitted, len(all_levels)))
-            else:
-                clauses["Shown"].append(_describe_levels(column, shown_levels, len(all_levels)))
+            label, listed_levels = _choose_levels_to_list(all_levels, shown_levels)
+            clauses[label].append(_describe_levels(column, listed_levels, len(all_levels)))
         elif field in mixed:
             clauses["Combined"].append(f"{column} ({len(shown_levels)} levels)")
 
     # a thinned setting can still show all its levels, each in different marks
     clauses["Shown"] += [f"only one {field} in each mark" for field in thinned if field not in settled_fields]
     return " ".join(f"{label}: {'; '.join(parts)}." for label, parts in clauses.items() if parts)
+
+
+def _choose_levels_to_list(all_levels: list[Any], shown_levels: list[Any]) -> tuple[str, list[Any]]:
+    """Return a label and its levels: usually the shown ones, but for 9 of 10 levels the one that is "Not shown"."""
+    omitted = [level for level in all_levels if level not in shown_levels]
+    are_too_many_shown = len(shown_levels) > _MAX_LISTED_LEVELS
+    if are_too_many_shown and len(omitted) < len(shown_levels):
+        return "Not shown", omitted
+    return "Shown", shown_levels
 
 
 def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
