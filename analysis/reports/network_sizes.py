@@ -37,10 +37,7 @@ def describe_networks(result: Result) -> list[str]:
     factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
     if not factors or runs.empty:
         return []
-    if number_groups(runs, factors).nunique() > MAX_LISTED_LEVELS:
-        # there are too many to list, so ignore factors such as "network.n"; a sample of networks forms a single group
-        can_list_names = "network" in factors and "network" not in list_drawn_factors(result)
-        factors = ["network"] if can_list_names else []
+    factors = _choose_listed_factors(result, runs, factors)
 
     when = " at the end" if _counts_final_links(result) else ""
     sizes = {}
@@ -51,11 +48,26 @@ def describe_networks(result: Result) -> list[str]:
     distinct_sizes = set(sizes.values())
     if not any(distinct_sizes):
         return []
+    are_all_combined = not factors
     have_same_size = len(sizes) > 1 and len(distinct_sizes) == 1
-    if not factors or have_same_size:
+    if are_all_combined or have_same_size:
         return [f"Networks: each has {distinct_sizes.pop()}."]
     clauses = [f"{name} has {size}" for name, size in sizes.items() if size]
     return [f"Networks: {'; '.join(clauses)}."]
+
+
+def _choose_listed_factors(result: Result, runs: pd.DataFrame, factors: list[str]) -> list[str]:
+    """Return those factors of the network whose levels the sentence lists separately.
+
+    - Few networks are listed by all factors: "`ring` with `network.n = 6` has 6 nodes".
+    - Many networks are listed only by the factor `network`: "`ring` has 4 to 10 nodes".
+    - If this factor is fixed or drawn at random, they are all combined: "each has 4 to 10 nodes".
+    """
+    if number_groups(runs, factors).nunique() <= MAX_LISTED_LEVELS:
+        return factors
+    if "network" in factors and "network" not in list_drawn_factors(result):
+        return ["network"]
+    return []
 
 
 def _name_network(result: Result, factors: Sequence[str], row: int) -> str:
@@ -88,7 +100,8 @@ def _describe_size(runs: pd.DataFrame) -> str:
         counts = [*recorded[column].dropna().unique(), *(size[column] for size in built)]
         if counts:
             least, most = int(min(counts)), int(max(counts))
-            about = "about " if is_sample and recorded[column].hasnans else ""
+            may_miss_extremes = is_sample and recorded[column].hasnans
+            about = "about " if may_miss_extremes else ""
             parts.append(plural(most, noun) if least == most else f"{about}{least:,} to {most:,} {noun}s")
     return " and ".join(parts)
 
@@ -105,12 +118,13 @@ def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
     for network_runs in _group_by_network(model, runs):
         with suppress(InputError):  # such as a file that no longer exists
             scenario = read_scenario(model, network_runs.iloc[0].to_dict())
+            # `topology` is the network joined with the table `parties`, in the models that accept one
             topology = getattr(scenario, "topology", None) or getattr(scenario, "network", None)
             if not isinstance(topology, Topology):
                 return
 
             seeds = network_runs.filter(["seed", "replicate", "origin_of_seed"]).drop_duplicates()
-            if not topology.is_random:
+            if not topology.is_random:  # a ring, for example, is the same for every seed
                 seeds = seeds.head(1)
             for row in seeds.to_dict("records"):
                 network = build_undirected_network(topology, read_seed_of_row(row).stream(Purpose.NETWORK))

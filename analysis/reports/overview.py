@@ -81,10 +81,7 @@ def build_overview(
     result = add_reporter_means(result, headlines.names)
     outcomes = list(headlines.names[:_MAX_OUTCOMES])
 
-    # randomly sampled settings have a baseline only if the user names one
-    is_sample = by_factor.has_sampled_design(result)
-    wants_baseline = against or result.design.control or not is_sample
-    baseline = choose_baseline(result, against) if wants_baseline else None
+    baseline = choose_baseline(result, against) if _needs_baseline(result, against) else None
 
     # the main outcome is the first one that differs from the baseline
     comparisons = [Comparison(result, outcome, baseline) for outcome in outcomes]
@@ -104,9 +101,10 @@ def build_overview(
     sections: list[_Section | None] = []  # None stands for a section that has nothing to show
     if baseline is not None:
         sections.append(_ChangesSection([tabulate_comparison(comparison) for comparison in others]))
-    if is_sample:
+    if by_factor.has_sampled_design(result):
         effects = build_effects_section(result, outcomes, folder)
         if effects is not None and baseline is None:
+            # there are no changes to report, so the answer names the strongest factors instead
             first_screen, effects = answer_with_effects(first_screen, effects, result, outcomes)
         sections.append(effects)
     elif baseline is not None:
@@ -115,6 +113,17 @@ def build_overview(
     write_means_csv(result, headlines.names, folder)
     sections.append(build_means_section(result, outcomes, folder))
     return Overview(first_screen, [section for section in sections if section is not None], figures)
+
+
+def _needs_baseline(result: Result, against: Mapping[str, Any] | None) -> bool:
+    """Return whether to compare the settings with a baseline.
+
+    A grid has a default baseline, the first level of a factor. Randomly sampled settings have a baseline only if the
+    user names one, as in ``against={"traitors": 0}``, or has asked for control runs.
+    """
+    if by_factor.has_sampled_design(result):
+        return bool(against or result.design.control)
+    return True
 
 
 def _choose_headlines(result: Result) -> Headlines:

@@ -29,8 +29,16 @@ _Command = tuple[str, ...]  # the program and its arguments
 def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
     """Yield the lines of Markdown that say how to repeat all runs of a folder.
 
-    The last command is usually enough, because a folder accepts only its own sweep or a larger one. `of_question` means
-    that the sweep is one step of a larger analysis, so that the script of this analysis is worth naming in any case.
+    A folder accepts only its own sweep or a larger one, so the last command usually covers all runs. The lines depend
+    on the kind of this command:
+
+    - A command of accord, such as ``accord sweep chain``, is shown.
+    - A notebook or a console has no useful command line, so the instructions come from the manifest.
+    - A script, such as ``python mine.py``, is shown if no other command made runs. Otherwise it may have only resumed
+      their sweep, so the instructions again come from the manifest.
+
+    `of_question` means that the sweep is one step of a larger analysis, such as an attack. A script is then always
+    shown, because the sweep alone would not repeat the analysis.
     """
     commands = _list_commands(result)
     last_command = commands[-1]
@@ -38,16 +46,19 @@ def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
         yield from _describe_accord_commands(result, commands)
         return
 
-    is_interactive = is_launcher(last_command[0])  # such as a notebook or a console
-    may_have_only_resumed = len(commands) > 1 and not of_question
-    if is_interactive or may_have_only_resumed:
-        yield from _describe_python_session(result)
-    else:
+    is_script = not is_launcher(last_command[0])
+    is_only_command = len(commands) == 1
+    if is_script and (is_only_command or of_question):
         yield format_code_block(format_shell_command(*last_command))
+    else:
+        yield from _describe_python_session(result)
 
 
 def _list_commands(result: "Result") -> list[_Command]:
-    """Return each command that made runs once, and end with the last command. Ignore `accord resume`."""
+    """Return each command that made runs once, and end with the last command.
+
+    `accord resume` is left out, because it names only a folder and does not say which sweep to run.
+    """
     last_command: _Command = ("python",)
     commands_with_runs = []
     for session in result.sessions:
@@ -135,12 +146,15 @@ def _has_literal_arguments(result: "Result") -> bool:
     """Return whether the sweep is a grid that strings and numbers alone can describe."""
     manifest = result.manifest
     plan = manifest["plan"]
-    is_grid = not plan.get("side_by_side")
-    has_own_model = ":" in plan["model"]  # as in "module:Class"
-    needs_user_files = any(manifest.get(key) for key in ("files", "parts", "answers"))
+    if plan.get("side_by_side"):  # as in a random sample; lists of these levels would give all combinations
+        return False
+
+    has_own_code = ":" in plan["model"] or manifest.get("parts")  # "module:Class", or a user's rule
+    # "answers" are the recorded decisions of language models or human players
+    has_own_data = manifest.get("files") or manifest.get("answers") or plan.get("networks")
     # a level that is a Python object is recorded with its checksum
-    has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"])) or plan.get("networks")
-    return is_grid and not (has_own_model or needs_user_files or has_objects)
+    has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"]))
+    return not (has_own_code or has_own_data or has_objects)
 
 
 def _format_sweep_call(result: "Result") -> str:

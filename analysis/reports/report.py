@@ -204,9 +204,13 @@ def _suggest_measures_and_figures(result: Result) -> Iterator[str]:
 
 def _is_shown_in_full(section: MeasureSection, first_screen: FirstScreen) -> bool:
     """Return whether the first screen has all the rows that the section of a measure would show."""
-    if section.digest is None or section.digest.rows is not first_screen.table:
+    if section.digest is None:  # the measure has failed
         return False
     rows = section.digest.rows
+    is_main_table = rows is first_screen.table
+    if not is_main_table:
+        return False
+    # a section also shortens a long table, so compare the printed rows
     return rows.empty or format_markdown_table(rows) == format_markdown_table(first_screen.rows)
 
 
@@ -214,7 +218,7 @@ def _complete_main_table(section: MeasureSection, first_screen: FirstScreen) -> 
     """Yield what the first screen lacks of its table's section: the rest of the caption, the links and any figure."""
     if section.digest:
         caption = section.digest.format_caption()
-        if len(first_screen.table):
+        if len(first_screen.table):  # its title and notes are already printed, so do not repeat them
             for sentence in (first_screen.title, *first_screen.notes):
                 caption = caption.replace(f"{sentence} ", "", 1)
         yield from (caption, "")

@@ -45,17 +45,25 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
 
 
 def _choose_results(names: tuple[str, ...]) -> Sequence[str]:
-    """Return the first four headline results. Auctions and negotiations get more."""
+    """Return the first four headline results, or more in three cases.
+
+    - An auction shows all, because the results of its two sides, `revenue` and `buyer_surplus`, come last.
+    - A negotiation that has `total_gain` beside `realised_efficiency` shows five, because this pair counts as one.
+    - If its only issue is not a price, such as `issue_days`, it shows six, so that the issue displaces no other result.
+    """
     is_auction = names[-2:] == ("revenue", "buyer_surplus")
     if is_auction:
-        return names  # the results of both sides come last, and must not be cut off
+        return names
 
-    # A negotiation inserts up to two results among its usual ones: the total gain, and the agreed value of an issue
-    # other than the price. Each gets an extra column, so that it displaces no other result.
     count = _MAX_RESULTS
-    if "realised_efficiency" in names[:count] and "total_gain" in names:
+    has_gain_beside_efficiency = "realised_efficiency" in names[:count] and "total_gain" in names
+    if has_gain_beside_efficiency:
         count += 1
-        shows_issue = any(name.startswith("issue_") for name in names[:count])
-        if shows_issue and not find_price_column(names[:count]):
+        if _has_issue_but_no_price(names[:count]):
             count += 1
     return names[:count]
+
+
+def _has_issue_but_no_price(names: Sequence[str]) -> bool:
+    has_issue = any(name.startswith("issue_") for name in names)
+    return has_issue and not find_price_column(names)

@@ -107,7 +107,7 @@ def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) 
 
 
 def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
-    """Return the value of a cell, and its upper end. The upper end of a mean of unfinished durations is infinite."""
+    """Return the value of a cell, and its upper bound."""
     for column in (cell.column, *cell.row):
         if column not in table.columns:
             raise InputError(f"the table of its cell {name} has no column {quote_value(column)}")
@@ -125,10 +125,20 @@ def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
 
     # with "one", a single row is left, so `min` returns its value
     pick: Callable[[Any], Any] = max if cell.of_rows == "greatest" else min
-    upper = table.get(f"{cell.column}_upper", table[cell.column])
-    has_unfinished_runs = count_gaps(table, cell.column, "unfinished") > 0
-    upper = upper.mask(has_unfinished_runs, np.inf)
+    upper = _find_upper_bounds(table, cell.column)
     return _Bounds(pick(values.tolist()), pick(upper[is_selected].tolist()))
+
+
+def _find_upper_bounds(table: pd.DataFrame, column: str) -> "pd.Series[Any]":
+    """Return the most that each value of a column could be.
+
+    - A share with inconclusive runs has its bound in another column, such as `agreement_upper`.
+    - A mean duration with unfinished runs has an infinite bound, because these runs might never end.
+    - Any other value is its own bound.
+    """
+    upper = table.get(f"{column}_upper", table[column])
+    has_unfinished_runs = count_gaps(table, column, "unfinished") > 0
+    return upper.mask(has_unfinished_runs, np.inf)
 
 
 def _select_cell_rows(name: str, cell: Cell, table: pd.DataFrame) -> Any:
@@ -136,8 +146,9 @@ def _select_cell_rows(name: str, cell: Cell, table: pd.DataFrame) -> Any:
     is_selected = _match_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
     for column, level in cell.row.items():
         has_level = table[column].isna() if level is None else table[column].isin([level, str(level)])
-        # a level that was never run must not give a count of 0, whereas True or False may simply not have occurred
-        if not has_level.any() and not isinstance(level, bool):
+        # If `traitors=8` was never run, a count of 0 would mislead. If no row has `agreed=False`, 0 is the answer.
+        may_be_absent = isinstance(level, bool)
+        if not (has_level.any() or may_be_absent):
             raise InputError(f"these runs lack {column}={quote_value(level)} for its cell {name}")
         is_selected &= has_level.to_numpy()
     return is_selected

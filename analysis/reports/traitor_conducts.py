@@ -54,7 +54,7 @@ def _drop_runs_with_same_traitors(
     model: type[AgreementModel], runs: pd.DataFrame, factors: Sequence[str]
 ) -> pd.DataFrame:
     """Keep one run for each combination of the factors that affect the traitors."""
-    # if the traitors are given as a share of all parties, any factor may change their number
+    # with `traitor_share`, all factors count: "network.n", for example, then changes the number of traitors
     if SHARE not in factors:
         traitor_parameters = (*model.Scenario.of_traitors, SHARE)
         factors = [factor for factor in factors if _get_parameter(factor) in traitor_parameters]
@@ -119,20 +119,27 @@ def _name_traitors(occurrences: Sequence[Traitors], scenario_count: int) -> str:
 
 
 def _name_conducts(occurrences: Sequence[Traitors]) -> str:
-    """Return the distinct conducts of one kind of traitors, such as "`silent`, `stubborn`". Shorten a long list."""
+    """Return the distinct conducts of one kind of traitors, such as "`silent`, `stubborn`".
+
+    There are three special cases:
+
+    - A long list with assignments to parties, such as "{0: silent, 3: stubborn}", is only counted.
+    - A conduct that no parameter chooses is described in plain words, so it is not formatted as code.
+    - A long list in which names repeat has each name once: "`stubborn`, with various parameters".
+    """
     conducts = list(dict.fromkeys(without_folders(traitors.conduct) for traitors in occurrences))
     is_long = len(conducts) > _MAX_DETAILED_CONDUCTS
-    # an assignment gives each party its own conduct, as in "{0: silent, 3: stubborn}"
     has_assignments = any(conduct.startswith("{") for conduct in conducts)
     if is_long and has_assignments:
         return f"{len(conducts)} assignments to single parties"
 
-    is_prose = not occurrences[0].parameter  # a conduct that no parameter chooses is described in plain words
+    is_prose = not occurrences[0].parameter
     if is_prose:
         return ", ".join(conducts)
 
     bare_names = list(dict.fromkeys(map(_strip_parameters, conducts)))
-    if is_long and len(bare_names) < len(conducts):
+    has_repeated_names = len(bare_names) < len(conducts)
+    if is_long and has_repeated_names:
         return f"{', '.join(map(format_code, bare_names))}, with various parameters"
     return ", ".join(map(format_code, conducts))
 
