@@ -1,10 +1,13 @@
 """The assumptions that reports state for the model `negotiation`."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+
+import numpy as np
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.bargaining.tactics.negmas import Negmas
+from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...core.by_party import PerParty
 from ...core.parameters import has_own_code
 from ..declarations import Assumptions
@@ -33,6 +36,18 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
             tactics = [tactic, scenario.rivals, *scenario.tactics.by_name.values()]
             return has_own_code(scenario) or any(map(_may_plan_later_rounds, tactics))
         return super().can_affect_runs(name, scenario, unknown)
+
+    def explain_choice(self, name: str, setting: str, scenarios: Sequence[NegotiationScenario]) -> str:
+        """Say that the default tactic ignores discounting, because unequal payoffs then look like bargaining power."""
+        follows_clock = type(getattr(scenarios[0], name)) is TimeDependent
+        if follows_clock and any(map(_has_discount, scenarios)):
+            return f"{setting} (whose offers ignore discounting, unlike those of `equilibrium`)"
+        return setting
+
+
+def _has_discount(scenario: NegotiationScenario) -> bool:
+    discount = getattr(scenario.domain, "discount", None)  # one number, or one for each party
+    return isinstance(discount, float | tuple | list) and bool(np.min(discount) < 1)
 
 
 def _may_plan_later_rounds(tactic: Tactic) -> bool:

@@ -73,7 +73,8 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
 
     if tactic.needs_discounting and scenario.discounting != "all":
         raise InputError(
-            f"{name}={tactic} assumes that no deal is discounted, too; use discounting='all', or another tactic"
+            f"{name}={tactic} assumes that the reservation value is discounted, too; "
+            "use discounting='all', or another tactic"
         )
     can_wait = tactic.needs_discounting and scenario.deadline is None and not scenario.break_off
     if can_wait and any(all(profile.discount == 1 for profile in met) for met in seating.meetings):

@@ -20,7 +20,6 @@ the preferences of the others.
 **Names.** Bargaining, haggling.
 """
 
-import re
 from collections.abc import Collection, Iterable
 from itertools import chain
 from math import inf, nan
@@ -43,6 +42,7 @@ from ..bargaining.asking import let_agent_play_seat
 from ..bargaining.assumptions import NegotiationAssumptions
 from ..bargaining.deadlock_cautions import list_deadlock_cautions
 from ..bargaining.deal_quality import solve_bargain
+from ..bargaining.headlines import choose_headlines
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import build_offer_columns, describe_outcome
 from ..bargaining.rounds import Rounds
@@ -55,7 +55,7 @@ from ..deals.base import DealingModel
 from ..deals.deal import Deal
 from ..deals.default_conduct import list_mild_conduct_cautions
 from ..declarations import Theory
-from ..records import Detail, find_price_column
+from ..records import Detail
 from ..seeds import Purpose
 from ..verdict import DealCounts, Judgement
 
@@ -355,77 +355,5 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines. The total gain follows the efficiency, whose mean ignores the size of the stakes.
-
-        With discounting, the total gain leads, because the efficiency also ignores the cost of delay.
-        """
-        names = list(cls._choose_headlines(runs))
-        issue = _find_single_issue(runs)
-        if issue is not None and issue not in names:
-            place = 2 if names[0] == "first_role_gain" else 1  # the gains of the two sides stay together
-            names.insert(place, issue)
-        if "realised_efficiency" in runs.columns and "total_gain" in runs.columns:
-            place = 0 if _has_discounting(runs) else names.index("realised_efficiency") + 1
-            names.insert(place, "total_gain")
-        return tuple(names)
-
-    @classmethod
-    def _choose_headlines(cls, runs: Any) -> tuple[str, ...]:
-        """Return the headlines, with the price and the gain of each side. A mean over all would hide who gains."""
-
-        def select_columns_with_values(*names: str) -> tuple[str, ...]:
-            present = [name for name in names if name in runs.columns]
-            return tuple(name for name in present if runs[name].count())
-
-        usual = cls.headlines
-        issues = [name for name in runs.columns if str(name).startswith("issue_")]
-        price = find_price_column(select_columns_with_values(*issues))
-        has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
-        has_roles = select_columns_with_values("first_role_gain") and (
-            "roles" in runs.columns or "capacity" in runs.columns
-        )
-        has_traitors = select_columns_with_values("traitor_gain")
-
-        sides: tuple[str, ...] = ("first_role_gain", "other_roles_gain") if has_roles else ()
-        pooled: tuple[str, ...] = usual[2:]
-        if has_roles and not has_traitors:
-            pooled = tuple(name for name in pooled if name != "honest_gain")
-
-        tactics = [name for name in runs.columns if _is_tactic_column(name)]
-        compares_tactics = not has_roles and any(runs[name].nunique() > 1 for name in tactics)
-        advantage = select_columns_with_values("advantage") if compares_tactics else ()
-
-        if has_capacity:  # a share of all sessions would count those that no capacity permits
-            return (*advantage, *sides, *price, "possible_deal_share", "blocking_pairs", usual[0], *pooled)
-
-        sides = sides or select_columns_with_values("first_party_gain", "other_parties_gain")
-        gains = (*pooled, *sides) if has_traitors else (*sides, *pooled)
-        first = (*advantage, usual[0], *price)
-        if len(first) == 2:  # short summaries have four of these, and must not separate the first two gains
-            return (*first, *gains[:2], *usual[1:2], *gains[2:])
-        return (*first, *usual[1:2], *gains)
-
-
-def _has_discounting(runs: Any) -> bool:
-    """Return whether some run has a domain whose parameter `discount` is below 1."""
-    levels = []
-    if "domain.discount" in runs.columns:
-        levels += list(runs["domain.discount"].dropna().astype(str).unique())
-    if "domain" in runs.columns:
-        for domain in runs["domain"].dropna().astype(str).unique():
-            levels += re.findall(r"\bdiscount=(\[.*?\]|[^,)]+)", domain)
-    discounts = re.findall(r"\d[\d.e-]*", " ".join(levels))
-    return any(float(discount) < 1 for discount in discounts)
-
-
-def _find_single_issue(runs: Any) -> str | None:
-    """Return the column of the only issue, if it has values. Issues with words appear only in the column `deal`."""
-    issues = [str(name) for name in runs.columns if str(name).startswith("issue_")]
-    if len(issues) != 1 or not runs[issues[0]].count():
-        return None
-    deals = runs["deal"].dropna().unique() if "deal" in runs.columns else ()
-    return None if any(deal.count("=") > 1 for deal in deals) else issues[0]
-
-
-def _is_tactic_column(name: str) -> bool:
-    return name == "tactic" or name.startswith(("tactic.", "rivals."))
+        """Return the headlines that suit the settings of the runs."""
+        return choose_headlines(runs, cls.headlines)

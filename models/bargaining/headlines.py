@@ -1,0 +1,98 @@
+"""The results that a sweep of negotiations shows first. They depend on what its runs compare."""
+
+import re
+from typing import Any
+
+from ..records import find_price_column
+
+__all__ = ["choose_headlines"]
+
+
+def choose_headlines(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the headlines. The total gain follows the efficiency, whose mean ignores the size of the stakes.
+
+    With discounting, the total gain leads, because the efficiency also ignores the cost of delay. If the
+    reservation values vary, the utilities lead: a better outside option raises a party's utility, but lowers
+    its gain, which is measured from this option. A single issue already shows who is better off.
+    """
+    names = list(_choose_gains_and_price(runs, usual))
+    issue = _find_single_issue(runs)
+    if issue is not None and issue not in names:
+        place = 2 if names[0] == "first_role_gain" else 1  # the gains of the two sides stay together
+        names.insert(place, issue)
+    if "realised_efficiency" in runs.columns and "total_gain" in runs.columns:
+        place = 0 if _has_discounting(runs) else names.index("realised_efficiency") + 1
+        names.insert(place, "total_gain")
+    if issue is None and _varies_reservation(runs):
+        names = ["utility", "rival_utility", *names]
+    return tuple(names)
+
+
+def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the headlines, with the price and the gain of each side. A mean over all would hide who gains."""
+
+    def select_columns_with_values(*names: str) -> tuple[str, ...]:
+        present = [name for name in names if name in runs.columns]
+        return tuple(name for name in present if runs[name].count())
+
+    issues = [name for name in runs.columns if str(name).startswith("issue_")]
+    price = find_price_column(select_columns_with_values(*issues))
+    has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
+    has_roles = select_columns_with_values("first_role_gain") and (
+        "roles" in runs.columns or "capacity" in runs.columns
+    )
+    has_traitors = select_columns_with_values("traitor_gain")
+
+    sides: tuple[str, ...] = ("first_role_gain", "other_roles_gain") if has_roles else ()
+    pooled: tuple[str, ...] = usual[2:]
+    if has_roles and not has_traitors:
+        pooled = tuple(name for name in pooled if name != "honest_gain")
+
+    tactics = [name for name in runs.columns if _is_tactic_column(name)]
+    compares_tactics = not has_roles and any(runs[name].nunique() > 1 for name in tactics)
+    advantage = select_columns_with_values("advantage") if compares_tactics else ()
+
+    if has_capacity:  # a share of all sessions would count those that no capacity permits
+        return (*advantage, *sides, *price, "possible_deal_share", "blocking_pairs", usual[0], *pooled)
+
+    sides = sides or select_columns_with_values("first_party_gain", "other_parties_gain")
+    gains = (*pooled, *sides) if has_traitors else (*sides, *pooled)
+    first = (*advantage, usual[0], *price)
+    if len(first) == 2:  # short summaries have four of these, and must not separate the first two gains
+        return (*first, *gains[:2], *usual[1:2], *gains[2:])
+    return (*first, *usual[1:2], *gains)
+
+
+def _has_discounting(runs: Any) -> bool:
+    """Return whether some run has a domain whose parameter `discount` is below 1."""
+    discounts = re.findall(r"\d[\d.e-]*", " ".join(_list_domain_levels(runs, "discount")))
+    return any(float(discount) < 1 for discount in discounts)
+
+
+def _varies_reservation(runs: Any) -> bool:
+    return len(_list_domain_levels(runs, "reservation")) > 1
+
+
+def _list_domain_levels(runs: Any, parameter: str) -> set[str]:
+    """Return the values of a parameter of the domains, as texts. An empty text stands for the default."""
+    if f"domain.{parameter}" in runs.columns:
+        return set(runs[f"domain.{parameter}"].dropna().astype(str))
+    if "domain" not in runs.columns:
+        return set()
+
+    domains = runs["domain"].dropna().astype(str).unique()
+    matches = [re.search(rf"\b{parameter}=(\[.*?\]|[^,)]+)", domain) for domain in domains]
+    return {match[1] if match else "" for match in matches}
+
+
+def _find_single_issue(runs: Any) -> str | None:
+    """Return the column of the only issue, if it has values. Issues with words appear only in the column `deal`."""
+    issues = [str(name) for name in runs.columns if str(name).startswith("issue_")]
+    if len(issues) != 1 or not runs[issues[0]].count():
+        return None
+    deals = runs["deal"].dropna().unique() if "deal" in runs.columns else ()
+    return None if any(deal.count("=") > 1 for deal in deals) else issues[0]
+
+
+def _is_tactic_column(name: str) -> bool:
+    return name == "tactic" or name.startswith(("tactic.", "rivals."))
