@@ -60,15 +60,23 @@ def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
     >>> drop_empty_columns(pd.DataFrame({"rule": ["linear"], "theory": [None], "unsafe_by": [""]})).columns.tolist()
     ['rule']
     """
-    # an empty `x` stays if a column such as `x_untested` explains it, because its cells then read "(3 untested)"
-    reasons = tuple(gap for gap in GAPS if gap != "missing")
-    explained = {str(column).rpartition("_")[0] for column in table.columns if str(column).endswith(reasons)}
+    explained = _find_explained_results(table)
     kept = []
     for column in table.columns:
         has_content = any(number(value) != "" for value in table[column])
         if has_content or column in explained:
             kept.append(column)
     return table[kept] if kept else table
+
+
+def _find_explained_results(table: pd.DataFrame) -> set[str]:
+    """Return the results whose cells have a text even without a value.
+
+    With a column such as `x_untested`, a cell of `x` reads "(3 untested)". A column `x_missing` does not count,
+    because an empty cell already says that the values are missing.
+    """
+    reasons = tuple(gap for gap in GAPS if gap != "missing")
+    return {str(column).rpartition("_")[0] for column in table.columns if str(column).endswith(reasons)}
 
 
 def format_cells(table: pd.DataFrame, *, equal_decimals: bool = False) -> dict[Any, list[str]]:
@@ -119,7 +127,8 @@ def _build_cells(table: pd.DataFrame, equal_decimals: bool) -> dict[Any, list[_C
         has_interval = f"{column}_low" in table.columns
         format_number = _choose_number_format(shown, column) if equal_decimals and has_interval else number
         column_cells = [_format_cell(row, column, format_number, is_change) for row in rows]
-        if any(cell.text for cell in column_cells) or not rows:
+        has_text = any(cell.text for cell in column_cells)
+        if has_text or not rows:  # a table without rows keeps all its headings
             cells_by_column[column] = column_cells
     return cells_by_column
 

@@ -6,6 +6,11 @@ has the same random numbers but no traitors. `compute_directions` then takes thr
 1. Bound the change in each pair. The bounds are equal, unless a run is inconclusive or unfinished.
 2. Average the bounds at each setting. A change between 0.1 and 0.3 is "higher", and one between -0.1 and 0.3 is "open".
 3. Test the bound that is nearer to 0, with Holm's correction for the number of settings.
+
+A significant change must pass a t test. In two cases, it must also pass an exact sign test:
+
+- The result is a yes or no, such as agreement, so that a change has only a sign.
+- All pairs change equally, such as three prices that each rise by 1. A few changes can be equal by chance.
 """
 
 from collections.abc import Mapping
@@ -116,13 +121,11 @@ def _summarise_changes(
     bounds = bounds.mask(is_negligible, 0)
     directions = _name_directions(bounds)
 
-    # 3. the test, for which a fall changes its sign and becomes a rise
-    is_higher = settings.map(directions == "higher")
-    rises = pair_bounds["least"].where(is_higher, -pair_bounds["most"])
-    rises = rises.replace([np.inf, -np.inf], np.nan)
+    # 3. the test
+    rises = _convert_to_rises(pair_bounds, settings, directions)
     t_test = _run_t_tests(rises, settings, change.padding, has_interval=summary["change_low"].notna())
     needs_sign_test = _mark_constant_rises(rises, settings) | outcome.is_share
-    sign_test = _run_sign_tests(rises, settings).where(needs_sign_test, 0)
+    sign_test = _run_sign_tests(rises, settings).where(needs_sign_test, 0)  # a p-value of 0 always passes
     p_values = pd.Series(np.maximum(t_test, sign_test)).fillna(1)  # a change must pass both tests
     return summary.join(bounds.assign(way=directions, is_clear=_mark_significant(p_values, directions)))
 
@@ -164,6 +167,20 @@ def _name_directions(bounds: pd.DataFrame) -> "pd.Series[Any]":
     }
     first_that_holds = np.select(list(conditions.values()), list(conditions), default="")
     return pd.Series(first_that_holds, bounds.index).replace("", None)
+
+
+def _convert_to_rises(
+    pair_bounds: pd.DataFrame, settings: "pd.Series[int]", directions: "pd.Series[Any]"
+) -> "pd.Series[float]":
+    """Return how far each pair has certainly moved in the direction of its setting, so that one test serves both.
+
+    - At a "higher" setting, a change between 1 and 3 gives 1.
+    - At a "lower" setting, a change between -3 and -1 also gives 1.
+    - An infinite bound, as from an unfinished duration, gives NaN.
+    """
+    is_higher = settings.map(directions == "higher")
+    rises = pair_bounds["least"].where(is_higher, -pair_bounds["most"])
+    return rises.replace([np.inf, -np.inf], np.nan)
 
 
 def _run_t_tests(

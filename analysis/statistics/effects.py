@@ -19,9 +19,8 @@ from .by_factor import MAX_LISTED_LEVELS
 
 __all__ = ["compute_effects", "group_levels"]
 
-_RANGE_COUNT = (
-    4  # number of ranges that replace the levels of a numeric factor with more than `MAX_LISTED_LEVELS`
-)
+# number of ranges that replace the levels of a numeric factor with more than `MAX_LISTED_LEVELS`
+_RANGE_COUNT = 4
 
 
 def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, Any]) -> pd.DataFrame:
@@ -43,8 +42,7 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
         values = pd.Series(given, index=runs.index).astype(float)
         values = values[np.isfinite(values)]
         total_squares = float(((values - values.mean()) ** 2).sum())
-        rounding_error = 1e-18 * max(float((values**2).sum()), 1e-300)
-        if len(values) < 3 or total_squares <= rounding_error:
+        if _has_nothing_to_explain(values, total_squares):
             continue
 
         for factor in factors:
@@ -66,6 +64,16 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
     columns = ["outcome", "factor", "explains", "least", "least_at", "most", "most_at"]
     table = pd.DataFrame(rows, columns=columns)
     return table.sort_values("explains", ascending=False, kind="stable", ignore_index=True)
+
+
+def _has_nothing_to_explain(values: "pd.Series[float]", total_squares: float) -> bool:
+    """Return whether an outcome has too few values, or varies too little, for an effect.
+
+    - Two runs at different levels leave no variation within a level, so the factor would always explain everything.
+    - Values such as 0.3 and 0.1 + 0.2 differ only by rounding: by at most 1e-9 of their size, or 1e-18 in squares.
+    """
+    rounding_error = 1e-18 * max(float((values**2).sum()), 1e-300)
+    return len(values) < 3 or total_squares <= rounding_error
 
 
 def _compute_epsilon_squared(
@@ -94,4 +102,5 @@ def group_levels(levels: "pd.Series[Any]") -> "pd.Series[Any]":
     ranges = pd.qcut(levels, _RANGE_COUNT, duplicates="drop")
     ends = levels.groupby(ranges, observed=False).agg(["min", "max"]).to_numpy()
     names = [f"{low:.4g} to {high:.4g}" for low, high in ends]
-    return ranges.cat.rename_categories(names) if len(set(names)) == len(names) else ranges
+    are_distinct = len(set(names)) == len(names)  # four digits cannot tell 1.00001 from 1.00002
+    return ranges.cat.rename_categories(names) if are_distinct else ranges

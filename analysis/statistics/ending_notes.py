@@ -22,8 +22,9 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     'Of 60 runs, 1 failed, and 22 hit the step or event limit.
     Means with unfinished durations (22 runs) are lower bounds.'
     """
+    # `runs` counts only the finished runs; `summarise` renames a setting `failed` to `failed_level`
     total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
-    results = table.loc[:, "runs":]  # without the settings, whose names could be mistaken for counts
+    results = table.loc[:, "runs":]  # without the settings, since one of them can be called `cut`
     counts = _count_endings(results, name)
 
     verbs = {
@@ -50,9 +51,8 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
 
 def _count_endings(results: pd.DataFrame, name: str) -> dict[str, int]:
     """Return the number of runs with each ending that has a column, as in ``{"failed": 1, "missing": 3}``."""
-    cut_column = (
-        "cut_runs" if "cut_runs" in results.columns else "cut"
-    )  # a setting can have taken the name `cut`
+    # a setting `cut` keeps its name, and the count is then called `cut_runs`
+    cut_column = "cut_runs" if "cut_runs" in results.columns else "cut"
     columns = {"failed": "failed", "cut": cut_column}
     columns |= {gap: f"{name}_{gap}" for gap in GAPS}
     return {ending: int(results[column].sum()) for ending, column in columns.items() if column in results}

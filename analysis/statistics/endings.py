@@ -147,7 +147,9 @@ def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = 
     >>> read_outcome(runs, "steps").gaps["unfinished"].tolist()
     [False, True]
     """
-    if not keep_stored_verdicts and (name in ("agreement", "agreement_held") or name in quantities):
+    may_depend_on_agreement = name in ("agreement", "agreement_held") or name in quantities
+    if may_depend_on_agreement and not keep_stored_verdicts:
+        # no protocol guarantees a deal, so ending without one is stored as inconclusive; here it is a failure
         runs = with_failed_negotiations(runs)
 
     if name in runs.columns:
@@ -199,7 +201,7 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     if unfinished is not None:  # the column is a duration
         return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
 
-    # a fraction, such as the efficiency, is not a yes or no, even if all its values happen to be 0 or 1
+    # a declared fraction, such as the efficiency, is not a yes or no, even if all its values happen to be 0 or 1
     is_fraction = has_declared_share(runs, name)
     is_share = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_fraction)
     bounds = (0, 1) if is_share else find_bounds(runs, name, find_declaration(runs, name))
@@ -225,7 +227,9 @@ def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome
     # the remaining quantities lie between 0 and 1
     has_gap = np.any(list(gaps.values()), axis=0)
     final_values = values.mask(has_gap)
-    if quantity.is_share or not values.between(0, 1, inclusive="neither").any():
+    has_partial_values = values.between(0, 1, inclusive="neither").any()
+    is_yes_or_no = quantity.is_share or not has_partial_values  # such as `deal_share` with one negotiation
+    if is_yes_or_no:
         return Outcome(final_values, is_share=True, gaps=gaps, bounds=(0, 1), padding=SHARE)
     # the fraction that an inconclusive run has reached could still rise to 1
     return Outcome(final_values, gaps=gaps, bounds=(0, 1), possible=(values, 1), padding=SHARE)
@@ -251,7 +255,9 @@ def _list_result_names(runs: pd.DataFrame) -> list[str]:
 def _has_share_or_mean(runs: pd.DataFrame, name: str) -> bool:
     if is_property(runs, name):
         return True
-    if name in ("seconds", *NO_OUTCOMES) or find_quantity(runs, name) is not None:
+    if name in ("seconds", *NO_OUTCOMES):  # the computing time and numbers such as `seed` are not results
+        return False
+    if find_quantity(runs, name) is not None:  # derived from other columns, as `agreement_held` is
         return False
     is_step_of_verdict = str(name).endswith("_step") and is_property(runs, name.removesuffix("_step"))
     return pd.api.types.is_numeric_dtype(runs[name]) and not is_step_of_verdict

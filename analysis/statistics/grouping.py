@@ -34,23 +34,37 @@ def factors(
     >>> factors(runs, "rule", named=["traitors"], pooled=["network"])
     ['rule', 'traitors']
     """
-    if "traitors" in pooled:
-        pooled = [*pooled, "traitor_share"]
-    varied = []
-    for name in _list_setting_columns(runs):
-        setting, _, _ = str(name).partition(".")  # pooling "network" also pools "network.n"
-        if setting not in pooled and runs[name].nunique(dropna=False) > 1:
-            varied.append(name)
+    unpooled = [name for name in _list_setting_columns(runs) if not _is_pooled(name, pooled)]
+    varied = [name for name in unpooled if runs[name].nunique(dropna=False) > 1]
 
-    # a parameter such as "network.n" is usually redundant, because "network" has levels such as "ring(n=8)"
-    parameters = [name for name in varied if "." in str(name)]
-    maybe_redundant = [name for name in varied if name in (*named, *_LIMITS, *parameters)]
+    maybe_redundant = [name for name in varied if _may_be_redundant(name, named)]
     essential = [name for name in varied if name not in maybe_redundant]
     by = list(dict.fromkeys([*always, *essential]))
     for name in maybe_redundant:
         if not by or _count_groups(runs, [*by, name]) > _count_groups(runs, by):
             by.append(name)
     return by
+
+
+def _is_pooled(column: str, pooled: Collection[str]) -> bool:
+    """Return whether the table averages over the levels of a column.
+
+    - Pooling a setting such as `network` also pools its parameters, such as `network.n`.
+    - Pooling `traitors` also pools `traitor_share`, which is another way to state their number.
+    """
+    setting, _, _ = str(column).partition(".")
+    return setting in pooled or (setting == "traitor_share" and "traitors" in pooled)
+
+
+def _may_be_redundant(column: str, named: Collection[str]) -> bool:
+    """Return whether other columns may already tell the levels of this one apart.
+
+    - A parameter such as `network.n` repeats a part of a level such as "ring(n=8)".
+    - A limit such as `max_steps` can follow from another setting, such as `pace`.
+    - The caller lists further cases in `named`, such as `network` in a table by the number of sellers.
+    """
+    is_parameter = "." in str(column)
+    return is_parameter or column in (*_LIMITS, *named)
 
 
 def _count_groups(runs: pd.DataFrame, by: list[str]) -> int:

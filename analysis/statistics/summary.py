@@ -153,9 +153,10 @@ def _estimate_columns(
         columns[f"{name}_upper"] = upper.mean
         # The joint interval goes from the lower estimate's `low` to the upper estimate's `high`.
         # If only one of them is NaN, because its values are all equal, its mean takes its place.
-        has_interval = ~(np.isnan(low) & np.isnan(upper.high))
-        low = np.where(has_interval & np.isnan(low), mean, low)
-        high = np.where(has_interval & np.isnan(upper.high), upper.mean, upper.high)
+        lacks_only_low = np.isnan(low) & ~np.isnan(upper.high)
+        lacks_only_high = np.isnan(upper.high) & ~np.isnan(low)
+        low = np.where(lacks_only_low, mean, low)
+        high = np.where(lacks_only_high, upper.mean, upper.high)
 
     low, high = np.clip([low, high], *bounds)
     if outcome.padding is not None:  # the interval was widened for rare extreme runs
@@ -174,19 +175,27 @@ def _read_share(finished: pd.DataFrame, name: str, given: Values | Outcome) -> O
 
 
 def _read_mean(runs: pd.DataFrame, finished: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
-    """Return the values to average. A column that is a fraction, a duration or a count also gets its bounds."""
+    """Return the values to average. Three kinds of columns also get bounds, at which their intervals end.
+
+    - A fraction, such as `efficiency`, has its declared bounds, and its interval allows for a rare collapse.
+    - A duration, such as `steps`, is at least 0. Its unfinished runs are counted, as they make the mean a lower bound.
+    - A count, such as `deals`, is at least 0.
+    """
     if isinstance(given, Outcome):
         return given
-    if isinstance(given, str) and given in runs.columns and has_declared_share(runs, given):
-        return read_outcome(runs, given)._replace(gaps={})
+    if not isinstance(given, str) or given not in runs.columns:  # a series or an expression
+        return Outcome(as_floats(_evaluate_values(finished, name, given)))
+    if has_declared_share(runs, given):
+        return read_outcome(runs, given)._replace(gaps={})  # `means` ignores missing values
 
-    values = as_floats(_evaluate_values(finished, name, given))
-    if not isinstance(given, str):
-        return Outcome(values)
-    if given in runs.columns and is_unfinished(runs, given) is not None:  # the column is a duration
+    values = as_floats(finished[given])
+    is_duration = is_unfinished(runs, given) is not None
+    if is_duration:
         gaps = {gap: marks for gap, marks in read_outcome(runs, given).gaps.items() if gap == "unfinished"}
         return Outcome(values, gaps=gaps, bounds=(0, None))
-    return Outcome(values, bounds=(0 if is_count(runs, given) else None, None))
+    if is_count(runs, given):
+        return Outcome(values, bounds=(0, None))
+    return Outcome(values)
 
 
 def _evaluate_values(finished: pd.DataFrame, name: str, given: Values) -> pd.Series:
