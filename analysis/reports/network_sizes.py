@@ -43,7 +43,8 @@ def describe_networks(result: Result) -> list[str]:
     sizes = {}
     for _, network_runs in runs.groupby(number_groups(runs, factors)):
         name = _name_network(result, factors, row=network_runs.index[0])
-        sizes[name] = _describe_size(network_runs) + when
+        size = _describe_size(network_runs)
+        sizes[name] = size + when if size else ""
 
     distinct_sizes = set(sizes.values())
     if not any(distinct_sizes):
