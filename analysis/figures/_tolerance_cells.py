@@ -9,13 +9,14 @@ from matplotlib.patches import Patch
 from matplotlib.ticker import PercentFormatter
 from pandas import DataFrame
 
-from ..labels import level_labels
+from ..labels import level_labels, plural
 from ..runs.quantities import quantities
+from ..statistics.endings import read_outcome
 from ..styles.heat_map import heat_map
 from ..styles.style import GREY
-from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK
+from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
 
-__all__ = ["add_tolerance_key", "draw_tolerance_cells"]
+__all__ = ["add_tolerance_key", "draw_tolerance_cells", "note_undecided_runs"]
 
 _ROOM = 120  # largest number of cells for which the map shows numbers
 _LETTERS = 30  # number of digits that fit below a panel; with more, some columns have no label
@@ -65,3 +66,10 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
     ax.tick_params(axis="both", length=0)
     ax.set_xlabel("Traitors")
     ax.set_ylabel("")
+
+
+def note_undecided_runs(runs: DataFrame, ax: Axes) -> None:
+    """Write below a map how many of its runs were inconclusive or untested, if any."""
+    count = int(read_outcome(runs, "tolerated").values.isna().sum())
+    if count:
+        note(ax, f"{count:,} of {plural(len(runs), 'run')} undecided")

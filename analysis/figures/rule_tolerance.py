@@ -5,7 +5,7 @@ from pandas import DataFrame
 
 from ..statistics.endings import read_outcome
 from . import Overview, figure
-from ._tolerance_cells import add_tolerance_key, draw_tolerance_cells
+from ._tolerance_cells import add_tolerance_key, draw_tolerance_cells, note_undecided_runs
 
 __all__ = ["rule_tolerance"]
 
@@ -49,3 +49,4 @@ def rule_tolerance(runs: DataFrame, *, ax: Axes) -> None:
         text.set_text(text.get_text().replace("\n", ""))
     if runs["conduct"].nunique() > 1:
         ax.set_xlabel("Traitors (worst lie tried)")
+    note_undecided_runs(runs, ax)

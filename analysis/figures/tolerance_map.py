@@ -3,11 +3,9 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..labels import plural
 from ..statistics.endings import read_outcome
-from ..styles.undecided import note
 from . import Overview, figure
-from ._tolerance_cells import add_tolerance_key, draw_tolerance_cells
+from ._tolerance_cells import add_tolerance_key, draw_tolerance_cells, note_undecided_runs
 
 __all__ = ["tolerance_map"]
 
@@ -44,5 +42,4 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
         for each in (*tolerated.compute_range(), tolerated.values.isna())
     )
     draw_tolerance_cells(share, upper, undecided, ax)
-    if count := int(tolerated.values.isna().sum()):
-        note(ax, f"{count:,} of {plural(len(runs), 'run')} undecided")
+    note_undecided_runs(runs, ax)

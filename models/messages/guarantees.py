@@ -144,7 +144,7 @@ def _refer_to_models_with(protocol: str) -> str:
         for name, model in find_catalogue("model").items()
         if "protocol" in model.Scenario.model_fields and protocol in model.Scenario.choices("protocol")
     ]
-    return f"; for {protocol}, use the model {' or '.join(owners)}" if owners else ""
+    return f"; to keep this protocol, use the model {' or '.join(owners)}" if owners else ""
 
 
 def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> None:
