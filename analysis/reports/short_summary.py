@@ -45,12 +45,16 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
 
 
 def _choose_results(names: tuple[str, ...]) -> Sequence[str]:
-    """Return the first four headline results, or more in three cases.
+    """Return the first four headline results, or more in these cases.
 
     - An auction shows all, because the results of its two sides, `revenue` and `buyer_surplus`, come last.
     - A negotiation that has `total_gain` beside `realised_efficiency` shows five, because this pair counts as one.
     - If its only issue is not a price, such as `issue_days`, it shows six, so that the issue displaces no other result.
+    - If the utilities of its two parties lead, they come in addition to the other results.
     """
+    if names[:2] == ("utility", "rival_utility"):
+        return (*names[:2], *_choose_results(names[2:]))
+
     is_auction = names[-2:] == ("revenue", "buyer_surplus")
     if is_auction:
         return names

@@ -70,7 +70,15 @@ def _has_discounting(runs: Any) -> bool:
 
 
 def _varies_reservation(runs: Any) -> bool:
-    return len(_list_domain_levels(runs, "reservation")) > 1
+    """Return whether some kind of domain occurs with different reservation values."""
+    if "domain.reservation" in runs.columns:
+        return len(_list_domain_levels(runs, "reservation")) > 1
+    if "domain" not in runs.columns:
+        return False
+
+    domains = runs[["domain"]].dropna().astype(str).drop_duplicates()
+    kinds = domains["domain"].str.split("(").str[0]
+    return any(len(_list_domain_levels(group, "reservation")) > 1 for _, group in domains.groupby(kinds))
 
 
 def _list_domain_levels(runs: Any, parameter: str) -> set[str]:

@@ -28,3 +28,8 @@ def test_a_summary_says_that_the_default_tactic_ignores_discounting(discounts, i
     result = sweep("negotiation", {"domain.discount": discounts}, seed=1)
     assert result.runs["round"].nunique() == 1
     assert ("offers ignore discounting" in " ".join(str(result.summary()).split())) == is_said
+
+
+def test_different_domains_with_one_outside_option_each_keep_the_usual_results():
+    result = sweep("negotiation", {"domain": ["items", "random(reservation=0.2)"]}, seed=1)
+    assert find_headlines(result).names[0] == "realised_efficiency"
