@@ -116,14 +116,15 @@ class Comparison:
 
     def format_change(self, low: float, high: float, share_unit: str = " points") -> str:
         """Return a range of changes, such as "+2", "+2 to +5", or "+2 or higher" if `high` is infinite."""
+        unit = share_unit if self.is_share else ""
         if not (np.isfinite(low) and np.isfinite(high)):
-            bound = self._format_with_sign(high if np.isfinite(high) else low)
+            bound = self._format_with_sign(high if np.isfinite(high) else low) + unit
             return f"{bound} or higher" if high == np.inf else f"{bound} or lower"
 
         first = self._format_with_sign(low)
         last = self._format_with_sign(high)
         text = first if first == last else f"{first} to {last}"
-        return text + share_unit if self.is_share else text
+        return text + unit
 
     def _format_with_sign(self, change: float) -> str:
         scale = 100 if self.is_share else 1  # shares change by percentage points

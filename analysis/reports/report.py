@@ -18,6 +18,7 @@ from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
 from ..labels import heading, number, plural
+from ..statistics.excerpts import select_excerpt
 from .document import Report, write_document
 from .escaping import escape_markdown, format_code
 from .findings import compute_findings
@@ -35,7 +36,7 @@ from .prompts import describe_prompts
 from .sections import MeasureSection
 from .sources import collect_references
 from .suggestions import find_suitable_entries
-from .tables import format_markdown_table, write_latex
+from .tables import write_latex
 
 __all__ = ["write_report"]
 
@@ -210,8 +211,8 @@ def _is_shown_in_full(section: MeasureSection, first_screen: FirstScreen) -> boo
     is_main_table = rows is first_screen.table
     if not is_main_table:
         return False
-    # a section also shortens a long table, so compare the printed rows
-    return rows.empty or format_markdown_table(rows) == format_markdown_table(first_screen.rows)
+    section_rows = select_excerpt(rows)  # a section also shortens a long table, but allows more rows
+    return len(section_rows) == len(first_screen.rows)
 
 
 def _complete_main_table(section: MeasureSection, first_screen: FirstScreen) -> Iterator[str]:

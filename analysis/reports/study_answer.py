@@ -9,7 +9,6 @@ This cell is the value in the column `traitor_gain` and the row with 8 traitors.
 `of_rows`, a cell can also be the least or the greatest value of several rows, or their count.
 """
 
-import re
 from collections.abc import Callable, Mapping
 from string import Formatter
 from typing import Any, NamedTuple
@@ -30,7 +29,12 @@ from ..statistics.tallies import count_gaps
 
 __all__ = ["fill_in_answer", "list_cited_columns"]
 
-_WHOLE_RANGE = re.compile(r" \(0(\.0+)?–100(\.0+)? %\)")  # an interval that excludes no share
+
+class _Interval(NamedTuple):
+    """The confidence interval of a cell."""
+
+    low: float
+    high: float
 
 
 class _Bounds(NamedTuple):
@@ -57,32 +61,44 @@ def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataF
     if not _match_rows(answer.holds, values).all():
         raise InputError(f"these runs do not meet its condition {answer.holds}")
 
-    pieces = []
-    intervals = []
-    for text, name, format_spec, conversion in Formatter().parse(answer.text):
-        # the text after the last placeholder has no name
-        value = _format_bounds(bounds_by_cell[name], format_spec or "") if name else ""
-        interval = ""
+    template = list(Formatter().parse(answer.text))
+    intervals = {}
+    has_useless_interval = False
+    for _, name, format_spec, conversion in template:
         if name and conversion == "i":  # "{gain!i}" adds the confidence interval
             cell = answer.cells[name]
-            interval = _format_interval(name, cell, _find_table(cell, result, tables), format_spec or "")
-        pieces.append(text + value)
-        intervals.append(interval)
+            intervals[name] = _read_interval(name, cell, _find_table(cell, result, tables))
+            is_percentage = (format_spec or "").endswith("%")
+            if is_percentage and intervals[name] == _Interval(low=0, high=1):
+                has_useless_interval = True
 
-    # if only the widest intervals were left out, their values would seem the most certain
-    if any(_WHOLE_RANGE.fullmatch(interval) for interval in intervals):
-        return "".join(pieces) + " There are too few runs for useful intervals."
-    return "".join(piece + interval for piece, interval in zip(pieces, intervals, strict=True))
+    pieces = []
+    for text, name, format_spec, conversion in template:
+        pieces.append(text)
+        if name:  # the text after the last placeholder has no name
+            pieces.append(_format_bounds(bounds_by_cell[name], format_spec or ""))
+        # if only the widest intervals were left out, their values would seem the most certain
+        if name and conversion == "i" and not has_useless_interval:
+            pieces.append(_format_interval(intervals[name], format_spec or ""))
+    if has_useless_interval:
+        pieces.append(" There are too few runs for useful intervals.")
+    return "".join(pieces)
 
 
-def _format_interval(name: str, cell: Cell, table: pd.DataFrame, format_spec: str) -> str:
-    """Return the interval of a cell in brackets. There is none if all replicates are equal, for example."""
+def _read_interval(name: str, cell: Cell, table: pd.DataFrame) -> _Interval | None:
+    """Return the interval of a cell. There is none with a single replicate, for example."""
     try:
         low = _read_cell(name, cell.but(column=f"{cell.column}_low"), table).value
         high = _read_cell(name, cell.but(column=f"{cell.column}_high"), table).value
     except InputError:
+        return None
+    return _Interval(low, high)
+
+
+def _format_interval(interval: _Interval | None, format_spec: str) -> str:
+    if interval is None:
         return " (no interval)"
-    return f" ({span(_format_value(low, format_spec), _format_value(high, format_spec))})"
+    return f" ({span(_format_value(interval.low, format_spec), _format_value(interval.high, format_spec))})"
 
 
 def list_cited_columns(answer: Answer, result: Result) -> list[str]:

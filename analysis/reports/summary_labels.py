@@ -86,28 +86,33 @@ def apply_labels(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -
 
 def _give_titles(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
     """Return a summary whose factors and results are renamed to their titles."""
-    columns = summary_names(list_varied_factors(result) or ["model"], result_names)
-    titles = _choose_titles(table, columns, result.runs)
+    stored_names = summary_names(list_varied_factors(result) or ["model"], result_names)
+    titles = _choose_titles(table, stored_names, result.runs)
     table = table.rename(columns=titles)
 
-    title_by_factor = {factor: titles.get(column, column) for factor, column in columns.factors.items()}
+    title_by_factor = {factor: titles.get(column, column) for factor, column in stored_names.factors.items()}
     table.attrs |= build_excerpt_attrs(result, title_by_factor)
     return table
 
 
-def _choose_titles(table: pd.DataFrame, columns: SummaryNames, runs: pd.DataFrame) -> dict[str, str]:
-    """Return ``{column: title}``. If titles collide, the counts have the first claim, then factors, then results."""
-    count_columns = ("runs", "failed", columns.cut)  # the last counts the runs that hit the step limit
+def _choose_titles(table: pd.DataFrame, stored_names: SummaryNames, runs: pd.DataFrame) -> dict[str, str]:
+    """Return ``{column: title}``. If titles collide, the counts have the first claim, then factors, then results.
+
+    Suppose that a user's model has the factor `gini` and the result `Gini`. Both would be printed as "Gini", so the
+    result becomes "Gini (result)". `stored_names` gives the column of each factor and result in the table.
+    """
+    count_columns = ("runs", "failed", stored_names.cut)  # the last counts the runs that hit the step limit
     present_counts = [column for column in count_columns if column in table.columns]
-    # reserve both ways to print a count, such as "Cut" and "Stopped at limit"
-    taken = {*map(heading, present_counts), *headings(present_counts)}
+    literal_headings = [heading(column) for column in present_counts]  # such as "Cut"
+    printed_headings = headings(present_counts)  # such as "Stopped at limit"
+    taken = {*literal_headings, *printed_headings}
 
     titles = {}
-    for column in columns.factors.values():
+    for column in stored_names.factors.values():
         if column in table.columns:
             titles[column] = _claim_title(column, "factor", taken)
 
-    for name, column in columns.results.items():
+    for name, column in stored_names.results.items():
         # a result named "runs" is titled after its column "runs_mean", so that nobody takes it for the count
         wanted = find_result_title(column if name in count_columns else name, runs)
         title = _claim_title(wanted, "result", taken)
@@ -141,7 +146,8 @@ def _claim_title(wanted: str, role: str, taken: set[str]) -> str:
 def build_excerpt_attrs(result: Result, column_by_factor: Mapping[str, str]) -> dict[str, Any]:
     """Return the `attrs` by which the rows of a long summary are chosen for display.
 
-    They list the columns of the factors, except those with randomly drawn levels, and say whether there are such.
+    "factors" lists the columns whose levels the chosen rows should cover. It omits factors whose levels were drawn at
+    random, since these differ in every row. "is_sample" says whether the sweep has such a factor.
     """
     drawn = list_drawn_factors(result)
     return {

@@ -20,7 +20,10 @@ __all__ = ["add_reporter_advice", "add_reporter_means", "average_reporters"]
 
 
 def average_reporters(result: Result) -> pd.DataFrame:
-    """Return the mean of each reporter by run and step. Traitors count only if no honest party has the reporter."""
+    """Return the mean of each reporter over the honest parties, by run and step.
+
+    If only traitors report a value in the whole sweep, such as their number of lies, the mean is over the traitors.
+    """
     parties = result.parties
     is_honest = _mark_honest_parties(result)
     means = {}
@@ -44,13 +47,13 @@ def _mark_honest_parties(result: Result) -> "pd.Series[bool]":
 def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     """Return a result in which each run has the mean of each reporter at its last step.
 
-    `names` lists the results that the caller needs. If none of them can lack its mean, the result is returned as it is.
+    `names` lists the results that the caller needs. If all of them are stored, the result is returned as it is.
     """
     runs = result.runs
-    names_to_compute = set(names).intersection(find_reporters(result))
-    if has_means(result.manifest):  # in an older folder, even a stored column can have gaps
-        names_to_compute -= set(runs.columns)
-    if not names_to_compute:
+    needed_reporters = set(names).intersection(find_reporters(result))
+    # if an older folder was continued, its columns have the means of only the newer runs
+    complete_columns = set(runs.columns) if has_means(result.manifest) else set()
+    if needed_reporters <= complete_columns:
         return result
 
     by_step = average_reporters(result).set_index(["run", "step"])
@@ -72,10 +75,11 @@ def add_reporter_advice(error: Exception, result: Result, *names: str) -> Except
     """
     parties = result.columns.get("parties", {})
     numeric = find_reporters(result).values()
-    party_columns = [name for name in names if name in parties]
-    non_numeric = [name for name in party_columns if name not in numeric]
-    if non_numeric and is_user_column(parties, non_numeric[0]):
-        return InputError(f"the reporter {non_numeric[0]} is not a number; give each number its own reporter")
+    for name in names:
+        is_reporter = name in parties and is_user_column(parties, name)
+        if is_reporter and name not in numeric:
+            return InputError(f"the reporter {name} is not a number; give each number its own reporter")
+
     if _has_user_model(result) and not _has_recorded_reporters(result):
         error.args = (f"{error}; for the mean of a reporter of agents, repeat the sweep in another folder",)
     return error

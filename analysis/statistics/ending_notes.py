@@ -22,10 +22,9 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     'Of 60 runs, 1 failed, and 22 hit the step or event limit.
     Means with unfinished durations (22 runs) are lower bounds.'
     """
-    # `runs` counts only the finished runs; `summarise` renames a setting `failed` to `failed_level`
-    total = int(table["runs"].sum() + (table["failed"].sum() if "failed" in table.columns else 0))
     results = table.loc[:, "runs":]  # without the settings, since one of them can be called `cut`
     counts = _count_endings(results, name)
+    total = int(results["runs"].sum()) + counts.get("failed", 0)  # `runs` counts only the finished runs
 
     verbs = {
         "failed": "failed",

@@ -25,21 +25,27 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
     >>> find_result_title("tolerated"), find_result_title("honest_gain")
     ('Agreed and stayed valid', 'Honest gain')
     """
-    if isinstance(columns, pd.DataFrame):
-        runs = columns
-        may_be_users_column = name in UNRESERVED and name in runs.columns
-        if may_be_users_column and find_quantity(runs, name) is None:
-            return heading(name)
-        columns = list(runs.columns)
-
-    is_negotiation = "outcome_count" in columns or "proposer_share" in columns
+    column_names = [str(column) for column in columns]
+    is_negotiation = "outcome_count" in column_names or "proposer_share" in column_names
     if name == "round" and is_negotiation:  # a deal in the first round has the value 0
         return "Rounds before the deal"
-    if name in issues(columns).values():  # a negotiated issue, such as `issue_price`
+    if name in issues(column_names).values():  # a negotiated issue, such as `issue_price`
         return heading(name.removeprefix("issue_"))
-    if name in quantities:
-        quantity = quantities[name]
-        can_be_derived = set(quantity.needs) <= set(columns)
-        if can_be_derived or name not in columns:
-            return quantity.title
+    if name in quantities and not _is_namesake(name, columns):
+        return quantities[name].title
     return heading(name)
+
+
+def _is_namesake(name: str, columns: Sequence[str] | pd.DataFrame) -> bool:
+    """Return whether the runs have a column that shares only its name with a built-in quantity."""
+    if name not in columns:
+        return False
+    can_be_derived = all(needed in columns for needed in quantities[name].needs)
+    if not can_be_derived:
+        return True
+
+    # A user's reporter may take one of the `UNRESERVED` names, such as `final_error`. Only its values reveal this.
+    if name in UNRESERVED and isinstance(columns, pd.DataFrame):
+        has_derived_values = find_quantity(columns, name) is not None
+        return not has_derived_values
+    return False
