@@ -34,7 +34,7 @@ def measure() -> Iterator[str]:
     pd.testing.assert_frame_equal(runs, plain_runs)
     yield (
         f"{len(runs)} runs: {seconds:.1f} s, {plain_seconds / seconds:.1f} times as fast as the {plain_seconds:.1f} s "
-        f"without a cache (target 2), with {growth / 1e6:.0f} MB more (target 300)"
+        f"without a cache, with {growth / 1e6:.0f} MB more (target 300)"
     )
 
 

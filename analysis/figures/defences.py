@@ -108,7 +108,7 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
     Each point shows the most harmful conduct and placement that were tried. Without averaging, each trader keeps the
     price that clears the bids. Trimmed averaging ignores extreme prices, and plain averaging does not. Hollow marks
     lack proofs or a quorum. Of more than four sets of defences, the figure shows the first one, and those that differ
-    from it in one defence.
+    from it in one defence. Every averaging rule except `linear` is labelled as trimmed.
 
     Parameters
     ----------

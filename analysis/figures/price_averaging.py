@@ -62,6 +62,7 @@ def price_averaging(runs: DataFrame, *, ax: Axes) -> None:
     Each bar shows the most harmful combination of conduct, placement and valuation that was tried. Without averaging,
     each trader keeps the price that clears the bids. Trimmed averaging ignores extreme prices. Without proofs, liars
     can alter the bids that they forward. The gains without lies are those of the control runs, or else those of theory.
+    Every averaging rule except `linear` is labelled as trimmed.
 
     Parameters
     ----------

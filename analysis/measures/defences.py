@@ -62,6 +62,7 @@ def defences(runs: DataFrame) -> DataFrame:
     the same random numbers. "All defences" are trimmed averaging, a quorum and proofs. Without trimming, traders
     average all prices (`rule` is linear). With no averaging, each trader keeps the price that clears the bids. The
     gains in the report are upper bounds, because a more harmful attack can exist. The complete table has all attacks.
+    Every averaging rule except `linear` is labelled as trimmed.
 
     Returns
     -------

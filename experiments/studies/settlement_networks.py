@@ -47,7 +47,7 @@ settlement_networks = Study(
         replicates=4,
     ),
     answer=Answer(
-        "Not in the worst cases tried. On a ring with proofs, honest traders keep at most {ring:.0%} of their gains "
+        "Not in the worst cases tried. On a ring with proofs, honest traders keep {ring:.0%} of their gains "
         "without averaging, and {ring_averaged:.0%} with trimmed averaging. On a random network without proofs, where "
         "liars can alter the bids they forward, the corresponding shares are {random:.0%} and {random_averaged:.0%}.",
         ring=_worst("ring", "no averaging"),
