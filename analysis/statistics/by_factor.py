@@ -43,9 +43,8 @@ MAIN_EFFECTS_CAPTION = (
 MAX_LISTED_LEVELS = 12
 """Largest number of levels of a factor that a table or a list shows one by one."""
 
-_RANGE_COUNT = (
-    4  # number of ranges that replace the levels of a numeric factor with more than `MAX_LISTED_LEVELS`
-)
+# number of ranges that replace the levels of a numeric factor with more than `MAX_LISTED_LEVELS`
+_RANGE_COUNT = 4
 
 
 class Factor(NamedTuple):
@@ -161,17 +160,25 @@ def find_varied_factors(table: pd.DataFrame, control: Mapping[str, Any]) -> Iter
 
     A factor `network` with too many levels such as "ring(n=8)" is split into `network` ("ring") and `network.n` (8).
     """
-    controlled = [name for name in control if name in table.columns]
-    is_control = pd.Series(bool(controlled), index=table.index)
-    for name in controlled:
-        is_control &= table[name].map(str) == str(control[name])
-
+    is_control = _mark_control_points(table, control)
     for column in list_key_columns(table):
-        levels = table[column] if column in controlled else table.loc[~is_control, column]
+        levels = table[column] if column in control else table.loc[~is_control, column]
         factors = [Factor(column, levels)] if _can_group(levels) else _split_text_forms(column, levels)
         for factor in factors:
             if _can_group(factor.levels) and factor.levels.nunique(dropna=False) > 1:
                 yield factor
+
+
+def _mark_control_points(table: pd.DataFrame, control: Mapping[str, Any]) -> "pd.Series[bool]":
+    """Mark the points with the levels in `control`. A table with none of these factors has no control group."""
+    control_columns = [name for name in control if name in table.columns]
+    if not control_columns:
+        return pd.Series(False, index=table.index)
+
+    is_control = pd.Series(True, index=table.index)
+    for name in control_columns:
+        is_control &= table[name].map(str) == str(control[name])
+    return is_control
 
 
 def _can_group(levels: "pd.Series[Any]") -> bool:

@@ -27,9 +27,8 @@ _COPIES = 3  # number of copies of each cell that exist while the frame is built
 
 def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
     """Return one row for each run and step. The column `carried` marks the copies, which only `carry` adds."""
-    recorded = result.steps_with(
-        []
-    )  # loads `run` and `step` without the results, which may not fit in memory
+    # load `run` and `step` without the results, which may not fit in memory
+    recorded = result.steps_with([])
     if not carry:
         _check_memory(result, len(recorded), _SELECT_RUNS)
         return _load_steps(result).assign(carried=False)

@@ -46,10 +46,8 @@ def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) ->
     runs = result.runs
 
     if result.design.control:
-        is_control = runs["run"] == runs["control"]  # a control run is its own control
-        pairs = pair_runs(
-            result, list(result.design.control), is_control.to_numpy(dtype=bool)
-        ).drop_unpaired()
+        is_control = (runs["run"] == runs["control"]).to_numpy(dtype=bool)  # a control run is its own control
+        pairs = pair_runs(result, list(result.design.control), is_control).drop_unpaired()
         if len(pairs.treated):
             return pairs
 
@@ -78,66 +76,70 @@ def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) ->
         - `is_clear`: whether the change is significant at 5 %.
     """
     runs = result.runs
-    settings = number_groups(runs, list_varied_factors(result) or ["model"])
-    table = _summarise_outcome(runs, settings, "mean", outcome)
-    values_by_setting = outcome.compute_range().lower.groupby(settings)
+    setting_of_run = number_groups(runs, list_varied_factors(result) or ["model"])
+    table = _summarise_outcome(runs, setting_of_run, "mean", outcome)
+    values_by_setting = outcome.compute_range().lower.groupby(setting_of_run)
     value_counts = values_by_setting.count()
     table["counted"] = value_counts.where(value_counts < values_by_setting.size(), 0)
 
     if pairs is not None:
-        table = table.join(_summarise_changes(runs, outcome, pairs, settings.iloc[pairs.treated]))
+        setting_of_pair = setting_of_run.iloc[pairs.treated]
+        table = table.join(_summarise_changes(runs, outcome, pairs, setting_of_pair))
         table["is_clear"] = table["is_clear"].eq(True)  # settings without a test had NaN
         if has_shared_seeds(result):  # the replicates are not independent
             table["is_clear"] = False
 
-    first_runs = np.flatnonzero(~settings.duplicated())
+    first_runs = np.flatnonzero(~setting_of_run.duplicated())
     return table.set_axis(first_runs)
 
 
 def _summarise_outcome(
-    runs: pd.DataFrame, settings: "pd.Series[int]", name: str, outcome: Outcome
+    runs: pd.DataFrame, setting_of_run: "pd.Series[int]", name: str, outcome: Outcome
 ) -> pd.DataFrame:
     """Return the summary of one result. It has the same columns, however the runs ended."""
     # the column of the settings has an empty name, which cannot clash with a column of the runs
-    table = summarise(runs.assign(**{"": settings}), [""], outcomes={name: outcome}).set_index("")
+    table = summarise(runs.assign(**{"": setting_of_run}), [""], outcomes={name: outcome}).set_index("")
     table = table.reindex(columns=[name + end for end in ("", "_upper", "_low", "_high", "_unfinished")])
     return table.fillna({f"{name}_upper": table[name]})
 
 
 def _summarise_changes(
-    runs: pd.DataFrame, outcome: Outcome, pairs: Pairs, settings: "pd.Series[int]"
+    runs: pd.DataFrame, outcome: Outcome, pairs: Pairs, setting_of_pair: "pd.Series[int]"
 ) -> pd.DataFrame:
-    """Return the columns from `change` to `is_clear`. `settings` has the number of each pair's setting."""
+    """Return the columns from `change` to `is_clear`. Each setting has one row."""
     change = pairs.subtract_partners(outcome)
-    summary = _summarise_outcome(runs.iloc[pairs.treated], settings, "change", change)
+    summary = _summarise_outcome(runs.iloc[pairs.treated], setting_of_pair, "change", change)
 
     # 1. the bounds of each pair
-    rounding = _estimate_rounding_errors(outcome, pairs, settings)
+    rounding = _estimate_rounding_errors(outcome, pairs, setting_of_pair)
     pair_bounds = _bound_changes(outcome, change, pairs, rounding)
 
     # 2. the bounds and the direction of each setting
-    bounds = pair_bounds.groupby(settings).mean()
-    is_negligible = bounds.abs().le(rounding.groupby(settings).mean(), axis=0)
-    bounds = bounds.mask(is_negligible, 0)
-    directions = _name_directions(bounds)
+    setting_bounds = pair_bounds.groupby(setting_of_pair).mean()
+    is_negligible = setting_bounds.abs().le(rounding.groupby(setting_of_pair).mean(), axis=0)
+    setting_bounds = setting_bounds.mask(is_negligible, 0)
+    directions = _name_directions(setting_bounds)
 
     # 3. the test
-    rises = _convert_to_rises(pair_bounds, settings, directions)
-    t_test = _run_t_tests(rises, settings, change.padding, has_interval=summary["change_low"].notna())
-    needs_sign_test = _mark_constant_rises(rises, settings) | outcome.is_share
-    sign_test = _run_sign_tests(rises, settings).where(needs_sign_test, 0)  # a p-value of 0 always passes
+    rises = _convert_to_rises(pair_bounds, setting_of_pair, directions)
+    has_interval = summary["change_low"].notna()
+    t_test = _run_t_tests(rises, setting_of_pair, change.padding, has_interval)
+    needs_sign_test = _mark_constant_rises(rises, setting_of_pair) | outcome.is_share
+    sign_test = _run_sign_tests(rises, setting_of_pair)
+    sign_test = sign_test.where(needs_sign_test, 0)  # a p-value of 0 always passes
     p_values = pd.Series(np.maximum(t_test, sign_test)).fillna(1)  # a change must pass both tests
-    return summary.join(bounds.assign(way=directions, is_clear=_mark_significant(p_values, directions)))
+    is_significant = _mark_significant(p_values, directions)
+    return summary.join(setting_bounds.assign(way=directions, is_clear=is_significant))
 
 
 def _estimate_rounding_errors(
-    outcome: Outcome, pairs: Pairs, settings: "pd.Series[int]"
+    outcome: Outcome, pairs: Pairs, setting_of_pair: "pd.Series[int]"
 ) -> "pd.Series[float]":
     """Return for each pair the greatest change that counts as a rounding error."""
     sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
     # a value of 0 can have a rounding error too, so it counts as a small positive value
     smallest_size = 1e-3 * min(sizes.max(), 1)
-    return pd.Series(_ROUNDING * np.maximum(sizes[pairs.treated], smallest_size), settings.index)
+    return pd.Series(_ROUNDING * np.maximum(sizes[pairs.treated], smallest_size), setting_of_pair.index)
 
 
 def _bound_changes(
@@ -170,7 +172,7 @@ def _name_directions(bounds: pd.DataFrame) -> "pd.Series[Any]":
 
 
 def _convert_to_rises(
-    pair_bounds: pd.DataFrame, settings: "pd.Series[int]", directions: "pd.Series[Any]"
+    pair_bounds: pd.DataFrame, setting_of_pair: "pd.Series[int]", directions: "pd.Series[Any]"
 ) -> "pd.Series[float]":
     """Return how far each pair has certainly moved in the direction of its setting, so that one test serves both.
 
@@ -178,14 +180,14 @@ def _convert_to_rises(
     - At a "lower" setting, a change between -3 and -1 also gives 1.
     - An infinite bound, as from an unfinished duration, gives NaN.
     """
-    is_higher = settings.map(directions == "higher")
+    is_higher = setting_of_pair.map(directions == "higher")
     rises = pair_bounds["least"].where(is_higher, -pair_bounds["most"])
     return rises.replace([np.inf, -np.inf], np.nan)
 
 
 def _run_t_tests(
     rises: "pd.Series[float]",
-    settings: "pd.Series[int]",
+    setting_of_pair: "pd.Series[int]",
     padding: Padding | None,
     has_interval: "pd.Series[bool]",
 ) -> "pd.Series[float]":
@@ -194,24 +196,24 @@ def _run_t_tests(
     `padding` has two extreme values that were added to the data of the confidence intervals, to allow for rare runs.
     The test adds them too, so that it agrees with the interval.
     """
-    moments = describe_samples(rises, settings, padding=None)
+    moments = describe_samples(rises, setting_of_pair, padding=None)
     if padding and allows_padding():
-        padded_moments = describe_samples(rises, settings, padding)
+        padded_moments = describe_samples(rises, setting_of_pair, padding)
         moments = padded_moments.where(has_interval, moments, axis=0)
     t = moments["mean"] / moments["sem"]
     return pd.Series(2 * stdtr(moments["count"] - 1, -t))  # `stdtr` is Student's distribution function
 
 
-def _mark_constant_rises(rises: "pd.Series[float]", settings: "pd.Series[int]") -> "pd.Series[bool]":
+def _mark_constant_rises(rises: "pd.Series[float]", setting_of_pair: "pd.Series[int]") -> "pd.Series[bool]":
     """Mark the settings at which all pairs rise equally. A t test alone would always call this significant."""
-    groups = rises.groupby(settings)
+    groups = rises.groupby(setting_of_pair)
     return groups.std() <= _ROUNDING * groups.mean().abs()
 
 
-def _run_sign_tests(rises: "pd.Series[float]", settings: "pd.Series[int]") -> "pd.Series[float]":
+def _run_sign_tests(rises: "pd.Series[float]", setting_of_pair: "pd.Series[int]") -> "pd.Series[float]":
     """Return the two-sided p-value of the exact sign test at each setting."""
-    moves = (rises.abs() > 0).groupby(settings).sum()
-    falls = (rises < 0).groupby(settings).sum()
+    moves = (rises.abs() > 0).groupby(setting_of_pair).sum()
+    falls = (rises < 0).groupby(setting_of_pair).sum()
     return pd.Series(compute_sign_test(moves, falls), moves.index)
 
 

@@ -98,11 +98,13 @@ def estimate_group_means(
     if weights is None:
         weights = np.ones(len(groups))
 
-    # `np.bincount(groups, values, size)` sums the values of each group
-    n = np.bincount(groups, weights, size)
-    value_counts = np.bincount(groups, weights * counts, size)
+    def sum_by_group(values: Floats) -> NDArray[Any]:
+        return np.bincount(groups, values, minlength=size)
+
+    n = sum_by_group(weights)  # the number of observations, each of which can have several values
+    value_counts = sum_by_group(weights * counts)
     with np.errstate(all="ignore"):
-        means = np.bincount(groups, weights * totals, size) / value_counts
+        means = sum_by_group(weights * totals) / value_counts
 
         least, most = _find_group_extremes(groups, totals / counts, size)
         scale = np.maximum(np.abs(least), np.abs(most))
@@ -110,7 +112,7 @@ def estimate_group_means(
         # The cluster-robust standard error, which is s / sqrt(n) if all counts are 1.
         # Dividing by `scale` keeps the squares from overflowing or underflowing.
         residuals = (totals - means[groups] * counts) / scale[groups]
-        squares = np.bincount(groups, weights * residuals**2, size)
+        squares = sum_by_group(weights * residuals**2)
         t_quantile = stdtrit(n - 1, (1 + confidence) / 2)
         half_width = t_quantile * scale * np.sqrt(squares * n / (n - 1)) / value_counts
 
@@ -172,7 +174,8 @@ def compute_padded_intervals(
     added_values = np.tile(padding, len(padded_groups))
     added_groups = padded_groups.repeat(2)
     # an added observation has as many runs as an average one
-    added_counts = np.bincount(groups, counts, group_count)[added_groups] / observation_counts[added_groups]
+    run_counts = np.bincount(groups, counts, minlength=group_count)
+    added_counts = run_counts[added_groups] / observation_counts[added_groups]
 
     _, low, high = estimate_group_means(
         np.append(groups, added_groups),
@@ -258,7 +261,8 @@ def compute_ratio_terms(
         values.groupby(list(by), dropna=False).transform("mean").astype(float) for values in (part, whole)
     )
     # the delta method: the ratio of the means, plus each run's effect on it to first order
-    terms: pd.Series[float] = (mean_part + part - mean_part / mean_whole * whole) / mean_whole
+    ratio = mean_part / mean_whole
+    terms: pd.Series[float] = (mean_part + part - ratio * whole) / mean_whole
     return terms.where(mean_whole != 0)
 
 

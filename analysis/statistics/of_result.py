@@ -145,25 +145,30 @@ def summarise_changes(
 
     A difference of differences combines four runs of one replicate. Raises InputError if there are no such runs.
     """
-    # each stage subtracts one baseline, and passes only its treated runs on to the next
-    stages = [pairs]
+    runs = result.runs.iloc[pairs.treated]
+    changes = {name: pairs.subtract_partners(outcome) for name, outcome in outcomes.items()}
     if second is not None:
-        remaining_pairs = second.restrict_to(pairs.treated)
-        stages.append(remaining_pairs)
-        has_common_factor = not set(pairs.factors).isdisjoint(second.factors)
-        if has_common_factor or (remaining_pairs.partners < 0).all():
-            raise InputError(
-                "against and versus need different factors, and runs with all combinations of their levels; for "
-                "example, sweep traitors and network, and name one of them in each"
-            )
+        pairs_of_changes = _pair_changes(pairs, second)
+        runs = runs.iloc[pairs_of_changes.treated]
+        changes = {name: pairs_of_changes.subtract_partners(change) for name, change in changes.items()}
 
-    runs = result.runs
-    for stage in stages:
-        outcomes = {name: stage.subtract_partners(outcome) for name, outcome in outcomes.items()}
-        runs = runs.iloc[stage.treated]
-    table = summarise(runs, list_varied_factors(result), outcomes=outcomes)
-    _add_share_within_bounds(table, runs, list_varied_factors(result))
+    by = list_varied_factors(result)
+    table = summarise(runs, by, outcomes=changes)
+    _add_share_within_bounds(table, runs, by)
     return table
+
+
+def _pair_changes(first: Pairs, second: Pairs) -> Pairs:
+    """Return the `second` pairs among the treated runs of the `first`, since only these runs have a change."""
+    pairs = second.restrict_to(first.treated)
+    has_common_factor = not set(first.factors).isdisjoint(second.factors)
+    has_partners = (pairs.partners >= 0).any()
+    if has_common_factor or not has_partners:
+        raise InputError(
+            "against and versus need different factors, and runs with all combinations of their levels; for "
+            "example, sweep traitors and network, and name one of them in each"
+        )
+    return pairs
 
 
 def describe_versus(table: pd.DataFrame) -> str:

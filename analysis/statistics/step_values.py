@@ -67,9 +67,15 @@ def tabulate_steps(steps: pd.DataFrame, column: str) -> pd.DataFrame:
     2  0.5  NaN  0.5
     """
     steps = steps.sort_values(["run", "step"])
-    last_rows = steps.drop_duplicates("run", keep="last")
+    runs = _reconstruct_runs(steps)
+    values_by_run = read_values_at_steps(steps, runs, column, np.unique(steps["step"]))
+    return values_by_run.T
+
+
+def _reconstruct_runs(sorted_steps: pd.DataFrame) -> pd.DataFrame:
+    """Return a frame of runs, indexed by their numbers, with the columns from which `is_stopped` finds cut runs."""
+    last_rows = sorted_steps.drop_duplicates("run", keep="last")
     runs = last_rows[["run"]]
-    if "max_steps" in steps.columns:  # without a known limit, no run counts as cut
+    if "max_steps" in last_rows.columns:  # without a known limit, no run counts as cut
         runs = runs.assign(max_steps=last_rows["max_steps"], steps=last_rows["step"])
-    runs = runs.set_index(runs["run"].to_numpy())
-    return read_values_at_steps(steps, runs, column, np.unique(steps["step"])).T
+    return runs.set_index(runs["run"].to_numpy())

@@ -19,6 +19,7 @@ from ...experiments.frames.summary_names import summary_names
 from ..runs.frames import as_floats, number_groups, require_rows_and_columns, select_finished_runs
 from .endings import GAPS, Outcome, is_cut, read_outcome
 from .grouping import factors
+from .intervals import Estimates
 from .observations import Observations
 
 __all__ = ["factors", "summarise"]
@@ -145,26 +146,35 @@ def _estimate_columns(
 ) -> dict[str, NDArray[Any]]:
     """Return the columns with a result's mean, its upper end if runs are inconclusive, and its interval."""
     lower_values, upper_values = outcome.compute_range()
-    mean, low, high = observations.estimate_means(lower_values, outcome)
+    lower = observations.estimate_means(lower_values, outcome)
+    mean, low, high = lower
     columns = {name: mean}
 
     if not lower_values.equals(upper_values):
         upper = observations.estimate_means(upper_values, outcome)
         columns[f"{name}_upper"] = upper.mean
-        # The joint interval goes from the lower estimate's `low` to the upper estimate's `high`.
-        # If only one of them is NaN, because its values are all equal, its mean takes its place.
-        lacks_only_low = np.isnan(low) & ~np.isnan(upper.high)
-        lacks_only_high = np.isnan(upper.high) & ~np.isnan(low)
-        low = np.where(lacks_only_low, mean, low)
-        high = np.where(lacks_only_high, upper.mean, upper.high)
+        low, high = _join_intervals(lower, upper)
 
     low, high = np.clip([low, high], *bounds)
-    if outcome.padding is not None:  # the interval was widened for rare extreme runs
+    if outcome.padding is not None:
+        # a padded interval also ends at the outcome's own bounds, even if `ranges` has replaced them in `bounds`
         low, high = np.clip([low, high], *outcome.bounds)
         # a mean can exceed its bound by a rounding error
         low = np.minimum(low, mean)
         high = np.maximum(high, mean)
     return columns | {f"{name}_low": low, f"{name}_high": high}
+
+
+def _join_intervals(lower: Estimates, upper: Estimates) -> tuple[NDArray[Any], NDArray[Any]]:
+    """Return the interval from `lower.low` to `upper.high`.
+
+    An estimate from equal values can lack an interval. If only one of the two does, its mean serves as that end.
+    """
+    has_low = ~np.isnan(lower.low)
+    has_high = ~np.isnan(upper.high)
+    low = np.where(has_high & ~has_low, lower.mean, lower.low)
+    high = np.where(has_low & ~has_high, upper.mean, upper.high)
+    return low, high
 
 
 def _read_share(finished: pd.DataFrame, name: str, given: Values | Outcome) -> Outcome:
