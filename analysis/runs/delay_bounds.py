@@ -32,7 +32,7 @@ class Stability(NamedTuple):
 def find_stability(channel: Channel) -> Stability:
     """Return the time from which a channel keeps a bound on delays, and this bound.
 
-    The decorator adds ``stability.of(runs)``, which does this for the channel of each run in a frame.
+    The decorator adds ``find_stability.of(runs)``, which does this for the channel of each run in a frame.
 
     >>> from accord.models.messages.channels import channels
     >>> find_stability(channels.choose("exponential + stabilisation(at=30, bound=2)"))
@@ -43,7 +43,9 @@ def find_stability(channel: Channel) -> Stability:
     stages = Row.of(channel)  # "exponential + loss" has two stages, which each message passes in turn
     if not stages.reliable():
         return Stability()
-    longest_delay = stages.with_network(_ONE_LINK).worst()
-    if longest_delay < inf:
+
+    # `worst()` is the longest delay. If links set the delays, it is inf until the channel has a network.
+    has_bound = stages.with_network(_ONE_LINK).worst() < inf
+    if has_bound:
         return Stability(since=stages.stable_from(), bound=stages.worst())
     return Stability()

@@ -45,16 +45,20 @@ def find_headlines(result: Result) -> Headlines:
     declared = _list_declared_names(result)
     lacking = [name for name in declared if not _is_available(result, name)]
     available = [name for name in declared if name not in lacking]
-    names = [name for name in available if not _is_taken_by_reporter(result, name)]
-    if not names:
-        names = _choose_default_names(result)
-    nonempty = [name for name in names if not _is_empty_column(result, name)]
+    usable = [name for name in available if not _is_taken_by_reporter(result, name)]
 
-    note = ""
-    if lacking:
-        listed = ", ".join(f"`{name}`" for name in lacking)
-        note = f"These runs lack the result {listed}, so the next one is shown."
-    return Headlines(tuple(nonempty or names), note)
+    names = usable or _choose_default_names(result)
+    names_with_values = [name for name in names if not _is_empty_column(result, name)]
+    if names_with_values:  # if all columns are empty, they all stay
+        names = names_with_values
+    return Headlines(tuple(names), note=_describe_lacking_results(lacking))
+
+
+def _describe_lacking_results(lacking: list[str]) -> str:
+    if not lacking:
+        return ""
+    listed = ", ".join(f"`{name}`" for name in lacking)
+    return f"These runs lack the result {listed}, so the next one is shown."
 
 
 def _list_declared_names(result: Result) -> list[str]:
@@ -99,8 +103,8 @@ def _is_taken_by_reporter(result: Result, name: str) -> bool:
 
     For example, if agents report their own `final_error`, this name no longer means the model's headline.
     """
-    if name not in UNRESERVED:
-        return False  # other quantities keep their names, and the reporter is renamed
+    if name not in UNRESERVED:  # the few quantities whose names a reporter may take
+        return False
     stored = result.columns["runs"]
     if not quantities[name].fits_columns(stored):
         return False  # these runs have no such quantity, so the headline means the model's own column

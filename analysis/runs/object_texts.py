@@ -36,25 +36,33 @@ def merge_object_texts(frame: pd.DataFrame, fields: Collection[str] | None = Non
     if model_class is None:
         return frame
 
-    columns = list_settings(model_class, frame.columns)
-    fields_to_merge = dict.fromkeys(get_field_name(name) for name in columns if "." in str(name))
-    for field in fields_to_merge:
-        if fields is not None and field not in fields:
-            continue
-        field_columns = [name for name in columns if get_field_name(name) == field]
-        points = find_design_points(frame, field_columns)  # the distinct combinations of these cells
-        texts = [_merge_text(model_class, field, row) for row in points.rows]
-        # an unreadable object keeps the text of its cell, but without a column there is no such text
-        has_column = field in field_columns
-        are_all_readable = None not in texts
-        if has_column or are_all_readable:
-            column = pd.Series(texts, dtype=object).take(points.point_of_run).set_axis(frame.index)
-            frame = frame.assign(**{field: column})
+    settings = list_settings(model_class, frame.columns)
+    parameter_columns = [name for name in settings if "." in str(name)]  # such as "network.n"
+    for field in dict.fromkeys(map(get_field_name, parameter_columns)):
+        if fields is None or field in fields:
+            field_columns = [name for name in settings if get_field_name(name) == field]
+            frame = _merge_field(model_class, frame, field, field_columns)
     return frame
 
 
+def _merge_field(
+    model_class: type[AgreementModel], frame: pd.DataFrame, field: str, columns: list[str]
+) -> pd.DataFrame:
+    """Return the frame with merged texts for one field, from its `columns`, such as "network" and "network.n"."""
+    points = find_design_points(frame, columns)  # the distinct combinations of these cells
+    text_by_point = [_merge_text(model_class, field, row) for row in points.rows]
+    if field not in columns and None in text_by_point:
+        return frame  # the new column would have gaps
+
+    text_by_run = pd.Series(text_by_point, dtype=object).take(points.point_of_run).set_axis(frame.index)
+    return frame.assign(**{field: text_by_run})
+
+
 def _merge_text(model_class: type[AgreementModel], field: str, row: Row) -> Any:
-    """Build the object of a row such as ``{"network": "ring", "network.n": 8}``, and return its text."""
+    """Build the object of a row such as ``{"network": "ring", "network.n": 8}``, and return its text.
+
+    If the object cannot be built, return the field's cell as it is, or None if the row has no such cell.
+    """
     declaration = model_class.Scenario.model_fields[field]
     files = find_stored_files(row)
 

@@ -60,16 +60,21 @@ def _find_clock_column(result: Result, names: list[str]) -> str | None:
 
 
 def _can_hold_mean(result: Result, name: str, reporters: list[str]) -> bool:
-    """Return whether a column of the runs can hold the mean of the agents' reporter of the same name."""
+    """Return whether a column of the runs can hold the mean of the agents' reporter of the same name.
+
+    A user's column `wealth` is either the mean wealth of the agents, or a value that the model itself reports. It
+    counts as the mean unless the sweep shows otherwise.
+    """
     if not is_user_column(result.columns["runs"], name):
         return False  # a column of accord, such as `steps`
     if _has_renamed_mean(result, name, reporters):
-        return False
-    if _is_mesa_sweep_begun_without_means(result):
-        # Only runs that were added later have means. A column without gaps holds a value of the whole model.
-        was_continued = len(result.manifest["sessions"]) > 1
-        return was_continued and result.runs[name].hasnans
-    return True
+        return False  # the mean is in another column
+    if not _is_mesa_sweep_begun_without_means(result):
+        return True
+
+    # Only runs that were added later have means, so a column of means has gaps at the first runs.
+    was_continued = len(result.manifest["sessions"]) > 1
+    return was_continued and result.runs[name].hasnans
 
 
 def _has_renamed_mean(result: Result, name: str, reporters: list[str]) -> bool:

@@ -51,9 +51,10 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     """
     runs = result.runs
     needed_reporters = set(names).intersection(find_reporters(result))
-    # if an older folder was continued, its columns have the means of only the newer runs
-    complete_columns = set(runs.columns) if has_means(result.manifest) else set()
-    if needed_reporters <= complete_columns:
+    if not needed_reporters:
+        return result
+    # the column alone is not enough: if an older folder was continued, only the newer runs have means
+    if needed_reporters.issubset(runs.columns) and has_means(result.manifest):
         return result
 
     by_step = average_reporters(result).set_index(["run", "step"])

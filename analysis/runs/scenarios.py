@@ -55,16 +55,19 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
     points = find_design_points(frame, factors)
     scenarios = [read_valid_scenario(model_class, row) for row in points.rows]
 
-    # some fields are also outcomes: each run records the value that it used, and this value stays
-    outcomes = {name for name in frame.columns if name not in factors}
-    if SHARE in factors and None not in scenarios:
-        outcomes.discard("traitors")  # the scenarios compute the number of traitors from their share
+    # A run can record the value that it used for a field. This column stays, and only its gaps are filled.
+    fields = model_class.Scenario.model_fields
+    recorded_fields = {field for field in fields if field in frame.columns and field not in factors}
+    are_all_valid = None not in scenarios
+    if SHARE in factors and are_all_valid:
+        recorded_fields.discard("traitors")  # the scenarios compute the number of traitors from their share
+    filled_columns = {field: _fill_failed_runs(frame[field], points) for field in recorded_fields}
+    completed = frame.assign(**filled_columns)  # a copy, so the caller's frame stays as it is
 
-    filled_outcomes = {}
+    # All other fields come from the scenarios, with one level for each design point.
     levels_by_field = {}
-    for field, info in model_class.Scenario.model_fields.items():
-        if field in outcomes:
-            filled_outcomes[field] = _fill_failed_runs(frame[field], points)
+    for field, info in fields.items():
+        if field in recorded_fields:
             continue
         levels = [
             _read_level(info, field, row, scenario)
@@ -72,8 +75,6 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
         ]
         if not _has_levels_already(frame, field, levels, points):  # pandas is slow at writing columns
             levels_by_field[field] = levels
-
-    completed = frame.assign(**filled_outcomes)  # a copy, so the caller's frame stays as it is
     return _write_levels(completed, levels_by_field, points)
 
 

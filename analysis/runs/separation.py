@@ -64,16 +64,26 @@ def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collect
         if column in exempt:
             continue
         level_numbers = _number_levels(runs[column], kept_rows)
-        if not level_numbers.any():  # all rows have level 0
+        has_several_levels = level_numbers.any()
+        if not has_several_levels:
             continue
 
         place_numbers = number_groups(places, places.columns).loc[runs.index].to_numpy()
-        first_at_place = pd.Series(level_numbers).groupby(place_numbers[kept_rows]).transform("min")
-        has_first_level = level_numbers == first_at_place.to_numpy()
+        has_first_level = _mark_first_levels(level_numbers, place_numbers[kept_rows])
         if not has_first_level.all():
             kept_rows = kept_rows[has_first_level]
             thinned.append(column)
     return UnmixedRuns(runs.iloc[kept_rows] if thinned else runs, thinned)
+
+
+def _mark_first_levels(level_numbers: NDArray[Any], place_numbers: NDArray[Any]) -> NDArray[np.bool_]:
+    """Mark the rows that have the lowest level number at their place.
+
+    >>> _mark_first_levels(np.array([0, 1, 1, 2]), place_numbers=np.array([0, 0, 1, 1])).tolist()
+    [True, False, True, False]
+    """
+    first_at_place = pd.Series(level_numbers).groupby(place_numbers).transform("min")
+    return np.asarray(level_numbers == first_at_place.to_numpy())
 
 
 def _number_levels(column: "pd.Series[Any]", rows: NDArray[Any]) -> NDArray[Any]:
@@ -108,22 +118,25 @@ def describe_shown_levels(
     'Combined: rule (2 levels).'
     """
     clauses: dict[str, list[str]] = {"Shown": [], "Not shown": [], "Combined": []}
-    settled_fields = set()  # their levels are listed, or there is nothing to list
+    fields_with_listed_levels = set()
+    fields_with_nothing_to_list = set()
     for column in _list_setting_columns(runs):
         field = get_field_name(column)
         all_levels = _list_effective_levels(runs, column)
         shown_levels = _list_effective_levels(shown, column)
         if len(all_levels) < 2 or not shown_levels:
-            settled_fields.add(field)
+            fields_with_nothing_to_list.add(field)
         elif len(shown_levels) < len(all_levels):
-            settled_fields.add(field)
+            fields_with_listed_levels.add(field)
             label, listed_levels = _choose_levels_to_list(all_levels, shown_levels)
             clauses[label].append(_describe_levels(column, listed_levels, len(all_levels)))
         elif field in mixed:
             clauses["Combined"].append(f"{column} ({len(shown_levels)} levels)")
 
     # a thinned setting can still show all its levels, each in different marks
-    clauses["Shown"] += [f"only one {field} in each mark" for field in thinned if field not in settled_fields]
+    for field in thinned:
+        if field not in fields_with_listed_levels and field not in fields_with_nothing_to_list:
+            clauses["Shown"].append(f"only one {field} in each mark")
     return " ".join(f"{label}: {'; '.join(parts)}." for label, parts in clauses.items() if parts)
 
 

@@ -48,9 +48,10 @@ def spell_out_objects(frame: pd.DataFrame) -> pd.DataFrame:
         if name not in frame.columns or not holds_objects(declaration):
             continue
         full_texts = spell_out_texts(model_class, name, frame[name].unique())
-        has_new_texts = list(full_texts.keys()) != list(full_texts.values())
-        may_change_dtype = frame[name].dtype.name != "str"
-        if has_new_texts or may_change_dtype:  # pandas is slow at writing columns
+        # pandas is slow at writing columns, so skip those in which `map` would change neither texts nor dtype
+        keeps_texts = list(full_texts.keys()) == list(full_texts.values())
+        keeps_dtype = frame[name].dtype.name == "str"
+        if not (keeps_texts and keeps_dtype):
             changed_columns[name] = frame[name].map(full_texts)
     return frame.assign(**changed_columns)
 
