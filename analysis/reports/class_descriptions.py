@@ -28,10 +28,13 @@ def describe_class(kind: type, references: References) -> Description:
     docstrings = _list_docstrings(kind)
     text = _remove_sections(docstrings[0]) if docstrings else ""
 
-    numbers = [references.cite(work) for docstring in docstrings for work in list_cited_works(docstring)]
-    for in_docstring, in_report in enumerate(numbers, start=1):
-        text = text.replace(f"[{in_docstring}]_", f"[{in_report}]")
-    citations = ", ".join(f"[{in_report}]" for in_report in dict.fromkeys(numbers))
+    works = [work for docstring in docstrings for work in list_cited_works(docstring)]
+    report_numbers = [references.cite(work) for work in works]
+    citations = ", ".join(f"[{number}]" for number in dict.fromkeys(report_numbers))
+
+    # the text comes from the first docstring, so its "[1]_" means the first of all works
+    for docstring_number, report_number in enumerate(report_numbers, start=1):
+        text = text.replace(f"[{docstring_number}]_", f"[{report_number}]")
 
     # in Markdown, each bold heading, such as "**Rule.**", needs its own paragraph
     text = re.sub(r"(?<!\n)\n(?=\*\*[A-Z])", "\n\n", text)
@@ -39,7 +42,7 @@ def describe_class(kind: type, references: References) -> Description:
 
 
 def _list_docstrings(cls: type) -> list[str]:
-    """Return the docstring of a class, after that of its file if the file exports nothing else."""
+    """Return the docstrings of the file and of the class. The file counts only if it exports just this class."""
     module = sys.modules.get(cls.__module__)
     docstrings = [cls.__doc__]
     if getattr(module, "__all__", None) == [cls.__name__]:
@@ -48,6 +51,6 @@ def _list_docstrings(cls: type) -> list[str]:
 
 
 def _remove_sections(docstring: str) -> str:
-    """Return a docstring without its list of parameters, and up to the next underlined heading."""
+    """Remove the list of parameters. Then cut the text at its first underlined heading, such as "References"."""
     text = re.sub(r"\n\nParameters\n-+\n.*?(?=\n\n|\Z)", "", docstring, flags=re.DOTALL)
     return cut_at_next_heading(text)

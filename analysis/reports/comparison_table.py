@@ -89,12 +89,8 @@ def _lay_out_settings(comparison: Comparison) -> _Layout:
 def _choose_column_factors(comparison: Comparison) -> list[str]:
     """Return the factors whose levels are the columns.
 
-    For a sweep that compares numbers of traitors on several networks, the columns are the first of these that applies:
-
-    1. The numbers of traitors, if they leave room for intervals (3 numbers, 2 networks), or if they fit and the
-       networks would need at least as many columns (5 numbers, 8 networks).
-    2. The networks, if they fit (5 numbers, 2 networks).
-    3. Neither, so that each setting has its own row (8 numbers, 8 networks).
+    These are the compared factors, such as `traitors`, if they leave room for intervals. Otherwise, they are the
+    compared or the shared factors, whichever need fewer columns. If neither fit, each setting gets its own row.
     """
     if comparison.pairs is None or not comparison.pairs.shared:
         return []
@@ -102,27 +98,31 @@ def _choose_column_factors(comparison: Comparison) -> list[str]:
     compared_count = comparison.name_settings(comparison.compared_factors).nunique()
     shared_count = comparison.name_settings(shared_factors).nunique()
 
-    is_compact = compared_count <= _MAX_COLUMNS_WITH_INTERVALS or compared_count <= shared_count
-    if is_compact and compared_count <= _MAX_COLUMNS:
+    if compared_count <= _MAX_COLUMNS_WITH_INTERVALS:
         return comparison.compared_factors
-    return shared_factors if shared_count <= _MAX_COLUMNS else []
+    if min(compared_count, shared_count) > _MAX_COLUMNS:
+        return []
+    return comparison.compared_factors if compared_count <= shared_count else shared_factors
 
 
 def _choose_rows(comparison: Comparison, layout: _Layout) -> list[int]:
-    """Return the numbers of the rows to show. A baseline that fits in one row comes first."""
-    baseline: list[int] = []
-    if comparison.is_baseline.sum() <= layout.column_of_setting.nunique():
-        baseline = layout.row_of_setting[comparison.is_baseline].unique().tolist()
-    others = [row for row in _rank_rows(comparison, layout) if row not in baseline]
+    """Return the numbers of the rows to show. The baseline comes first, unless it has more cells than a row."""
+    baseline_rows = layout.row_of_setting[comparison.is_baseline]  # one for each setting, so rows can repeat
+    column_count = layout.column_of_setting.nunique()
+    top_rows: list[int] = baseline_rows.unique().tolist() if len(baseline_rows) <= column_count else []
+    ranked_rows = [row for row in _rank_rows(comparison, layout) if row not in top_rows]
+    if len(layout.row_labels) <= MAX_ROWS:
+        return [*top_rows, *sorted(ranked_rows)]
+    return _shorten_rows(layout.row_labels, top_rows[:1], ranked_rows)
 
-    if len(layout.row_labels) > MAX_ROWS:
-        baseline = baseline[:1]
-        lowest = others[: MAX_ROWS // 2 - len(baseline)]
-        highest = others[-MAX_ROWS // 2 :]
-        chosen = layout.row_labels.loc[[*baseline, *lowest, *highest]]
-        chosen = add_missing_levels(layout.row_labels, chosen)
-        others = chosen.index[len(baseline) :].tolist()
-    return [*baseline, *sorted(others)]
+
+def _shorten_rows(row_labels: pd.DataFrame, top_rows: list[int], ranked_rows: list[int]) -> list[int]:
+    """Keep the top rows and both ends of the ranking, `MAX_ROWS` in all. Then add rows for any missing levels."""
+    lowest = ranked_rows[: MAX_ROWS // 2 - len(top_rows)]
+    highest = ranked_rows[-MAX_ROWS // 2 :]
+    kept = add_missing_levels(row_labels, row_labels.loc[[*top_rows, *lowest, *highest]])
+    other_rows = [row for row in kept.index if row not in top_rows]
+    return [*top_rows, *sorted(other_rows)]
 
 
 def _rank_rows(comparison: Comparison, layout: _Layout) -> list[int]:

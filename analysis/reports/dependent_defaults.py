@@ -65,7 +65,8 @@ def describe_dependent_defaults(
     computed_from_f = set()  # such as the size of a quorum; `f` is the number of faults to tolerate
     for point, scenario in scenarios.items():
         for parameter, sources, fingerprint in _list_defaults(declared, scenario):
-            if parameter.name.partition(".")[0] not in unknown[point]:
+            part_name = parameter.name.partition(".")[0]  # "rule" in "rule.f"
+            if part_name not in unknown[point]:
                 fingerprints.setdefault(parameter, {})[point] = fingerprint
             if parameter.name != "f" and FAULTS in sources:
                 computed_from_f.add(parameter)
@@ -117,8 +118,14 @@ def _find_deciding_factors(fingerprints: "pd.Series[str]", levels: pd.DataFrame)
         return deciding
 
     # randomly drawn points differ in all factors at once; look for a factor that groups them as the fingerprints do
-    groups = fingerprints.factorize()[0].tolist()
-    return [factor for factor in levels.columns if levels[factor].factorize()[0].tolist() == groups]
+    return [factor for factor in levels.columns if _form_same_groups(levels[factor], fingerprints)]
+
+
+def _form_same_groups(first: "pd.Series[Any]", second: "pd.Series[Any]") -> bool:
+    """Return whether two columns repeat their values in the same pattern, as 7, 3, 7 and "a", "b", "a" do."""
+    first_groups, _ = first.factorize()
+    second_groups, _ = second.factorize()
+    return list(first_groups) == list(second_groups)
 
 
 def _drop_obvious_parameters(

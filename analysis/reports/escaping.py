@@ -23,8 +23,13 @@ __all__ = [
     "format_link",
 ]
 
-# a text between two equally long series of backquotes
-_CODE = re.compile(r"(?<![`\\])(`+)(?!`)(?:.+?)(?<!`)\1(?!`)")
+_CODE = re.compile(
+    r"""(?<![`\\]) (`+) (?!`)  # a whole series of backquotes, without a backslash before it
+        .+?                    # the code
+        (?<!`) \1 (?!`)        # the next series of exactly the same length
+    """,
+    re.VERBOSE,
+)
 _MARKUP = re.compile(
     r"""\\(?=[!-/:-@\[-`{-~])           # a backslash before a character that it would escape
       | [`*$]                           # code, emphasis and formulas
@@ -142,15 +147,17 @@ def _number_duplicates(names: list[Any]) -> list[Any]:
     last_numbers: dict[Any, int] = {}  # of the names that have occurred so far
     distinct = []
     for name in names:
-        candidate = name
-        if name in last_numbers:
-            while candidate in taken:
-                last_numbers[name] += 1
-                candidate = f"{name} ({last_numbers[name]})"
-            taken.add(candidate)
-        else:
+        if name not in last_numbers:  # the first occurrence keeps its name
             last_numbers[name] = 1
-        distinct.append(candidate)
+            distinct.append(name)
+            continue
+
+        number = last_numbers[name] + 1
+        while (numbered_name := f"{name} ({number})") in taken:
+            number += 1
+        last_numbers[name] = number
+        taken.add(numbered_name)
+        distinct.append(numbered_name)
     return distinct
 
 

@@ -196,7 +196,8 @@ def _explain_name_of_kind(kind: str, name: str) -> str:
     from ...core.permissions import is_existing_permitted_file
 
     entries = load_catalogue(kind)
-    if Path(name).suffix or (name not in entries and is_existing_permitted_file(name)):
+    is_file = bool(Path(name).suffix) or (name not in entries and is_existing_permitted_file(name))
+    if is_file:  # as in "domain:issues.csv"
         file_entry: Any = entries.choose(name)
         if hasattr(file_entry, "summary"):
             return str(file_entry.summary)
@@ -219,7 +220,8 @@ def _explain_name_of_any_kind(name: str) -> str:
 
     matches = find_entries(KINDS, name)
     if matches.entries:
-        # an entry may only mention a term, as a lie about one's BATNA does
+        # A term from the literature, such as "BATNA", can match an entry that merely mentions it. So first say how
+        # the models express the term itself.
         terms = find_terms(name) if matches.is_from_literature else []
         notes = [f"In the model {term.model}, {term.advice}." for term in terms]
         return "\n\n".join([*notes, _explain_matches(matches)])

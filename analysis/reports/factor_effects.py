@@ -71,10 +71,11 @@ def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path)
 def answer_with_effects(
     first_screen: FirstScreen, section: EffectsSection, result: Result, outcomes: Sequence[str]
 ) -> tuple[FirstScreen, EffectsSection]:
-    """Return the top of the report with the strongest factors and the means by level, and the updated section.
+    """Return the first screen and the section, with three changes.
 
-    The answer of `first_screen` has one line for each outcome. If there are many levels, the section gets their means
-    too, with the numbers of runs.
+    1. Each line of the answer, one for each outcome, names the strongest factor if there is a clear one.
+    2. The table of the first screen shows the means at each level of each factor.
+    3. If there are many levels, the section repeats this table and adds the numbers of runs.
     """
     strongest = _find_strongest_factors(section.effects.rows, setting_count=len(result.design))
     answer = [
@@ -113,7 +114,10 @@ def _sort_by_effect(
     level_means: pd.DataFrame, effects: pd.DataFrame, outcomes: Sequence[str]
 ) -> pd.DataFrame:
     """Return the means with the strongest factors of the first outcome at the top."""
-    effects = effects.sort_values("outcome", key=lambda names: names.map(outcomes.index), kind="stable")
+    # within each outcome, the effects are already sorted from the strongest to the weakest
+    by_outcome = effects.sort_values("outcome", key=lambda column: column.map(outcomes.index), kind="stable")
+    ranked_factors = by_outcome["factor"].unique()
+
     # the two tables can spell a factor differently, so match them by its heading
-    ranks = {heading(factor): rank for rank, factor in enumerate(effects["factor"].unique())}
+    ranks = {heading(factor): rank for rank, factor in enumerate(ranked_factors)}
     return level_means.sort_values("factor", key=lambda names: names.map(heading).map(ranks), kind="stable")

@@ -100,15 +100,21 @@ def _shorten_linear_issues(turn: Turn) -> str:
 
     for issue, scores in zip(view.space.issues, points_by_issue, strict=True):
         is_numeric = hasattr(issue, "low")
-        is_long_range = is_numeric and len(scores) > _MAX_LISTED_VALUES
-        if is_long_range and np.allclose(np.diff(scores, 2), 0):
+        if not is_numeric or len(scores) <= _MAX_LISTED_VALUES:
+            continue
+        is_linear = np.allclose(np.diff(scores, n=2), 0)
+        if is_linear:
             start = f"- {issue.name}: {shown(issue, 0)} -> {scores[0]:g}"
             end = f"{shown(issue, len(scores) - 1)} -> {scores[-1]:g}"
-            long_list = rf"^{re.escape(start)}, .*(\n  These values.*)?"
-            short_list = f"{start}, {end}, and linear between them"
-            replacement = short_list.replace("\\", r"\\")  # `re.sub` would interpret backslashes
-            rules = re.sub(long_list, replacement, rules, count=1, flags=re.MULTILINE)
+            rules = _replace_list(rules, start, f"{start}, {end}, and linear between them")
     return rules
+
+
+def _replace_list(rules: str, start: str, new_line: str) -> str:
+    """Replace the line that begins with `start`, and remove any note "These values are examples" below it."""
+    line_with_note = rf"^{re.escape(start)}, .*(\n  These values.*)?"
+    # in a plain replacement string, `re.sub` would interpret backslashes
+    return re.sub(line_with_note, lambda _: new_line, rules, count=1, flags=re.MULTILINE)
 
 
 def _round_listed_points(rules: str) -> str:
@@ -133,7 +139,8 @@ def describe_decision(turn: Turn) -> str:
         sentences.append("No further offer is possible.")
     elif shown_round < view.round:
         sentences.append(f"A counter-offer would open round {view.round + 1}.")
-    # the worth of leaving can change between rounds; `answering` then has that of the round of the opponent's offer
+
+    # A profile has the person's utilities. If they change over time, `answering` has those of the offer's round.
     profile = view.answering or view.profile
     sentences.append(f"Leaving is worth {format_points(profile.reservation)} to you.")
     return " ".join(sentences)
