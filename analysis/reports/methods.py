@@ -4,6 +4,7 @@ The facts come from ``manifest.json`` in the results folder, whose entry "plan" 
 of a sweep is one combination of levels, and a replicate is one run at a point.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
@@ -161,8 +162,10 @@ def _format_levels(result: "Result", factor: str, levels: Sequence[Any]) -> str:
     """Return the labels of the levels, or only their range if they are many sampled numbers."""
     if result.design.side_by_side and by_factor.are_many_numbers(levels):
         return range_of(levels)
-    labels = {str(level): label for level, label in factor_labels(result, factor).items()}
-    return ", ".join(format_code(labels.get(level) or number(level)) for level in map(str, levels))
+    label_by_text = {str(level): label for level, label in factor_labels(result, factor).items()}
+    texts = [str(level) for level in levels]  # as strings, floats are not rounded by `number`
+    labels = [label_by_text.get(text) or number(text) for text in texts]
+    return ", ".join(map(format_code, labels))
 
 
 def describe_provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
@@ -184,13 +187,14 @@ def _list_working_sessions(result: "Result") -> list[dict[str, Any]]:
 def _describe_versions(result: "Result") -> Iterator[str]:
     """Yield the software versions. If they differ between the sessions, count the runs of each."""
     sessions = _list_working_sessions(result)
-    counts: dict[str, int] = {}
-    for session, made_with in zip(sessions, describe_differing_versions(sessions), strict=True):
-        run_count = sum(last - first + 1 for first, last in session["runs"])  # ranges of run numbers
-        counts[made_with] = counts.get(made_with, 0) + run_count
+    differences = describe_differing_versions(sessions)  # such as ["numpy 2.4.6", "numpy 2.5.0"]
+    run_counts: Counter[str] = Counter()
+    for session, made_with in zip(sessions, differences, strict=True):
+        run_ranges = session["runs"]  # such as [[0, 9], [20, 29]]
+        run_counts[made_with] += sum(last - first + 1 for first, last in run_ranges)
 
-    if len(counts) > 1:
-        parts = "; ".join(f"{plural(runs, 'run')} with {made_with}" for made_with, runs in counts.items())
+    if len(run_counts) > 1:
+        parts = "; ".join(f"{plural(runs, 'run')} with {made_with}" for made_with, runs in run_counts.items())
         yield f"**Different software versions computed the runs in this folder:** {parts}."
     else:
         commit = sessions[0]["git"]

@@ -37,23 +37,23 @@ def describe_networks(result: Result) -> list[str]:
     factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
     if not factors or runs.empty:
         return []
-    factors = _choose_listed_factors(result, runs, factors)
+    listed_factors = _choose_listed_factors(result, runs, factors)
+
+    size_by_name = {}
+    for _, network_runs in runs.groupby(number_groups(runs, listed_factors)):
+        name = _name_network(result, listed_factors, row=network_runs.index[0])
+        size_by_name[name] = _describe_size(network_runs)
+
+    distinct_sizes = set(size_by_name.values())
+    if not any(distinct_sizes):  # all are unknown
+        return []
 
     when = " at the end" if _counts_final_links(result) else ""
-    sizes = {}
-    for _, network_runs in runs.groupby(number_groups(runs, factors)):
-        name = _name_network(result, factors, row=network_runs.index[0])
-        size = _describe_size(network_runs)
-        sizes[name] = size + when if size else ""
-
-    distinct_sizes = set(sizes.values())
-    if not any(distinct_sizes):
-        return []
-    are_all_combined = not factors
-    have_same_size = len(sizes) > 1 and len(distinct_sizes) == 1
+    are_all_combined = not listed_factors
+    have_same_size = len(size_by_name) > 1 and len(distinct_sizes) == 1
     if are_all_combined or have_same_size:
-        return [f"Networks: each has {distinct_sizes.pop()}."]
-    clauses = [f"{name} has {size}" for name, size in sizes.items() if size]
+        return [f"Networks: each has {distinct_sizes.pop()}{when}."]
+    clauses = [f"{name} has {size}{when}" for name, size in size_by_name.items() if size]
     return [f"Networks: {'; '.join(clauses)}."]
 
 
@@ -92,19 +92,28 @@ def _counts_final_links(result: Result) -> bool:
 def _describe_size(runs: pd.DataFrame) -> str:
     """Return a text such as "10 nodes and 12 to 17 links" for some runs; empty if the numbers are unknown."""
     recorded = runs.reindex(columns=["nodes", "edges"]).apply(pd.to_numeric, errors="coerce")
-    unrecorded = runs[recorded.isna().any(axis=1)]
-    built = list(islice(_rebuild_sizes(unrecorded), _MAX_REBUILT_NETWORKS + 1))
-    is_sample = len(built) > _MAX_REBUILT_NETWORKS
+    runs_without_size = runs[recorded.isna().any(axis=1)]
+    rebuilt_sizes = list(islice(_rebuild_sizes(runs_without_size), _MAX_REBUILT_NETWORKS + 1))
+    has_stopped_early = len(rebuilt_sizes) > _MAX_REBUILT_NETWORKS
 
     parts = []
     for column, noun in (("nodes", "node"), ("edges", "link")):
-        counts = [*recorded[column].dropna().unique(), *(size[column] for size in built)]
+        counts = list(recorded[column].dropna().unique())
+        counts += [size[column] for size in rebuilt_sizes]
         if counts:
-            least, most = int(min(counts)), int(max(counts))
-            may_miss_extremes = is_sample and recorded[column].hasnans
-            about = "about " if may_miss_extremes else ""
-            parts.append(plural(most, noun) if least == most else f"{about}{least:,} to {most:,} {noun}s")
+            may_miss_extremes = has_stopped_early and recorded[column].hasnans
+            parts.append(_format_range(counts, noun, is_estimate=may_miss_extremes))
     return " and ".join(parts)
+
+
+def _format_range(counts: Sequence[float], noun: str, *, is_estimate: bool) -> str:
+    """Return a text such as "12 links", "12 to 17 links" or "about 12 to 17 links"."""
+    least = int(min(counts))
+    most = int(max(counts))
+    if least == most:
+        return plural(most, noun)
+    about = "about " if is_estimate else ""
+    return f"{about}{least:,} to {most:,} {noun}s"
 
 
 def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:

@@ -124,17 +124,25 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
 
 
 def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLabels | None) -> MeasureSection:
-    """Compute a measure, and write its table."""
+    """Compute a measure, and write its table.
+
+    A level can have three forms:
+
+    - Stored, as in "harary(n=12)". The measure and its check against theory use this form.
+    - Labelled, as in "harary(k=3, n=12)", with every parameter that varies. The answer and the digest show this form.
+    - Named, as in "sparse", if the user has called `accord.named`. Names are put in last, since only readers need them.
+    """
     try:
         measure = measures[name]
-        level_names = find_level_names(result)  # the names that the user has given to levels
+        level_names = find_level_names(result)
         with watch_padding() as padding:
-            table = measure.of(result, named=False)  # without these names, which only readers need
+            table = measure.of(result, named=False)
         labelled_table = table if full_labels is None else full_labels.apply_to(table)
 
         answer = ""
         if measure.has_words:
-            answer = measure.answer(_escape_texts(name_text_columns(result, labelled_table)))
+            named_table = name_text_columns(result, labelled_table)
+            answer = measure.answer(_escape_texts(named_table))
         contradictions = None if measure.check is None else int(measure.check(table).sum())
         caption = padding.extend_caption(measure.caption)
 
@@ -152,7 +160,8 @@ def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLab
     except Exception as error:  # the report still shows the other measures
         return MeasureSection(name, failure=_record_failure(error))
 
-    saved = save_table(digest, caption, folder, name, complete=name_text_columns(result, table))
+    csv_table = name_text_columns(result, table)
+    saved = save_table(digest, caption, folder, name, complete=csv_table)
     return MeasureSection(
         name,
         table=table,

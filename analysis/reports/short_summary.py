@@ -45,26 +45,22 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
 
 
 def _choose_results(names: tuple[str, ...]) -> Sequence[str]:
-    """Return the first four headline results, or more in these cases.
-
-    - An auction shows all, because the results of its two sides, `revenue` and `buyer_surplus`, come last.
-    - A negotiation that has `total_gain` beside `realised_efficiency` shows five, because this pair counts as one.
-    - If its only issue is not a price, such as `issue_days`, it shows six, so that the issue displaces no other result.
-    - If the utilities of its two parties lead, they come in addition to the other results.
-    """
-    if names[:2] == ("utility", "rival_utility"):
-        return (*names[:2], *_choose_results(names[2:]))
+    """Return the first four headline results. Auctions and some negotiations need more."""
+    utilities = ("utility", "rival_utility")
+    if names[:2] == utilities:  # they do not count towards the limit
+        return (*utilities, *_choose_results(names[2:]))
 
     is_auction = names[-2:] == ("revenue", "buyer_surplus")
-    if is_auction:
+    if is_auction:  # the results of its two sides come last, and must not be cut off
         return names
 
-    count = _MAX_RESULTS
-    has_gain_beside_efficiency = "realised_efficiency" in names[:count] and "total_gain" in names
-    if has_gain_beside_efficiency:
-        count += 1
-        if _has_issue_but_no_price(names[:count]):
-            count += 1
+    has_gain_beside_efficiency = "realised_efficiency" in names[:_MAX_RESULTS] and "total_gain" in names
+    if not has_gain_beside_efficiency:
+        return names[:_MAX_RESULTS]
+
+    count = _MAX_RESULTS + 1  # the gain and the efficiency count as one result
+    if _has_issue_but_no_price(names[:count]):
+        count += 1  # an issue such as `issue_days` must not displace another result
     return names[:count]
 
 

@@ -94,8 +94,9 @@ def _format_exact_value(cell: Any, value: Any) -> str:
     if isinstance(value, OwnTactics):
         return str(value)
     if isinstance(value, Parameters):  # the base class of rules, networks and other objects
-        all_fields = {get_public_name(type(part)): type(part).model_fields for part in value.joined}
-        return spelled(value, also=all_fields)
+        parts = value.joined  # "a + b" has two parts
+        all_fields = {get_public_name(type(part)): type(part).model_fields for part in parts}
+        return spelled(value, also=all_fields)  # "complete(n=10)", although 10 is the default
     is_missing = number(cell) == ""
     return "none" if is_missing else number(str(cell))  # as a string, a float is not rounded
 

@@ -9,7 +9,7 @@ This cell is the value in the column `traitor_gain` and the row with 8 traitors.
 `of_rows`, a cell can also be the least or the greatest value of several rows, or their count.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from string import Formatter
 from typing import Any, NamedTuple
 
@@ -28,6 +28,14 @@ from ..statistics.of_result import summarise_result
 from ..statistics.tallies import count_gaps
 
 __all__ = ["fill_in_answer", "list_cited_columns"]
+
+
+class _Placeholder(NamedTuple):
+    """The place of a cell in a template, such as "{gain:.0%}"."""
+
+    name: str
+    format_spec: str
+    wants_interval: bool  # "{gain!i}" adds the confidence interval
 
 
 class _Interval(NamedTuple):
@@ -61,27 +69,52 @@ def fill_in_answer(answer: Answer, result: Result, tables: Mapping[str, pd.DataF
     if not _match_rows(answer.holds, values).all():
         raise InputError(f"these runs do not meet its condition {answer.holds}")
 
-    template = list(Formatter().parse(answer.text))
     intervals = {}
     has_useless_interval = False
-    for _, name, format_spec, conversion in template:
-        if name and conversion == "i":  # "{gain!i}" adds the confidence interval
-            cell = answer.cells[name]
-            intervals[name] = _read_interval(name, cell, _find_table(cell, result, tables))
-            is_percentage = (format_spec or "").endswith("%")
-            if is_percentage and intervals[name] == _Interval(low=0, high=1):
+    for placeholder in _list_placeholders(answer.text):
+        if placeholder.wants_interval:
+            cell = answer.cells[placeholder.name]
+            interval = _read_interval(placeholder.name, cell, _find_table(cell, result, tables))
+            intervals[placeholder.name] = interval
+            is_percentage = placeholder.format_spec.endswith("%")
+            if is_percentage and interval == _Interval(low=0, high=1):
                 has_useless_interval = True
 
-    pieces = []
-    for text, name, format_spec, conversion in template:
-        pieces.append(text)
-        if name:  # the text after the last placeholder has no name
-            pieces.append(_format_bounds(bounds_by_cell[name], format_spec or ""))
-        # if only the widest intervals were left out, their values would seem the most certain
-        if name and conversion == "i" and not has_useless_interval:
-            pieces.append(_format_interval(intervals[name], format_spec or ""))
     if has_useless_interval:
-        pieces.append(" There are too few runs for useful intervals.")
+        # if only the widest intervals were left out, their values would seem the most certain
+        text = _fill_template(answer.text, bounds_by_cell, intervals={})
+        return f"{text} There are too few runs for useful intervals."
+    return _fill_template(answer.text, bounds_by_cell, intervals)
+
+
+def _list_placeholders(template: str) -> list[_Placeholder]:
+    return [part for part in _split_template(template) if isinstance(part, _Placeholder)]
+
+
+def _split_template(template: str) -> Iterator[str | _Placeholder]:
+    """Yield the plain texts and the placeholders of a template, in their order.
+
+    >>> list(_split_template("Traitors gain {gain!i:.0%}."))
+    ['Traitors gain ', _Placeholder(name='gain', format_spec='.0%', wants_interval=True), '.']
+    """
+    for text, name, format_spec, conversion in Formatter().parse(template):
+        yield text
+        if name:
+            yield _Placeholder(name, format_spec or "", wants_interval=conversion == "i")
+
+
+def _fill_template(
+    template: str, bounds_by_cell: Mapping[str, _Bounds], intervals: Mapping[str, _Interval | None]
+) -> str:
+    """Replace the placeholders by their values. A cell that is not in `intervals` gets only its value."""
+    pieces = []
+    for part in _split_template(template):
+        if isinstance(part, str):
+            pieces.append(part)
+            continue
+        pieces.append(_format_bounds(bounds_by_cell[part.name], part.format_spec))
+        if part.wants_interval and part.name in intervals:
+            pieces.append(_format_interval(intervals[part.name], part.format_spec))
     return "".join(pieces)
 
 
@@ -103,8 +136,8 @@ def _format_interval(interval: _Interval | None, format_spec: str) -> str:
 
 def list_cited_columns(answer: Answer, result: Result) -> list[str]:
     """Return the outcomes of the runs that the text of an answer names, so that a report can show its evidence."""
-    placeholders = [name for _, name, _, _ in Formatter().parse(answer.text) if name]
-    columns = dict.fromkeys(answer.cells[name].column for name in placeholders)
+    cells = [answer.cells[placeholder.name] for placeholder in _list_placeholders(answer.text)]
+    columns = dict.fromkeys(cell.column for cell in cells)
     outcomes = {*list_numeric_outcomes(result), *list_properties(result), *quantities}
     return [column for column in columns if column in outcomes]
 

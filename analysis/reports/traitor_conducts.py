@@ -35,11 +35,14 @@ def describe_conducts(runs: pd.DataFrame) -> list[str]:
     factors = list_settings(model, runs.columns)
     distinct_runs = _drop_runs_with_same_traitors(model, runs, factors)
 
-    # a scenario holds all parameters of a run, including the defaults
+    # A scenario holds all parameters of a run, including the defaults. It gives a list with one item for each kind of
+    # traitors, which is empty if all parties are honest.
     all_kinds = [scenario.traitors_by_kind() for scenario in sample_scenarios(model, distinct_runs)]
     traitors_by_scenario = [kinds for kinds in all_kinds if kinds]
     if not traitors_by_scenario:
         return []
+
+    # the sample omits the runs that need a user's class, so their conducts come from the frame
     traitors_by_scenario += [
         [Traitors(noun="traitor", conduct=conduct, parameter="conduct")]
         for conduct in _list_conducts_without_scenario(distinct_runs)
@@ -72,12 +75,14 @@ def _list_conducts_without_scenario(runs: pd.DataFrame) -> list[str]:
     if not {"conduct", "traitors"} <= set(runs.columns):
         return []
     runs = select_finished_runs(runs[runs["traitors"] > 0])
-    fields = [factor for factor in list_settings(find_model_class(runs), runs.columns) if "." not in factor]
-    columns = [read_field_values(runs, field) for field in fields]
+    factors = list_settings(find_model_class(runs), runs.columns)
+    parameters = [factor for factor in factors if "." not in factor]  # "network", but not "network.n"
+    parameter_columns = [read_field_values(runs, parameter) for parameter in parameters]
 
     conducts = []
-    for conduct, *values in zip(runs["conduct"], *columns, strict=True):
-        if any(value is UNKNOWN for value in values):
+    for conduct, *values_of_run in zip(runs["conduct"], *parameter_columns, strict=True):
+        needs_user_class = any(value is UNKNOWN for value in values_of_run)
+        if needs_user_class:
             conducts.append(str(conduct))
     return conducts
 

@@ -36,24 +36,28 @@ _KINDS_IN_EVERY_CAPTION = (CautionKind.NO_LIES, CautionKind.SHARED_SEEDS)
 def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution]:
     """Return the cautions of a result or a selection, each once: those about its settings, and then about its runs.
 
-    With `saves_memory`, the frame of runs is read only if a run has failed, and the other cautions that need it are
-    left out.
+    With `saves_memory`, the cautions about outcomes and step limits are left out, because they need the whole frame of
+    runs. A failed run still makes it necessary to load this frame.
     """
     runs = _read_run_columns(result) if saves_memory else _take_run_columns(result.runs)
     design = result._layout.design
+    finished_numbers = runs.numbers[runs.is_finished]
+    runs_by_caution = result._run_cautions  # what the model has reported, and in which runs
+
     cautions = [
         *_list_plan_cautions(result, runs.numbers),
         *_generate_folder_cautions(result, runs.numbers),
-        *merge_run_cautions(result._run_cautions, runs.numbers[runs.is_finished], design, result.replicates),
+        *merge_run_cautions(runs_by_caution, finished_numbers, design, result.replicates),
         *list_seed_cautions(runs.seeds, result.replicates, design),
     ]
     if not runs.is_finished.all():
         cautions.append(result._describe_failures())
+
     if not saves_memory:
-        explained = find_explained_cuts(result._run_cautions)
-        cautions += list_frame_cautions(
-            find_model_class(result.runs), result.runs, earlier=cautions, explained=explained
-        )
+        model = find_model_class(result.runs)
+        # a run needs no second caution if its model has already said why it hit the step limit
+        explained_runs = find_explained_cuts(runs_by_caution)
+        cautions += list_frame_cautions(model, result.runs, earlier=cautions, explained=explained_runs)
     return list(dict.fromkeys(map(_make_shareable, cautions)))
 
 
