@@ -132,7 +132,17 @@ def _rank_rows(comparison: Comparison, layout: _Layout) -> list[int]:
     else:
         values = comparison.settings["mean"]
     extremes = values.fillna(0).groupby(layout.row_of_setting).agg(lambda row: max(row, key=abs))
-    return extremes.sort_values(kind="stable").index.tolist()
+    ranked_rows: list[int] = extremes.sort_values(kind="stable").index.tolist()
+    if values.isna().all():
+        return ranked_rows
+
+    # A row with -9 and +22 ranks as +22. If -9 is the lowest value of all, this row must still come first.
+    rows_with_lowest = set(layout.row_of_setting[values == values.min()])
+    rows_with_highest = set(layout.row_of_setting[values == values.max()])
+    first = next(row for row in ranked_rows if row in rows_with_lowest)
+    last = next(row for row in reversed(ranked_rows) if row in rows_with_highest)
+    middle = [row for row in ranked_rows if row not in (first, last)]
+    return [first, *middle] if first == last else [first, *middle, last]
 
 
 def _arrange_cells(

@@ -44,10 +44,23 @@ class References:
 
         `entry` is its BibTeX entry. By default, this entry is in references.bib, or is made from the reference.
         """
-        key = make_bibtex_key(reference)
+        key = self._choose_key(reference)
         self._text_by_key.setdefault(key, reference)
         self._given_bibtex_by_key[key] = entry
         return list(self._text_by_key).index(key) + 1
+
+    def _choose_key(self, reference: str) -> str:
+        """Return the key of a reference. It gets a number, as in "li2020the-2", if another title has the usual key."""
+        usual_key = make_bibtex_key(reference)
+        if _DOI.search(reference):
+            return usual_key
+
+        key = usual_key
+        number = 1
+        while key in self._text_by_key and _find_title(self._text_by_key[key]) != _find_title(reference):
+            number += 1
+            key = f"{usual_key}-{number}"
+        return key
 
     def format_list(self) -> list[str]:
         """Return the references as lines of a numbered list in Markdown."""
@@ -112,6 +125,12 @@ def read_bibtex_entries() -> dict[str, str]:
     text = Path(__file__).with_name("references.bib").read_text(encoding="utf-8")
     matches = re.finditer(r"^@\w+\{(?P<key>.+),\n(?:  .*\n)+\}", text, re.MULTILINE)
     return {match["key"]: match.group() for match in matches}
+
+
+def _find_title(reference: str) -> str:
+    """Return the quoted title in lower case, or the whole reference if it has none."""
+    quoted = re.search(r'"([^"]+)"', reference)
+    return (quoted[1] if quoted else reference).lower()
 
 
 def _find_year(text: str) -> str:

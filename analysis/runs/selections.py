@@ -5,6 +5,7 @@ import pandas as pd
 from .frames import require_rows_and_columns, select_finished_runs
 from .scenarios import described
 from .setting_columns import find_model_class, list_settings
+from .verdicts import ATTACK_FACTORS
 
 __all__ = ["select_honest_runs", "select_typical_runs"]
 
@@ -13,15 +14,13 @@ def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the runs without traitors, and remove repetitions of the same run. The frame must come from `described`.
 
     Without traitors, it does not matter where they sit (`placement`) or how they behave (`conduct`). Rows that differ
-    only in these columns are therefore repetitions.
+    only in these settings or their parameters are therefore repetitions.
     """
     runs = runs[runs["traitors"] == 0]
     model_class = find_model_class(runs)
     if model_class is None or "replicate" not in runs.columns:
         return runs
-    effective_settings = [
-        name for name in list_settings(model_class, runs.columns) if name not in ("placement", "conduct")
-    ]
+    effective_settings = list_settings(model_class, runs.columns, but=ATTACK_FACTORS)
     seed_columns = [name for name in ("seed", "replicate") if name in runs.columns]
     return runs.drop_duplicates([*effective_settings, *seed_columns])
 

@@ -17,7 +17,7 @@ from pandas.api.types import is_numeric_dtype
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form
 from ...experiments.frames.columns import factor_dtype
-from ...experiments.frames.summary_names import ENDS
+from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import number
 from .summary_tables import list_key_columns
 
@@ -28,6 +28,7 @@ __all__ = [
     "MAIN_EFFECTS_CAPTION",
     "MAX_LISTED_LEVELS",
     "are_many_numbers",
+    "assign_ranges",
     "has_sampled_design",
     "list_drawn_factors",
     "should_show_by_factor",
@@ -121,7 +122,8 @@ def summarise_by_factor(
     with_upper_ends = [name + end for name in list_quantities(table) for end in ("", "_upper")]
     quantities = [name for name in with_upper_ends if name in table.columns]
     run_counts = [name for name in ("runs", "failed") if name in table.columns]
-    unfinished_counts = [f"{name}_unfinished" for name in quantities if f"{name}_unfinished" in table.columns]
+    possible_gaps = [f"{name}_{gap}" for name in quantities for gap in GAPS]  # such as `price_missing`
+    gap_counts = [column for column in possible_gaps if column in table.columns]
 
     rows = []
     for factor in find_varied_factors(table, control):
@@ -129,7 +131,7 @@ def summarise_by_factor(
             row: dict[str, Any] = {"factor": factor.name, "levels": label, "points": len(points)}
             row |= {column: points[column].sum() for column in run_counts}
             row |= {quantity: average_points(points, quantity) for quantity in quantities}
-            row |= {column: points[column].sum() for column in unfinished_counts}
+            row |= {column: points[column].sum() for column in gap_counts}
             rows.append(row)
     return pd.DataFrame(rows)
 
@@ -219,14 +221,23 @@ def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
         by_level = levels.groupby(levels, sort=False, dropna=False)
         return [Group(str(level), table.loc[part.index]) for level, part in by_level]
 
-    group_keys = levels
-    if levels.nunique() > MAX_LISTED_LEVELS:
-        ranks = levels.rank(method="min")
-        group_keys = pd.qcut(ranks, _RANGE_COUNT, labels=False, duplicates="drop")
-
+    group_keys = assign_ranges(levels) if levels.nunique() > MAX_LISTED_LEVELS else levels
     groups = []
     for _, points in table.groupby(group_keys):
         low = number(levels[points.index].min())
         high = number(levels[points.index].max())
         groups.append(Group(low if low == high else f"{low} to {high}", points))
     return groups
+
+
+def assign_ranges(levels: "pd.Series[Any]") -> "pd.Series[Any]":
+    """Split many numbers into four ranges, and return the range of each, from 0 to 3.
+
+    The ranges have about equally many distinct numbers. A frequent number, such as the 0 of a control group, therefore
+    cannot merge them.
+
+    >>> assign_ranges(pd.Series([0, 0, 0, 0, 0, 0, 1, 2, 3])).tolist()
+    [0, 0, 0, 0, 0, 0, 1, 2, 3]
+    """
+    ranks = levels.rank(method="dense").astype(float)
+    return pd.cut(ranks, _RANGE_COUNT, labels=False)

@@ -15,12 +15,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from .by_factor import MAX_LISTED_LEVELS
+from .by_factor import MAX_LISTED_LEVELS, assign_ranges
 
 __all__ = ["compute_effects", "group_levels"]
-
-# number of ranges that replace the levels of a numeric factor with more than `MAX_LISTED_LEVELS`
-_RANGE_COUNT = 4
 
 
 def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mapping[str, Any]) -> pd.DataFrame:
@@ -99,8 +96,9 @@ def group_levels(levels: "pd.Series[Any]") -> "pd.Series[Any]":
     """
     if not pd.api.types.is_numeric_dtype(levels) or levels.nunique() <= MAX_LISTED_LEVELS:
         return levels
-    ranges = pd.qcut(levels, _RANGE_COUNT, duplicates="drop")
-    ends = levels.groupby(ranges, observed=False).agg(["min", "max"]).to_numpy()
+    ranges = assign_ranges(levels)
+    ends = levels.groupby(ranges).agg(["min", "max"]).to_numpy()
     names = [f"{low:.4g} to {high:.4g}" for low, high in ends]
-    are_distinct = len(set(names)) == len(names)  # four digits cannot tell 1.00001 from 1.00002
-    return ranges.cat.rename_categories(names) if are_distinct else ranges
+    if len(set(names)) < len(names):  # four digits cannot tell 1.00001 from 1.00002
+        names = [f"{low} to {high}" for low, high in ends]
+    return ranges.map(dict(enumerate(names)))

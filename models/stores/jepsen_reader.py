@@ -6,7 +6,8 @@ it completes. The keys of an event are described in docs/histories.md.
 
 References
 ----------
-.. [1] K. Kingsbury, "Jepsen", https://github.com/jepsen-io/jepsen.
+.. [1] K. Kingsbury, "Jepsen: a framework for distributed systems verification",
+       https://github.com/jepsen-io/jepsen.
 """
 
 import re

@@ -21,6 +21,7 @@ SHAPES = {
     "match": lambda a, b, c: 1 if a == b else -1,
     "step": lambda a, b, c: int(a > 0),
     "flat": lambda a, b, c: 3,
+    "dip": lambda a, b, c: -9 if (a, b, c) == (1, 2, 3) else a * (1 + 5 * b + c),
 }
 
 
@@ -212,3 +213,10 @@ def test_an_answer_has_no_intervals_if_one_excludes_nothing(result, low, form, e
     cells = {"first": cell("kept", a=1), "second": cell("kept", a=2)}
     answer = Answer(f"{{first!i:{form}}} or {{second!i:.0%}}.", holds="first > second", **cells)
     assert fill_in_answer(answer, result, {"mine": table}) == expected
+
+
+def test_a_shortened_table_keeps_a_lowest_change_beside_a_larger_rise() -> None:
+    result = accord.sweep(Known, {"shape": "dip", "a": [0, 1, 2], "b": range(5), "c": range(5)})
+    table, title = tabulate_comparison(compared(result, a=0))
+    assert "Of 25 rows, these include the lowest and the highest changes" in title
+    assert {"-9 (-9)", "50 (+50)"} <= set(table.to_numpy().ravel())

@@ -115,3 +115,14 @@ def test_an_unusual_reference_keeps_its_text() -> None:
         "  note = {A. J. Wood \\& others, Power Generation, 3rd ed., Wiley 2013.}"
         in references.format_bibtex()
     )
+
+
+def test_different_works_with_the_same_usual_key_are_both_cited() -> None:
+    references = References()
+    texts = [
+        'A. Author, "The price" (2020).',
+        'B. Author, "The vote" (2020).',
+        'B. Author, "The Vote", 2020, p. 3.',
+    ]
+    assert [references.cite(text) for text in texts] == [1, 2, 2]
+    assert "@misc{author2020the-2," in references.format_bibtex()

@@ -133,3 +133,9 @@ def test_a_column_that_only_the_model_knows_is_named(result: Result) -> None:
         measures["tolerance"](result.runs[some])
     with pytest.raises(InputError, match=r"needs the column 'traitors'.*; import absent\.py:Absent first"):
         measures["conservation"](result.runs.drop(columns="traitors").assign(model="absent.py:Absent"))
+
+
+def test_honest_runs_count_once_if_a_parameter_of_the_conduct_varies() -> None:
+    factors = {"traitors": [0, 1], "conduct": "bluff", "conduct.share": [0.1, 0.2, 0.4]}
+    runs = described(sweep("negotiation", factors, replicates=2).runs)
+    assert select_honest_runs(runs)["replicate"].tolist() == [0, 1]

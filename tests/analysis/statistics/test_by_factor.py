@@ -80,3 +80,8 @@ def test_control_points_count_only_for_the_treatment() -> None:
     found = summarise_by_factor(table, {"conduct": "honest"}).set_index(["factor", "levels"])["gain"]
     assert found["conduct"].to_dict() == {"lie": 2.0, "honest": 5.0}
     assert found["traitors"].to_dict() == {"1": 1.0, "2": 3.0}
+
+
+def test_runs_without_a_value_are_counted_for_each_level() -> None:
+    table = pd.DataFrame({"rule": ["a", "a", "b"], "runs": 10, "price": 5.0, "price_missing": [2, 9, 0]})
+    assert summarise_by_factor(table)["price_missing"].tolist() == [11, 0]

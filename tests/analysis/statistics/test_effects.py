@@ -32,3 +32,10 @@ def test_constant_outcomes_are_left_out_and_many_numbers_are_combined() -> None:
     assert table["outcome"].tolist() == ["line"]
     assert table["explains"].item() > 0.9
     assert str(table["most_at"].item()).endswith("to 1")
+
+
+def test_a_frequent_level_hides_no_effect() -> None:
+    runs = pd.DataFrame({"x": [0] * 60 + list(range(1, 16))})
+    row = compute_effects(runs, ["x"], {"y": runs["x"]}).iloc[0]
+    assert (row["most_at"], row["most"]) == ("12 to 15", 13.5)
+    assert row["explains"] > 0.95
