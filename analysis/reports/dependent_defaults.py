@@ -7,6 +7,9 @@ changes the defence, and its report says "In these runs, `rule.f` follows `trait
    set. This is its value or, if the run computes it later, the values from which it is computed.
 2. For each parameter whose fingerprint varies between the points, find the factors that change it.
 3. Leave out what is obvious, and write the sentence.
+
+A *part* is an object in a scenario that has parameters of its own, such as the rule. The plain name `f` belongs to the
+model, and not to a part: it is the number of faults that the model's protocol must tolerate.
 """
 
 from collections.abc import Hashable, Iterator, Mapping
@@ -38,7 +41,7 @@ class _Default(NamedTuple):
     """A parameter that the user did not set in one scenario."""
 
     parameter: _Parameter
-    sources: tuple[str, ...]  # the quantities from which the run computes it
+    sources: tuple[str, ...]  # the quantities from which the run will compute it; empty if it has a value
     fingerprint: str  # a text that changes when the parameter's value does
 
 
@@ -59,16 +62,16 @@ def describe_dependent_defaults(
     unknown
         For each point, the parameters to ignore because they name a user's class that is not loaded.
     declared
-        The model's `reported_assumptions`.
+        The model's `reported_assumptions`, which say from which quantities it computes its own defaults.
     """
     fingerprints: dict[_Parameter, dict[Hashable, str]] = {}
-    computed_from_f = set()  # such as the size of a quorum; `f` is the number of faults to tolerate
+    computed_from_f = set()  # such as the size of a quorum
     for point, scenario in scenarios.items():
         for parameter, sources, fingerprint in _list_defaults(declared, scenario):
             part_name = parameter.name.partition(".")[0]  # "rule" in "rule.f"
             if part_name not in unknown[point]:
                 fingerprints.setdefault(parameter, {})[point] = fingerprint
-            if parameter.name != "f" and FAULTS in sources:
+            if parameter.name != "f" and FAULTS in sources:  # this source stands for the value of `f`
                 computed_from_f.add(parameter)
 
     factors_by_parameter = {
@@ -81,7 +84,7 @@ def describe_dependent_defaults(
 
 def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_Default]:
     """Yield each parameter that the user did not set, in the scenario and in its parts, such as its rule."""
-    for path, part in [("", scenario), *walk_named_parts(scenario)]:
+    for path, part in [("", scenario), *walk_named_parts(scenario)]:  # a path is a name such as "rule"
         for field in type(part).model_fields:
             name = f"{path}.{field}" if path else field
             if name in ("max_steps", "max_events"):  # reports already count the runs that reach a limit
@@ -91,7 +94,7 @@ def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_
             sources = find_sources(declared, scenario, part, name)
             # an explicit None asks for the default, too
             is_unset = field not in part.model_fields_set or vars(part).get(field) is None
-            if sources:
+            if sources:  # the parameter has no value yet
                 values = [read_source(declared, scenario, source) for source in sources]
                 yield _Default(parameter, sources, fingerprint=str(values))
             elif is_unset:
@@ -135,12 +138,13 @@ def _drop_obvious_parameters(
 
     There are three cases:
 
-    - The parameter is itself a factor, one of whose levels is None.
+    - The parameter is itself a factor, and one of its levels is None, which asks for the default.
     - It changes only through `f`. If `f` follows `traitors`, the sentence says so, but omits `protocol.quorum`.
     - The number of traitors follows their share.
     """
     factors_by_name = {parameter.name: factors for parameter, factors in factors_by_parameter.items()}
-    factors_of_f = factors_by_name.get("f", ["f"])  # if `f` follows nothing, only the user can have varied it
+    # `f` changes either with the factors that it follows, or because it is a factor itself
+    factors_of_f = factors_by_name.get("f", ["f"])
 
     kept = {}
     for parameter, factors in factors_by_parameter.items():

@@ -76,7 +76,7 @@ def catalogue(kind: str | None = None) -> Text:
         lines = _list_models_and_kinds()
     elif kind == "all":
         lines = _list_all_names()
-    elif not is_kind(kind) and any(kind in load_catalogue(known_kind) for known_kind in KINDS):
+    elif not is_kind(kind) and _is_entry(kind):
         command = format_shell_command("accord", "show", kind)
         raise InputError(f"{kind} is an entry, and no kind; use {command}")
     else:
@@ -105,6 +105,10 @@ def show(name: str | type) -> Text:
     if isinstance(name, type) or _is_class_address(name):
         return Text("\n".join(explain_own_class(name)))
     return Text(_explain_name(name))
+
+
+def _is_entry(name: str) -> bool:
+    return any(name in load_catalogue(kind) for kind in KINDS)
 
 
 def _list_models_and_kinds() -> Iterator[str]:
@@ -152,8 +156,8 @@ def _describe_study_size(name: str) -> str:
 
     if name not in RUN_COUNTS:
         return ""
-    full, _ = RUN_COUNTS[name]
-    return f"{full:,} runs"
+    runs_of_full_study, _ = RUN_COUNTS[name]
+    return f"{runs_of_full_study:,} runs"
 
 
 def _is_class_address(name: str) -> bool:
@@ -250,7 +254,7 @@ def _explain_matches(matches: Matches) -> str:
             f"{kind}:{name}": summary(load_catalogue(kind).modules, name) for kind, name in matches.entries
         }
         width = max(map(len, summaries))
-        return "\n".join(f"{address:<{width}}  {sentence}" for address, sentence in summaries.items())
+        return "\n".join(f"{full_name:<{width}}  {sentence}" for full_name, sentence in summaries.items())
     return "\n\n".join("\n".join(explain_entry(kind, name)) for kind, name in matches.entries)
 
 

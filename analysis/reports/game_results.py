@@ -2,8 +2,12 @@
 
 `describe_results` returns sentences for the terminal, and `review_session` a comparison for the browser.
 
-Both read a finished session, which is a `Table`. Its parties are indexed by `seat`, and its possible deals by
-`outcome`. `table.agreed` is the outcome that was signed, or None, and `table.bargain` has the parties' utilities.
+Both read a finished session, which is a `Table`, as in "negotiating table". Its parties are indexed by `seat`, and its
+possible deals by `outcome`. `table.agreed` is the outcome that was signed, or None. `table.bargain` has the parties'
+utilities, and a *profile* has the preferences of one party.
+
+A party's *nominal* gain is its utility of an outcome minus that of no deal. Its real gain, in `table.gains()`, also
+includes the costs of delay and of a broken deal.
 """
 
 from collections.abc import Iterator
@@ -40,9 +44,9 @@ _ENDING_REASONS = {
 
 
 class SessionReview(NamedTuple):
-    """A finished session: how it ended, a table that compares its result with other deals, and comments on both.
+    """A finished session: how it ended, a comparison of its result with other deals, and comments on both.
 
-    The table consists of strings. It has a row for each deal, and a column for each issue and for each party's gain.
+    `deals` consists of strings. It has a row for each deal, and a column for each issue and for each party's gain.
     """
 
     ending: str
@@ -70,7 +74,7 @@ def _describe_result(table: Table) -> Iterator[str]:
     if (nash := _find_nash_outcome(table)) is not None:
         yield (
             f"Theory: the Nash bargaining solution is {format_terms(table.space, nash)}, with these gains: "
-            f"{_describe_gains(table, _compute_gains(table, nash))}."
+            f"{_describe_gains(table, _compute_nominal_gains(table, nash))}."
         )
     yield from _assess_deal(table)
 
@@ -78,7 +82,9 @@ def _describe_result(table: Table) -> Iterator[str]:
 def review_session(table: Table) -> SessionReview:
     """Return the result of a session with a person, next to the Nash bargaining solution and to better deals."""
     comments = []
-    if table.agreed is not None and not np.allclose(_compute_gains(table, table.agreed), table.gains()):
+    if table.agreed is not None and not np.allclose(
+        _compute_nominal_gains(table, table.agreed), table.gains()
+    ):
         real_gains = _describe_gains(table, table.gains())
         comments.append(f"The table ignores delay and default. In the end, the gains were {real_gains}.")
     comments.extend(_assess_deal(table))
@@ -114,7 +120,7 @@ def _build_row(table: Table, title: str, outcome: int | None) -> list[str]:
     else:
         levels = zip(space.issues, space.levels(outcome), strict=True)
         values = [str(shown(issue, level)) for issue, level in levels]
-        gains = [format_utility(gain) for gain in _compute_gains(table, outcome)]
+        gains = [format_utility(gain) for gain in _compute_nominal_gains(table, outcome)]
     return [title, *values, *gains]
 
 
@@ -147,15 +153,16 @@ def _gains_nothing(table: Table, seat: int) -> bool:
 
 
 def _describe_ending(table: Table) -> str:
-    if table.deal is None:  # every session that has ended has this record, even without an agreement
+    final_record = table.deal  # every session that has ended has one, even without an agreement
+    if final_record is None:
         return "No deal: the run reached max_steps"
     if table.agreed is None:
-        return f"No deal: {_ENDING_REASONS[table.deal.ending]}"
-    return f"Deal in round {table.deal.round + 1}"
+        return f"No deal: {_ENDING_REASONS[final_record.ending]}"
+    return f"Deal in round {final_record.round + 1}"
 
 
 def _describe_stakes(table: Table) -> Iterator[str]:
-    """Yield how many points each issue can give each opponent, if there are several issues."""
+    """Yield each opponent's stake in each of several issues: the points of the best value minus those of the worst."""
     names = _name_seats(table)
     for seat in _find_opponents(table):
         points_by_issue = value_points(table.space, table.bargain.profiles[seat])
@@ -170,7 +177,7 @@ def _describe_gains(table: Table, gains: Any) -> str:
     return ", ".join(f"{format_points(gain)} for {name}" for name, gain in pairs)
 
 
-def _compute_gains(table: Table, outcome: int) -> Any:
+def _compute_nominal_gains(table: Table, outcome: int) -> Any:
     """Return each party's gain over no deal, ignoring the costs of delay and of a broken deal."""
     return table.bargain.utilities[outcome] - table.bargain.disagreement
 
@@ -194,7 +201,9 @@ def _find_improvements(table: Table) -> list[int]:
     better = np.flatnonzero((gains >= 0).all(axis=1) & (gains > 0).any(axis=1))
 
     # the deals with the greatest product of gains come first, as in Nash's solution; the sum breaks ties
-    order = np.lexsort((-gains[better].sum(axis=1), -gains[better].prod(axis=1)))
+    products = gains[better].prod(axis=1)
+    sums = gains[better].sum(axis=1)
+    order = np.lexsort((-sums, -products))  # sorts by the last key first
     return [int(outcome) for outcome in better[order[:_MAX_IMPROVEMENTS]]]
 
 

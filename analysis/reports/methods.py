@@ -2,6 +2,9 @@
 
 The facts come from ``manifest.json`` in the results folder, whose entry "plan" has the arguments of the sweep. A point
 of a sweep is one combination of levels, and a replicate is one run at a point.
+
+The points usually form a full grid. In a design that is `side_by_side`, the levels are *matched* in order instead, as
+`zip` does: the levels [1, 2] and ["a", "b"] give only the points (1, "a") and (2, "b").
 """
 
 from collections import Counter
@@ -101,7 +104,7 @@ def _describe_price_ranges(result: "Result") -> Iterator[str]:
 
 
 def _describe_points(result: "Result") -> str:
-    """Return words that say how the levels were combined: as a full grid, or side by side as `zip` does."""
+    """Return words that say how the levels were combined: as a full grid, or matched in order."""
     plan = result.manifest["plan"]
     points = "every combination of the levels below"
     if _has_few_matched_points(result):
@@ -151,6 +154,7 @@ def tabulate_factors(result: "Result") -> pd.DataFrame:
     files = get_stored_files(result.folder, result.manifest)
     levels_by_factor = result.factors
     if _has_few_matched_points(result):
+        # readers match the levels by position, so a level is repeated for each point that has it
         levels_at_each_point = dict(result.design.repeat_levels().levels)
         levels_by_factor = files.shown(levels_at_each_point)  # with file names instead of absolute paths
 
@@ -163,7 +167,8 @@ def _format_levels(result: "Result", factor: str, levels: Sequence[Any]) -> str:
     if result.design.side_by_side and by_factor.are_many_numbers(levels):
         return range_of(levels)
     label_by_text = {str(level): label for level, label in factor_labels(result, factor).items()}
-    texts = [str(level) for level in levels]  # as strings, floats are not rounded by `number`
+    texts = [str(level) for level in levels]
+    # given a string, `number` shortens "2.0" to "2", but does not round
     labels = [label_by_text.get(text) or number(text) for text in texts]
     return ", ".join(map(format_code, labels))
 
@@ -179,7 +184,10 @@ def describe_provenance(result: "Result", *, of_question: bool = False) -> Itera
 
 
 def _list_working_sessions(result: "Result") -> list[dict[str, Any]]:
-    """Return the record of each process that made runs, or all records if none did. A resumed sweep has several."""
+    """Return the sessions that made runs, or all sessions if none did.
+
+    A session is the record of one process that started or resumed the sweep.
+    """
     with_runs = [session for session in result.sessions if session["runs"]]
     return with_runs or result.sessions
 
@@ -187,7 +195,8 @@ def _list_working_sessions(result: "Result") -> list[dict[str, Any]]:
 def _describe_versions(result: "Result") -> Iterator[str]:
     """Yield the software versions. If they differ between the sessions, count the runs of each."""
     sessions = _list_working_sessions(result)
-    differences = describe_differing_versions(sessions)  # such as ["numpy 2.4.6", "numpy 2.5.0"]
+    # one text for each session, such as ["numpy 2.4.6", "numpy 2.5.0"]
+    differences = describe_differing_versions(sessions)
     run_counts: Counter[str] = Counter()
     for session, made_with in zip(sessions, differences, strict=True):
         run_ranges = session["runs"]  # such as [[0, 9], [20, 29]]
@@ -197,11 +206,11 @@ def _describe_versions(result: "Result") -> Iterator[str]:
         parts = "; ".join(f"{plural(runs, 'run')} with {made_with}" for made_with, runs in run_counts.items())
         yield f"**Different software versions computed the runs in this folder:** {parts}."
     else:
-        commit = sessions[0]["git"]
+        git_state = sessions[0]["git"]
         versions = sessions[0]["versions"]
-        if commit:
-            dirty = ", with uncommitted changes" if commit["dirty"] else ""
-            yield f"accord was at commit `{commit['commit']}`{dirty}."
+        if git_state:
+            dirty = ", with uncommitted changes" if git_state["dirty"] else ""
+            yield f"accord was at commit `{git_state['commit']}`{dirty}."
         # only the packages that can change the numbers
         yield f"Versions: {', '.join(f'{name} {versions[name]}' for name in DECISIVE)}."
     yield "The same versions give the same numbers, even with another number of workers or after an interruption."

@@ -50,6 +50,7 @@ class _Summary(pd.DataFrame):
     - "circumstances": sentences on facts that no column shows, such as the sizes of the networks
     - "note": a remark on the means and their intervals
     - "settings": the number of rows before any selection
+    - "factors" and "is_sample": what `select_excerpt` needs to choose the printed rows of a long table
     - "plain_factors": how `to_pandas` converts the column of each factor
     """
 
@@ -74,7 +75,7 @@ class _Summary(pd.DataFrame):
                 message = (
                     f"a summary has no attribute {name!r}; for a plain DataFrame, use summary.to_pandas()"
                 )
-                raise mark_as_refusal(AttributeError(message))
+                raise mark_as_refusal(AttributeError(message))  # notebooks then show it briefly
             return super().__getattr__(name)
 
     def __repr__(self) -> str:
@@ -114,6 +115,7 @@ class _Summary(pd.DataFrame):
         table = apply_labels(pd.DataFrame(self), self.attrs.get("labels", {}))
         max_rows = pd.get_option("display.max_rows") or len(table)
 
+        # a long table prints an excerpt with a row for each level; to choose it, all factors must be columns
         flat_table = _flatten_table(table)
         flat_table.attrs = self.attrs
         positions = select_excerpt(flat_table, max_rows).index
@@ -155,27 +157,27 @@ def build_printed_summary(
     stored_names = [find_meant_column(result, name) for name in list_column_names(columns)]
     with use_interval(interval):
         table = summarise_result(result, stored_names, against, versus)
-    result_names = list_column_names(stored_names) or find_headlines(result).names
-    table = apply_level_names(result, table, result_names)
+    summarised_columns = list_column_names(stored_names) or find_headlines(result).names
+    table = apply_level_names(result, table, summarised_columns)  # the names given with `accord.named`
 
     summary = _Summary(table)
     summary.attrs = dict(table.attrs)
-    summary.attrs.update(_build_attrs(result, table, result_names).items())
+    summary.attrs.update(_build_attrs(result, table, summarised_columns).items())
     return summary
 
 
-def _build_attrs(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> dict[str, Any]:
+def _build_attrs(result: Result, table: pd.DataFrame, summarised_columns: Sequence[str]) -> dict[str, Any]:
     """Return what a `_Summary` must know about its sweep."""
     attrs: dict[str, Any] = {}
-    if labels := find_changed_labels(result, table, result_names):
+    if labels := find_changed_labels(result, table, summarised_columns):
         attrs["labels"] = labels
     circumstances = describe_circumstances(result.without_absolute_paths())
     attrs["circumstances"] = [line.replace("`", "") for line in circumstances]
     attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     attrs["settings"] = len(table)
 
-    column_by_factor = find_factor_columns(result, result_names)
-    attrs |= build_excerpt_attrs(result, column_by_factor)
+    column_by_factor = find_factor_columns(result, summarised_columns)
+    attrs |= build_excerpt_attrs(result, column_by_factor)  # "factors" and "is_sample"
     attrs["plain_factors"] = {
         column: describe_plain_factor(result, factor, column) for factor, column in column_by_factor.items()
     }

@@ -105,7 +105,7 @@ class Sections(NamedTuple):
 
 def compute_sections(result: Result, study: Study, folder: Path, workers: int) -> Sections:
     """Compute the measures and draw the figures of a study, and save their files."""
-    # a lookup imports the code, so that the worker processes need not each do so
+    # looking up a name imports its code; do this once here, and not in every worker process
     for catalogue, names in ((measures, study.measures), (figures, study.figures)):
         for name in names:
             with suppress(Exception):  # its section shows the error
@@ -135,12 +135,12 @@ def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLab
     try:
         measure = measures[name]
         level_names = find_level_names(result)
-        with watch_padding() as padding:
+        with watch_padding() as padding:  # records whether an interval is widened, for the caption
             table = measure.of(result, named=False)
         labelled_table = table if full_labels is None else full_labels.apply_to(table)
 
         answer = ""
-        if measure.has_words:
+        if measure.has_words:  # it can state its conclusion in a sentence
             named_table = name_text_columns(result, labelled_table)
             answer = measure.answer(_escape_texts(named_table))
         contradictions = None if measure.check is None else int(measure.check(table).sum())
@@ -153,8 +153,9 @@ def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLab
             if len(answer) >= _MAX_ANSWER_LENGTH:  # it probably lists every setting
                 answer = ""
         else:
-            with show_names(level_names):
-                digest = name_levels_in_table(measure.digest(labelled_table), level_names)
+            with show_names(level_names):  # for labels that the digest writes itself
+                digest = measure.digest(labelled_table)
+            digest = name_levels_in_table(digest, level_names)  # for the cells of its factors
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other measures
@@ -199,13 +200,12 @@ def _escape_texts(table: pd.DataFrame) -> pd.DataFrame:
 def _write_figure(result: Result, name: str, folder: Path) -> FigureSection:
     """Draw and save a figure."""
     try:
-        figure = figures[name]
+        definition = figures[name]
         with watch_padding() as padding:
-            page = figure.page(result)
+            page = definition.page(result)  # a Matplotlib figure
         hides_levels = bool(page.get_suptitle())  # a figure has a title only to name hidden levels
-        saved = save_figure(
-            page, heading(name), padding.extend_caption(figure.caption), folder / "figures" / name
-        )
+        caption = padding.extend_caption(definition.caption)
+        saved = save_figure(page, heading(name), caption, folder / "figures" / name)
     except OSError:
         raise  # the reason may be a full disk, which is not a bug
     except Exception as error:  # the report still shows the other figures

@@ -14,7 +14,7 @@ from .predictions import prediction
 
 __all__ = ["Stability", "find_stability"]
 
-_ONE_LINK = Network.from_edges(2, [0], [1])  # whether a bound exists does not depend on the network
+_DUMMY_NETWORK = Network.from_edges(2, [0], [1])  # whether a bound exists does not depend on the network
 
 
 class Stability(NamedTuple):
@@ -44,8 +44,9 @@ def find_stability(channel: Channel) -> Stability:
     if not stages.reliable():
         return Stability()
 
-    # `worst()` is the longest delay. If links set the delays, it is inf until the channel has a network.
-    has_bound = stages.with_network(_ONE_LINK).worst() < inf
+    # `worst()` is the longest delay. If the links of a network set the delays, it is inf without a network. A dummy
+    # network shows whether a bound exists, but the size of that bound says nothing about the run's real network.
+    has_bound = stages.with_network(_DUMMY_NETWORK).worst() < inf
     if has_bound:
         return Stability(since=stages.stable_from(), bound=stages.worst())
     return Stability()

@@ -1,7 +1,11 @@
 """The texts that stand for objects, such as networks, in a frame of runs.
 
 A sweep over the size of a ring stores "ring" in the column `network`, and 8 in the column "network.n". Neither cell
-describes the network alone, so this module merges them into the text "ring(n=8)".
+describes the network alone, so this module merges them into the text "ring(n=8)". Here, `network` is a *field* of the
+model's scenario.
+
+An object can read a user's file. The results folder keeps copies of such files (`StoredFiles`), so that the object can
+be built again after the original has changed. Its text must still name the original, and not the copy.
 """
 
 from collections.abc import Collection
@@ -51,8 +55,9 @@ def _merge_field(
     """Return the frame with merged texts for one field, from its `columns`, such as "network" and "network.n"."""
     points = find_design_points(frame, columns)  # the distinct combinations of these cells
     text_by_point = [_merge_text(model_class, field, row) for row in points.rows]
-    if field not in columns and None in text_by_point:
-        return frame  # the new column would have gaps
+    is_new_column = field not in columns
+    if is_new_column and None in text_by_point:  # None stands for an object that could not be built
+        return frame
 
     text_by_run = pd.Series(text_by_point, dtype=object).take(points.point_of_run).set_axis(frame.index)
     return frame.assign(**{field: text_by_run})
@@ -68,14 +73,15 @@ def _merge_text(model_class: type[AgreementModel], field: str, row: Row) -> Any:
 
     def build_object(levels: dict[str, Any]) -> Parameters:
         levels = files.replace_changed_files_by_copies(levels, exact=False)
-        fields = model_class.Scenario.merge_dotted_parameters(levels)
-        built = build_part(declaration, fields[field])
+        description = model_class.Scenario.merge_dotted_parameters(levels)[field]
+        built = build_part(declaration, description)
         if not isinstance(built, Parameters):  # the base class of networks, rules and all such objects
             raise InputError(f"the levels describe no {field}")
         return built
 
-    columns = [name for name in row if name != "results_folder"]
+    columns = [name for name in row if name != "results_folder"]  # this cell only locates the files
     try:
+        # converts cells such as "None" to their values, and calls `build_object` with these
         merged = build_from_cells(build_object, row, columns)
     except InputError:
         return row.get(field)
@@ -94,4 +100,6 @@ def value_to_cell(info: FieldInfo, field: str, value: Any, row: Row) -> Any:
 def _match_paths_to_row(text: str, row: Row, files: StoredFiles) -> str:
     """Return the text of an object, with absolute paths of files only if the row has them too."""
     has_paths = any(files.is_named_in(str(cell)) for cell in row.values())
-    return str(files.original_text(text) if has_paths else files.shown(text))
+    if has_paths:
+        return str(files.original_text(text))  # as in "/data/links.csv"
+    return str(files.shown(text))  # as in "links.csv"

@@ -9,13 +9,17 @@ __all__ = ["describe_equal_replicates", "describe_single_replicate", "has_shared
 
 def describe_single_replicate(result: Result) -> str:
     """Return a note if each setting has only one run, and otherwise an empty text."""
-    # some designs repeat their settings without replicates: in blocks of runs, each with its own random numbers
+    # Some designs repeat their settings in blocks of runs, each block with its own random numbers. The blocks then
+    # serve as replicates. A design without blocks has the block size 1.
     block_size = result.design.block
     has_several_blocks = 1 < block_size < len(result.design)
     if result.replicates > 1 or has_several_blocks:
         return ""
-    if "model_seed" in result.factors or "listed_seeds" in result.manifest["plan"]:
-        instead = " in place of the factor `model_seed`" if "model_seed" in result.factors else ""
+
+    has_seed_factor = "model_seed" in result.factors
+    user_chose_seeds = has_seed_factor or "listed_seeds" in result.manifest["plan"]
+    if user_chose_seeds:
+        instead = " in place of the factor `model_seed`" if has_seed_factor else ""
         return (
             "Each setting has only one run, so there are no intervals. To get means with intervals, list several "
             f"seeds{instead}, as in `accord.sweep(..., seed=[3, 7])`."
@@ -41,6 +45,7 @@ def describe_equal_replicates(result: Result) -> str:
         return ""
 
     columns = [*result.factors, *list_properties(result), *list_numeric_outcomes(result)]
+    # equal replicates leave one row for each setting
     distinct_rows = runs[columns].astype(str).drop_duplicates()
     setting_count = len(result.design)
     has_replicates = len(runs) > setting_count

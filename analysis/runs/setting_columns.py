@@ -61,7 +61,11 @@ def find_model_class(frame: pd.DataFrame) -> type[AgreementModel] | None:
 
 @contextmanager
 def explain_missing_columns(frame: pd.DataFrame, asker: str) -> Iterator[None]:
-    """Turn a KeyError for a missing column into an InputError that suggests a fix, if the frame's model is unknown."""
+    """Turn a KeyError for a missing column into an InputError that suggests a fix, if the frame's model is unknown.
+
+    Without the model, accord cannot add the columns of settings that kept their defaults. With it, the KeyError has
+    another cause, and passes unchanged. `asker` names what needs the column, such as a measure.
+    """
     try:
         yield
     except KeyError as error:

@@ -41,9 +41,9 @@ def format_plain_table(table: pd.DataFrame) -> str:
     linear  0.5 (0.2 to 0.8)
     """
     table = drop_empty_columns(table)
-    shown = format_cells(table)
+    texts_by_column = format_cells(table)
     aligned_columns = []
-    for title, texts in zip(headings(shown), shown.values(), strict=True):
+    for title, texts in zip(headings(texts_by_column), texts_by_column.values(), strict=True):
         column = [title, *texts]
         width = max(map(len, column))
         aligned_columns.append([text.ljust(width) for text in column])
@@ -60,16 +60,16 @@ def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
     >>> drop_empty_columns(pd.DataFrame({"rule": ["linear"], "theory": [None], "unsafe_by": [""]})).columns.tolist()
     ['rule']
     """
-    explained = _find_explained_results(table)
+    results_with_notes = _find_results_with_gap_notes(table)
     kept = []
     for column in table.columns:
         has_content = any(number(value) != "" for value in table[column])
-        if has_content or column in explained:
+        if has_content or column in results_with_notes:
             kept.append(column)
     return table[kept] if kept else table
 
 
-def _find_explained_results(table: pd.DataFrame) -> set[str]:
+def _find_results_with_gap_notes(table: pd.DataFrame) -> set[str]:
     """Return the results whose cells have a text even without a value.
 
     With a column such as `x_untested`, a cell of `x` reads "(3 untested)". A column `x_missing` does not count,
@@ -116,6 +116,7 @@ def find_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> set[st
 
 
 def _build_cells(table: pd.DataFrame, equal_decimals: bool) -> dict[Any, list[_Cell]]:
+    # columns such as `x_low` and `x_missing` get no cells of their own
     detail_columns = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}
     value_columns = [column for column in table.columns if column not in detail_columns]
     is_change = "against" in table.attrs  # the values are differences from a baseline
@@ -136,7 +137,10 @@ def _build_cells(table: pd.DataFrame, equal_decimals: bool) -> dict[Any, list[_C
 def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
     """Return a function that writes all numbers of a column with equally many decimals."""
     means = table[column].to_numpy(dtype=float)
-    greatest = float(np.abs(means[np.isfinite(means)]).max(initial=0.0)) or 1.0
+    finite_means = means[np.isfinite(means)]
+    greatest = float(np.abs(finite_means).max(initial=0.0))
+    if greatest == 0:  # zero has no significant digits to count
+        greatest = 1.0
     if not 1e-4 <= greatest < 1e7:
         return lambda value: f"{value:.2e}" if pd.notna(value) else ""
 
@@ -148,6 +152,8 @@ def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], s
 
 def _choose_decimals(mean: float, margin_of_error: float) -> int:
     """Return the decimals that show two digits of the margin of error, but two to four digits of the mean.
+
+    A mean below 1, such as a share, gets at most three digits.
 
     >>> _choose_decimals(31.4159, margin_of_error=2.5), _choose_decimals(31.4159, margin_of_error=0.0025)
     (1, 2)

@@ -8,7 +8,7 @@ Cut                A limit of steps or events stopped the run before it ended. I
                    that ended at its planned length was not cut.
 Untested           A property held only because the run did not test it. The run leaves the denominator of the share.
 Inconclusive       The run did not decide a property, or it was cut before an event that could still come. The share is
-                   then a range, from counting such runs as failures to counting them as successes.
+                   then a range, from counting such runs as "no" to counting them as "yes".
 Unfinished         A duration had not ended. A mean that includes such runs is a lower bound.
 Missing            A finished run has no value, such as a price without deals.
 =================  =====================================================================================================
@@ -86,7 +86,7 @@ class Outcome(NamedTuple):
     gaps
         For each reason, such as "inconclusive", the mask of the finished runs that lack a final value because of it.
     bounds
-        The smallest and the greatest possible mean; None if there is none.
+        The smallest and the greatest possible mean. None leaves a side open, as in (0, None) for a duration.
     possible
         The smallest and the greatest value that each inconclusive run could have. The default is `bounds`.
     padding
@@ -106,7 +106,7 @@ class Outcome(NamedTuple):
         return self._replace(padding=SHARE)
 
     def compute_range(self) -> ValueRange:
-        """Return the values twice: with the inconclusive runs as failures, and with them as successes.
+        """Return the values twice: with the inconclusive runs at their smallest possible value, and at their greatest.
 
         >>> ends = judge_properties(pd.DataFrame({"validity": ["held", "inconclusive"]}), "validity").compute_range()
         >>> ends.lower.tolist(), ends.upper.tolist()
@@ -122,8 +122,9 @@ class Outcome(NamedTuple):
 def judge_properties(runs: pd.DataFrame, *properties: str, fails: Marks | None = None) -> Outcome:
     """Return whether some properties held together.
 
-    A run fails if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them is, and
-    untested if it did not test the first one. The column `vacuous` names the properties that a run did not test.
+    A run counts as 0 if it violated one of them, or if `fails` marks it. Otherwise, it is inconclusive if one of them
+    is, and untested if it did not test the first one, which is the main property. The column `vacuous` names the
+    properties that a run did not test.
 
     >>> runs = pd.DataFrame({"validity": ["held", "violated", "inconclusive", "held"]})
     >>> judge_properties(runs.assign(vacuous=["", "", "", "validity"]), "validity").values.tolist()
@@ -149,7 +150,7 @@ def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = 
     """
     may_depend_on_agreement = name in ("agreement", "agreement_held") or name in quantities
     if may_depend_on_agreement and not keep_stored_verdicts:
-        # no protocol guarantees a deal, so ending without one is stored as inconclusive; here it is a failure
+        # no protocol guarantees a deal, so ending without one is stored as inconclusive; here it counts as "no"
         runs = with_failed_negotiations(runs)
 
     if name in runs.columns:
@@ -160,17 +161,21 @@ def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = 
     if name in quantities:
         return _read_quantity(runs, name, quantities[name])
 
-    # negotiations between a buyer and a seller have further results, which are added on demand
+    # results of a negotiation between a buyer and a seller, such as "price", get their columns only on demand
     runs = add_needed_trade_names(runs, [name])
     if issue_column := issues(list(runs.columns)).get(name):
         return read_outcome(runs, issue_column)
-    if name not in runs.columns:
-        raise UnknownNameError("result", name, _list_result_names(runs))
-    return _read_column(runs, name)
+    if name in runs.columns:  # it has just been added
+        return _read_column(runs, name)
+    raise UnknownNameError("result", name, _list_result_names(runs))
 
 
 def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
-    """Return whether a result is nearly 0 in all runs of a built-in model that stops within a tolerance."""
+    """Return whether a result is nearly 0 in all runs of a built-in model that stops within a tolerance.
+
+    Such values are only the error that the tolerance leaves. A result that is exactly 0 in all runs has no such error,
+    and does not count.
+    """
     model_class = find_model_class(runs.iloc[:1])
     has_tolerance = (
         model_class is not None
@@ -185,7 +190,8 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     column = runs[name]
     if not pd.api.types.is_numeric_dtype(column) and has_verdicts(column):
         outcome = judge_properties(runs, name)
-        if column.count() == 0 and not is_property(runs, name):  # a user's column with only None
+        # `has_verdicts` also accepts a user's column with only None, whose values are simply missing
+        if column.count() == 0 and not is_property(runs, name):
             return outcome._replace(gaps={"missing": is_ok(runs)})
         return outcome
 
@@ -201,7 +207,7 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     if unfinished is not None:  # the column is a duration
         return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
 
-    # a declared fraction, such as the efficiency, is not a yes or no, even if all its values happen to be 0 or 1
+    # a column that the model declares as a fraction, such as the efficiency, stays one even if it has only 0 and 1
     is_fraction = has_declared_share(runs, name)
     is_share = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_fraction)
     bounds = (0, 1) if is_share else find_bounds(runs, name, find_declaration(runs, name))
@@ -212,11 +218,11 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
 def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
     """Return a quantity that combines several columns."""
     require_rows_and_columns(runs, quantity.needs, name)
-    if quantity.properties:
+    if quantity.properties:  # it says whether these properties held together
         fails = quantity.fails(runs) if quantity.fails else None
         return judge_properties(runs, *quantity.properties, fails=fails)
 
-    values, undecided_gaps = decide_quantity(runs, quantity)
+    values, undecided_gaps = decide_quantity(runs, quantity)  # gaps "untested" and "inconclusive"
     is_missing = values.isna() & is_ok(runs)
     if quantity.is_duration:
         return Outcome(values, gaps={"unfinished": is_missing | is_cut(runs)}, bounds=(0, None))
@@ -228,11 +234,12 @@ def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome
     has_gap = np.any(list(gaps.values()), axis=0)
     final_values = values.mask(has_gap)
     has_partial_values = values.between(0, 1, inclusive="neither").any()
-    is_yes_or_no = quantity.is_share or not has_partial_values  # such as `deal_share` with one negotiation
+    # a derived fraction can be a yes or no, too: `deal_share` is 0 or 1 if each run has one negotiation
+    is_yes_or_no = quantity.is_share or not has_partial_values
     if is_yes_or_no:
-        return Outcome(final_values, is_share=True, gaps=gaps, bounds=(0, 1), padding=SHARE)
+        return Outcome(final_values, is_share=True, gaps=gaps, bounds=(0, 1)).pad_as_fraction()
     # the fraction that an inconclusive run has reached could still rise to 1
-    return Outcome(final_values, gaps=gaps, bounds=(0, 1), possible=(values, 1), padding=SHARE)
+    return Outcome(final_values, gaps=gaps, bounds=(0, 1), possible=(values, 1)).pad_as_fraction()
 
 
 def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:
@@ -247,12 +254,13 @@ def _list_result_names(runs: pd.DataFrame) -> list[str]:
     candidates = list(runs.columns)
     if "status" in candidates:  # the settings come before it, and the results after it
         candidates = candidates[candidates.index("status") + 1 :]
-    stored = [str(name) for name in candidates if _has_share_or_mean(runs, name)]
+    stored = [str(name) for name in candidates if _is_recorded_result(runs, name)]
     derived = [name for name, quantity in quantities.items() if quantity.fits_columns(set(runs.columns))]
     return stored + derived
 
 
-def _has_share_or_mean(runs: pd.DataFrame, name: str) -> bool:
+def _is_recorded_result(runs: pd.DataFrame, name: str) -> bool:
+    """Return whether a column is a property or a number that the runs have recorded as a result."""
     if is_property(runs, name):
         return True
     if name in ("seconds", *NO_OUTCOMES):  # the computing time and numbers such as `seed` are not results

@@ -5,6 +5,9 @@
   run) is paired with the run without traitors that has the same random numbers (its *partner*).
 - With ``versus={"network": "ring"}`` as well, it has a difference of differences: the effect of the traitors in each
   network, minus their effect in the ring.
+
+Partners have the same level of every other factor, unless it varies only outside the baseline. For example, a sweep may
+vary the traitors' conduct only in the runs that have traitors. Such a factor is *unmatched*, and a note names it.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -70,7 +73,12 @@ def summarise_result(
 
     requested = list_column_names(columns)
     runs = add_reporter_means(result, requested).runs  # results of single agents become means for each run
-    names, headline_note = (requested, "") if requested else find_headlines(result)
+    names: Sequence[str]
+    if requested:
+        names = requested
+        headline_note = ""
+    else:
+        names, headline_note = find_headlines(result)
     outcomes = _read_outcomes(result, runs, names)
 
     # if an interval is widened ("padded") to allow for rare extreme runs, `padding.note` says so
@@ -109,7 +117,7 @@ def _read_outcomes(result: Result, runs: pd.DataFrame, names: Sequence[str]) -> 
 def _summarise_means(result: Result, runs: pd.DataFrame, outcomes: Mapping[str, Outcome]) -> _Summary:
     by = list_varied_factors(result) or ["model"]  # without factors, all runs form one row
     table = summarise(runs, by, outcomes=outcomes)
-    _add_share_within_bounds(table, runs, by)
+    _add_share_within_proven_bounds(table, runs, by)
     return _Summary(table, notes=[])
 
 
@@ -141,9 +149,10 @@ def _compare_with_two_baselines(
 def summarise_changes(
     result: Result, outcomes: Mapping[str, Outcome], pairs: Pairs, second: Pairs | None = None
 ) -> pd.DataFrame:
-    """Return the summary of the differences in some pairs, or of the differences between these in `second` pairs.
+    """Return the summary of the changes: each treated run of `pairs` minus its partner.
 
-    A difference of differences combines four runs of one replicate. Raises InputError if there are no such runs.
+    `second` has the pairs for the baseline `versus`. With it, each change is reduced by the change in that baseline.
+    This combines four runs of one replicate. Raises InputError if there are no such runs.
     """
     runs = result.runs.iloc[pairs.treated]
     changes = {name: pairs.subtract_partners(outcome) for name, outcome in outcomes.items()}
@@ -154,7 +163,7 @@ def summarise_changes(
 
     by = list_varied_factors(result)
     table = summarise(runs, by, outcomes=changes)
-    _add_share_within_bounds(table, runs, by)
+    _add_share_within_proven_bounds(table, runs, by)
     return table
 
 
@@ -162,7 +171,7 @@ def _pair_changes(first: Pairs, second: Pairs) -> Pairs:
     """Return the `second` pairs among the treated runs of the `first`, since only these runs have a change."""
     pairs = second.restrict_to(first.treated)
     has_common_factor = not set(first.factors).isdisjoint(second.factors)
-    has_partners = (pairs.partners >= 0).any()
+    has_partners = (pairs.partners >= 0).any()  # -1 stands for no partner
     if has_common_factor or not has_partners:
         raise InputError(
             "against and versus need different factors, and runs with all combinations of their levels; for "
@@ -195,12 +204,18 @@ def _describe_unmatched_factors(factors: Sequence[str]) -> str:
 
 def _list_baseline_levels(result: Result, pairs: Pairs, named: Mapping[str, Any]) -> dict[str, Any]:
     """Return the levels that the user has named, and the baseline's level of other factors in which pairs differ."""
-    stored = {factor: result.runs[factor][pairs.is_baseline].tolist()[0] for factor in pairs.factors}
-    return {**stored, **adapt_baseline_to_traitor_factor(named, result.factors)}
+    # all runs of the baseline have the same level of these factors
+    stored_levels = {factor: result.runs[factor][pairs.is_baseline].tolist()[0] for factor in pairs.factors}
+    # {"traitors": 0} becomes {"traitor_share": 0} if the sweep varies the share
+    named_levels = adapt_baseline_to_traitor_factor(named, result.factors)
+    return {**stored_levels, **named_levels}
 
 
-def _add_share_within_bounds(table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str]) -> None:
-    """Add the share of each row's runs that are within a protocol's proven bounds, unless all runs are."""
+def _add_share_within_proven_bounds(table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str]) -> None:
+    """Add the share of each row's runs that are within a protocol's proven bounds, unless all runs are.
+
+    The column `covered` marks these runs. The table already has their share if the user has asked for this result.
+    """
     if "covered" not in runs.columns or "covered" in table.columns:
         return
     if not _has_built_in_covered_column(runs):
