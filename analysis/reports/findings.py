@@ -7,7 +7,8 @@ The top of a report, its first screen, shows the first of these answers that exi
 3. The table of the study's first measure. A measure is a function that computes a table from the runs.
 4. The overview, which compares the model's main outcomes between the settings.
 
-A measure can also state a conclusion in words. This is always shown, and counts as an answer of the author.
+A measure can also state a conclusion in words. This is always shown. Like answer 2, it replaces the sentences of the
+default answers 3 and 4.
 """
 
 from collections.abc import Mapping, Sequence
@@ -55,51 +56,70 @@ def compute_findings(
         overview = build_overview(result, folder, columns, against)
         return _complete_findings(result, sections, overview, overview.first_screen)
 
-    # the default tables and figures show the outcomes that the author's answer mentions
-    cited = [] if study.answer is None else list_cited_columns(study.answer, result)
-    if study.measures:
-        figure = None if study.figures else draw_headline_figure(result, folder, cited)
-        overview = Overview(_build_screen_with_table(sections.measures), figures=[figure] if figure else [])
-    else:
-        overview = build_overview(result, folder, cited, against)
+    overview = _build_default_overview(result, study, folder, sections.measures, against)
+    authors_answer, answer_error = _fill_in_authors_answer(result, study, sections.measures)
+    has_conclusions = any(section.answer for section in sections.measures)
 
-    answer = ""
-    answer_error = ""
-    if study.answer is not None:
-        tables = {section.name: section.table for section in sections.measures if section.table is not None}
-        try:
-            answer = fill_in_answer(study.answer, result, tables)
-        except InputError as error:
-            answer_error = str(error)
-    first_screen = _replace_default_answer(overview.first_screen, answer, sections.measures)
+    first_screen = overview.first_screen
+    if authors_answer or has_conclusions:
+        first_screen = replace(
+            first_screen,
+            answer=[authors_answer] if authors_answer else [],  # `_complete_findings` adds the conclusions
+            answer_stands_alone=not _must_print_table(sections.measures),
+        )
     return _complete_findings(result, sections, overview, first_screen, answer_error)
 
 
-def _build_screen_with_table(sections: list[MeasureSection]) -> FirstScreen:
+def _build_default_overview(
+    result: Result,
+    study: Study,
+    folder: Path,
+    measure_sections: list[MeasureSection],
+    against: Mapping[str, Any] | None,
+) -> Overview:
+    """Return the default answer with its tables and figures. With measures, it is one table and at most one figure."""
+    # show the outcomes that the author's answer mentions
+    outcomes = [] if study.answer is None else list_cited_columns(study.answer, result)
+    if not study.measures:
+        return build_overview(result, folder, outcomes, against)
+
+    default_figure = None if study.figures else draw_headline_figure(result, folder, outcomes)
+    first_screen = _build_screen_with_table(measure_sections)
+    return Overview(first_screen, figures=[default_figure] if default_figure else [])
+
+
+def _build_screen_with_table(measure_sections: list[MeasureSection]) -> FirstScreen:
     """Return a first screen with the condensed table (digest) of the first measure that could be computed."""
-    for section in sections:
+    for section in measure_sections:
         if section.digest is not None:
             table = section.digest.rows
             title = measures[section.name].title
+            # the note on padding says that intervals were widened to allow for rare outcomes
             has_intervals = any(str(column).endswith("_low") for column in table.columns)
             notes = [section.padding_note] if section.padding_note and has_intervals else []
             return FirstScreen(question="", answer=["See the table."], table=table, title=title, notes=notes)
     return FirstScreen(question="", answer=["No table could be computed; the reasons follow."])
 
 
-def _replace_default_answer(
-    first_screen: FirstScreen, answer: str, sections: list[MeasureSection]
-) -> FirstScreen:
-    """Return the first screen with the author's answer, if the study or one of its measures has one."""
-    has_authors_answer = bool(answer) or any(section.answer for section in sections)
-    if not has_authors_answer:
-        return first_screen
+def _fill_in_authors_answer(
+    result: Result, study: Study, measure_sections: list[MeasureSection]
+) -> tuple[str, str]:
+    """Return the author's answer with the numbers of these runs, and an error message. At least one is empty."""
+    if study.answer is None:
+        return "", ""
+    tables = {section.name: section.table for section in measure_sections if section.table is not None}
+    try:
+        return fill_in_answer(study.answer, result, tables), ""
+    except InputError as error:
+        return "", str(error)
 
-    # a terminal prints a complete answer without the table, but the first measure can insist on its table
-    has_main_table = bool(sections) and sections[0].digest is not None
-    must_print_table = has_main_table and measures[sections[0].name].is_printed
-    lines = [answer] if answer else []  # `_complete_findings` adds the conclusions of the measures
-    return replace(first_screen, answer=lines, answer_stands_alone=not must_print_table)
+
+def _must_print_table(measure_sections: list[MeasureSection]) -> bool:
+    """Return whether a terminal prints the first measure's table even if there is an answer in words."""
+    if not measure_sections:
+        return False
+    first = measure_sections[0]
+    return first.digest is not None and measures[first.name].is_printed
 
 
 def _complete_findings(
@@ -119,7 +139,7 @@ def _complete_findings(
         cautions.append("The study's answer does not fit these runs.")
 
     notes = list(first_screen.notes)
-    if not allows_padding():  # by default, intervals of shares are widened to allow for rare outcomes
+    if not allows_padding():  # the user has turned off the widening of intervals
         notes.append("Means have plain t intervals, without padding.")
 
     first_screen = replace(

@@ -1,8 +1,10 @@
 """The section of a report that asks whether the effect of one factor depends on another, the moderator.
 
 If traitors raise the price by 5 on a ring and by 2 on a star, the difference of differences is 3. Both subtractions
-compare runs with the same random numbers. `Pairs` lists such runs: the two runs of a pair differ in `pairs.factors`,
-and agree in `pairs.shared`.
+compare runs with the same random numbers.
+
+A `Pairs` object describes one subtraction. It pairs runs, such as those with traitors, with their *baseline runs*, such
+as those without. The two runs of a pair differ in the factors `pairs.factors`, and agree in the factors `pairs.shared`.
 """
 
 from collections.abc import Sequence
@@ -62,8 +64,11 @@ class InteractionSection(NamedTuple):
 def build_interaction_section(
     result: Result, names: Sequence[str], baseline: Pairs, folder: Path
 ) -> InteractionSection | None:
-    """Compute and save the differences of differences of the named outcomes; None without two crossed factors."""
-    if not baseline.shared:
+    """Compute and save the differences of differences of the named outcomes; None without two crossed factors.
+
+    `baseline` has the pairs of the report's main comparison.
+    """
+    if not baseline.shared:  # no factor is left to be the moderator
         return None
     effect_pairs, moderator_pairs = _choose_pairs(result, baseline)
     outcomes = {name: read_outcome(result.runs, name) for name in names}
@@ -74,7 +79,7 @@ def build_interaction_section(
         return None
     write_csv(name_text_columns(result, table), folder / _FILE)
 
-    # `describe_versus` reads from `attrs` which two levels were subtracted
+    # `describe_versus` writes "Each value is the change from <against>, minus the same change with <versus>."
     table.attrs["against"] = _label_baseline(result, effect_pairs)
     table.attrs["versus"] = _label_baseline(result, moderator_pairs)
     labelled_table = label_summary(result, table, names)
@@ -98,28 +103,33 @@ def _label_baseline(result: Result, pairs: Pairs) -> dict[Any, Any]:
     return run_labels(result, pairs.factors, [first_baseline_run]).iloc[0].to_dict()
 
 
-def _choose_pairs(result: Result, baseline: Pairs) -> tuple[Pairs, Pairs]:
+def _choose_pairs(result: Result, main_pairs: Pairs) -> tuple[Pairs, Pairs]:
     """Return the pairs that measure the effect, and those that compare the levels of the moderator.
 
-    The first choice is the effect of traitors on different networks, unless the user has named a control. Otherwise,
-    the effect is the change from the report's `baseline`, and the moderator is another factor, preferably the network.
+    If traitors and networks both vary, the effect is that of the traitors, and the moderator is the network. Otherwise,
+    or if the user has named a control to compare against, the effect is that of the report's main comparison. The
+    moderator is then one of the remaining factors, preferably the network.
     """
     factors = [
-        factor for factor in list_varied_factors(result) if factor in (*baseline.factors, *baseline.shared)
+        factor
+        for factor in list_varied_factors(result)
+        if factor in (*main_pairs.factors, *main_pairs.shared)
     ]
-    traitors = [factor for factor in factors if factor in ("traitors", TRAITOR_SHARE)]
-    networks = [factor for factor in factors if factor.partition(".")[0] == "network"]
-    if traitors and networks and not result.design.control:
-        return _pair_levels(result, traitors[0], baseline), _pair_levels(result, networks[0], baseline)
+    traitor_factors = [factor for factor in factors if factor in ("traitors", TRAITOR_SHARE)]
+    network_factors = [factor for factor in factors if factor.partition(".")[0] == "network"]
+    if traitor_factors and network_factors and not result.design.control:
+        effect_pairs = _pair_levels(result, traitor_factors[0], main_pairs)
+        moderator_pairs = _pair_levels(result, network_factors[0], main_pairs)
+        return effect_pairs, moderator_pairs
 
-    shared_networks = [factor for factor in networks if factor in baseline.shared]
-    moderator = shared_networks[0] if shared_networks else baseline.shared[0]
-    return baseline, _pair_levels(result, moderator, baseline)
+    shared_networks = [factor for factor in network_factors if factor in main_pairs.shared]
+    moderator = shared_networks[0] if shared_networks else main_pairs.shared[0]
+    return main_pairs, _pair_levels(result, moderator, main_pairs)
 
 
-def _pair_levels(result: Result, factor: str, baseline: Pairs) -> Pairs:
+def _pair_levels(result: Result, factor: str, main_pairs: Pairs) -> Pairs:
     """Return pairs that compare each level of a factor with its level in the first baseline run."""
     levels = number_groups(result.runs, [factor]).to_numpy()
-    first_baseline_run = baseline.is_baseline.argmax()
+    first_baseline_run = main_pairs.is_baseline.argmax()
     has_same_level = levels == levels[first_baseline_run]
     return pair_runs(result, [factor], has_same_level).drop_unpaired()  # drops the runs without a partner

@@ -1,7 +1,7 @@
 """ODD descriptions: a model and its runs, described in the form that journals for agent-based models ask for.
 
 The protocol ODD (Overview, Design concepts, Details) defines seven elements [1]_. The texts come from the docstrings of
-the model and of the chosen rules, networks and other entries. The parameters, seeds and versions come from the runs.
+the model and of the chosen rules, networks and other objects. The parameters, seeds and versions come from the runs.
 
 In the docstring of a model, the first paragraph is its purpose, and the next paragraphs describe its process. Below
 them, paragraphs with a bold heading describe the design concepts::
@@ -164,9 +164,9 @@ def write_odd(
     ------
     InputError
         If the sweep has no finished runs, if its model is a user's own and is not loaded, or if a factor is invalid.
-        Also if the folder is in a results folder with links, or is such a folder itself.
+        Also if the folder is in a results folder with symbolic links, or is such a folder itself.
     """
-    check_destination(Path(folder))
+    check_destination(Path(folder))  # symbolic links in a results folder could redirect the new files
     subject = _read_sweep(source) if isinstance(source, Result) else _plan_sweep(source, factors or {})
 
     references = References()
@@ -183,20 +183,22 @@ def write_odd(
 def _fill_template(subject: _Subject, references: References) -> str:
     """Return the description in Markdown. The works that it cites are added to `references`, in their order."""
     [odd_paper] = list_cited_works(__doc__)  # the reference at the top of this file
+    # each parameter has its levels by their texts, as in {"traitors": {"0": 0, "2": 2}}
     parameters = collect_settings(subject.model, subject.runs)
-    parts = {
+    question = ""
+    if subject.question:
+        question = f"The runs answer this question: {escape_markdown(subject.question)}"
+    passages = {
         "protocol": references.cite(odd_paper),
-        "question": f"The runs answer this question: {escape_markdown(subject.question)}"
-        if subject.question
-        else "",
+        "question": question,
         "experiments": "\n".join(subject.experiments),
         **_describe_model(subject.model, references),
         **_describe_settings(subject.model, parameters, references),
     }
 
-    text = _TEMPLATE.format(**parts, references="\n".join(references.format_list()))
-    text = subject.files.shown(text)
-    return re.sub(r"\n{3,}", "\n\n", text)  # empty parts leave blank lines
+    text = _TEMPLATE.format(**passages, references="\n".join(references.format_list()))
+    text = subject.files.shown(text)  # replaces the absolute paths of input files by their names
+    return re.sub(r"\n{3,}", "\n\n", text)  # empty passages leave blank lines
 
 
 def _read_sweep(result: Result) -> _Subject:
@@ -261,6 +263,7 @@ def _describe_model(model: type[AgreementModel], references: References) -> dict
         "State variable of the model": model.step_outcomes,
     }
     variable_tables = [_format_columns(title, columns) for title, columns in variables.items() if columns]
+    # ODD's patterns are the properties by which a run is judged, such as agreement
     patterns = [f"- {heading(judged.name)}: {judged.meaning}." for judged in model.properties]
 
     return {
@@ -285,6 +288,7 @@ def _describe_settings(
         for name, levels in parameters.items()
     )
     table = _format_table(("Parameter", "Value", "Meaning"), rows)
+    # a value is `UNKNOWN` if it needs a user's class that is not loaded
     if any(value is UNKNOWN for levels in parameters.values() for value in levels.values()):
         table += f"\n\n{_UNKNOWN_CLASS_WARNING}"
 
@@ -297,6 +301,7 @@ def _describe_settings(
 
 
 def _describe_input_files(parameters: Settings) -> str:
+    """Return a sentence with the `path` of each object that reads a file, including objects inside others."""
     values = [value for levels in parameters.values() for value in levels.values()]
     parts = [part for value in values for part in walk_used_parts(value)]
     files = [format_code(part.path) for part in parts if "path" in type(part).model_fields]  # type: ignore[attr-defined]
@@ -319,13 +324,14 @@ def _describe_submodels(parameters: Settings, references: References) -> Iterato
             if value is UNKNOWN and has_effect(name, parameters):
                 yield f"*Not described: accord does not know {format_code(text)}, a value of `{name}`.*"
 
-    for entry, parameter_names in find_used_entries(parameters).items():
-        description, citations = describe_class(entry, references)
-        yield f"### {get_public_name(entry)}"
+    for object_class, parameter_names in find_used_entries(parameters).items():
+        description, citations = describe_class(object_class, references)
+        yield f"### {get_public_name(object_class)}"
         used_for = " and ".join(f"`{name}`" for name in parameter_names)
         yield f"*Value of {used_for}.* {description}"
         yield "\n".join(
-            f"- `{name}` ({form}): {meaning}" for name, form, meaning in explained(entry.model_fields)
+            f"- `{name}` ({type_and_default}): {meaning}"
+            for name, type_and_default, meaning in explained(object_class.model_fields)
         )
         yield f"Sources: {citations}." if citations else ""
 

@@ -52,7 +52,7 @@ class References:
     def _choose_key(self, reference: str) -> str:
         """Return the key of a reference. It gets a number, as in "li2020the-2", if another title has the usual key."""
         usual_key = make_bibtex_key(reference)
-        if _DOI.search(reference):
+        if _DOI.search(reference):  # the key is then the DOI, which no other work has
             return usual_key
 
         key = usual_key
@@ -147,10 +147,10 @@ def _build_entry(key: str, reference: str) -> str:
         publication = _YEAR.sub("", rest, count=1).rstrip(" .,")
         fields = {
             "author": escape_latex(authors),
-            "title": f"{{{escape_latex(title)}}}",
+            "title": f"{{{escape_latex(title)}}}",  # extra braces make BibTeX keep the capitals
             "howpublished": escape_latex(publication),
+            "year": _find_year(rest),
         }
-        fields["year"] = _find_year(rest)
     else:
         fields = {"note": escape_latex(reference)}
 

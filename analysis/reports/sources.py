@@ -17,7 +17,7 @@ from ...core.parameters import Parameters, get_public_name, spelled
 from ...models.agreement import AgreementModel
 from ...models.bargaining.tactics import OwnTactics
 from ...models.parties.tables import Table
-from ..labels import number
+from ..labels import number as format_value
 from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, list_settings
 from ..runs.stored_fields import read_field_values
@@ -42,7 +42,8 @@ The value is `UNKNOWN` if it needs a user's class that is not loaded.
 """
 
 _OBJECT_TYPES = (OwnTactics, Table | None)
-"""The types of the parameters that hold objects, besides those that users choose by name."""
+"""Users choose most objects by name, as in ``rule="w-msr"``. Parameters of these types hold objects too: the tactics
+of individual parties, and a table of parties."""
 
 _ENABLED_BY = {
     "conduct": "traitors",
@@ -50,11 +51,11 @@ _ENABLED_BY = {
     "client_conduct": "liars",
     "opponent": "trade_off",
 }
-"""For example, the parameter `conduct` has no effect if the parameter `traitors` is 0."""
+"""Each parameter on the left has no effect if the one on the right is 0. They belong to a model or to an object."""
 
 
 def collect_references(runs: pd.DataFrame) -> References:
-    """Return the references for accord, and for the model, rules, protocols and other entries that runs used.
+    """Return the references for accord, and for the model, rules, protocols and other objects that runs used.
 
     The first reference is accord itself. If the model is a user's own and is not loaded, there is no other.
     """
@@ -62,8 +63,9 @@ def collect_references(runs: pd.DataFrame) -> References:
     references.cite(format_citation(), format_bibtex())
     model_class = find_model_class(runs)
     if model_class is not None:
-        for entry in (model_class, *find_used_entries(collect_settings(model_class, runs))):
-            describe_class(entry, references)  # adds the works that it cites
+        object_classes = find_used_entries(collect_settings(model_class, runs))
+        for cls in (model_class, *object_classes):
+            describe_class(cls, references)  # called only to add the cited works to `references`
     return references
 
 
@@ -77,9 +79,12 @@ def collect_settings(kind: type[AgreementModel], runs: pd.DataFrame) -> Settings
     for name, field in kind.Scenario.model_fields.items():
         is_chosen_by_name = bool(list_entry_names(field))
         holds_objects = is_chosen_by_name or field.annotation in _OBJECT_TYPES
-        values = read_field_values(table, name) if holds_objects else table[name]
-        pairs = zip(table[name], values, strict=True)
-        parameters[name] = {_format_exact_value(cell, value): value for cell, value in pairs}
+        cells = table[name]
+        # a cell has only the text of an object, from which the object is built again
+        values = read_field_values(table, name) if holds_objects else cells
+        parameters[name] = {
+            _format_exact_value(cell, value): value for cell, value in zip(cells, values, strict=True)
+        }
     return parameters
 
 
@@ -92,21 +97,23 @@ def _format_exact_value(cell: Any, value: Any) -> str:
     ['0.123456', '2', 'none']
     """
     if isinstance(value, OwnTactics):
-        return str(value)
+        return str(value)  # it has a form of its own, such as "{ann: micro}"
     if isinstance(value, Parameters):  # the base class of rules, networks and other objects
-        parts = value.joined  # "a + b" has two parts
+        parts = value.joined  # users can join objects: "a + b" has the parts a and b
         all_fields = {get_public_name(type(part)): type(part).model_fields for part in parts}
         return spelled(value, also=all_fields)  # "complete(n=10)", although 10 is the default
-    is_missing = number(cell) == ""
-    return "none" if is_missing else number(str(cell))  # as a string, a float is not rounded
+    if format_value(cell) == "":  # None, NaN and other missing values
+        return "none"
+    return format_value(str(cell))  # it would round a float, but in a string it only drops ".0"
 
 
 def has_effect(name: str, parameters: Settings) -> bool:
     """Return whether a parameter can change a run. The conduct of traitors has no effect if there are none."""
     if name not in _ENABLED_BY:
         return True
-    enabling_levels = parameters.get(_ENABLED_BY[name], {})
-    is_always_zero = list(enabling_levels) == ["0"]
+    enabling_parameter = _ENABLED_BY[name]
+    level_texts = list(parameters.get(enabling_parameter, {}))
+    is_always_zero = level_texts == ["0"]
     return not is_always_zero
 
 

@@ -72,7 +72,7 @@ class Prediction(Generic[T]):
         required = [name for name in self._parameter_names if name not in optional]
         require_rows_and_columns(runs, required, f"the prediction {self._compute.__name__}")
 
-        # for example, "ring" and the column "network.n" become "ring(n=8)"
+        # an argument can be spread over several columns: network="ring" and network.n=8 become network="ring(n=8)"
         runs = merge_object_texts(runs, self._parameter_names)
 
         # runs with the same arguments form a group, and its first run stands for all

@@ -1,7 +1,8 @@
 """The means of the values that a user's agents report.
 
 A reporter records a value of each agent, such as `wealth`, in the frame of parties. A summary needs one number for each
-run, so the result `wealth` is the mean over the honest parties at the last step.
+run, so it uses the mean over the honest parties at the last step. `find_reporters` maps the name of each mean to the
+reporter's column. The two differ only if the name is taken: the mean of a reporter `steps` is `steps_reported`.
 
 A sweep stores these means in the frame of runs. Older folders lack them, and `add_reporter_means` computes them.
 """
@@ -28,17 +29,20 @@ def average_reporters(result: Result) -> pd.DataFrame:
     is_honest = _mark_honest_parties(result)
     means = {}
     for name, column in find_reporters(result).items():
-        stored = parties.get(column, pd.Series(index=parties.index))
+        stored = parties[column] if column in parties else pd.Series(index=parties.index)
         values = pd.to_numeric(stored, errors="coerce").astype(float)
-        counted = values.where(is_honest) if values[is_honest].notna().any() else values
-        means[name] = counted.groupby([parties["run"], parties["step"]]).mean()
+        has_honest_values = values[is_honest].notna().any()
+        if has_honest_values:
+            values = values.where(is_honest)  # the traitors' values become NaN, which the mean skips
+        means[name] = values.groupby([parties["run"], parties["step"]]).mean()
     return pd.DataFrame(means).reset_index()
 
 
 def _mark_honest_parties(result: Result) -> "pd.Series[bool]":
+    """Mark the rows of honest parties. A traitor has the role "traitor" or, in models of deals, the flag `traitor`."""
     parties = result.parties
     is_honest = parties.get("role", pd.Series("", parties.index)) != "traitor"
-    has_deals = "honest_due" in result.columns["runs"]  # these models mark traitors in a separate column
+    has_deals = "honest_due" in result.columns["runs"]  # models of deals record this column
     if has_deals and "traitor" in parties:
         is_honest &= ~parties["traitor"]
     return is_honest
@@ -47,7 +51,7 @@ def _mark_honest_parties(result: Result) -> "pd.Series[bool]":
 def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     """Return a result in which each run has the mean of each reporter at its last step.
 
-    `names` lists the results that the caller needs. If all of them are stored, the result is returned as it is.
+    `names` lists the columns that the caller needs. If no mean among them is missing, `result` is returned as it is.
     """
     runs = result.runs
     needed_reporters = set(names).intersection(find_reporters(result))
@@ -58,27 +62,31 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
         return result
 
     by_step = average_reporters(result).set_index(["run", "step"])
+    # the number of `steps` of a run is also the number of its last step
     at_last_step = runs[["run", "steps"]].join(by_step, on=["run", "steps"])
-    means = {
-        name: runs[name].fillna(at_last_step[name]) if name in runs else at_last_step[name]
-        for name in find_reporters(result)
-    }
+    means = {}
+    for name in find_reporters(result):
+        if name in runs:  # keep the means that are stored
+            means[name] = runs[name].fillna(at_last_step[name])
+        else:
+            means[name] = at_last_step[name]
+
     extended = copy(result)
     vars(extended)["runs"] = runs.assign(**means)  # replace the cached frame in the copy only
     return extended
 
 
 def add_reporter_advice(error: Exception, result: Result, *names: str) -> Exception:
-    """Return an error about an unknown result, with advice if one of the names can be a reporter.
+    """Return a more helpful form of `error`, which says that one of the `names` is unknown.
 
-    A reporter has no mean in two cases: its values are not numbers, as with a `mood` of "calm", or an earlier version
-    of accord ran the sweep and did not store them.
+    The user may have asked for a reporter that has no mean. If its values are not numbers, as with a `mood` of "calm",
+    a new error says so. If an earlier version of accord ran the sweep and did not store them, `error` gets advice.
     """
-    parties = result.columns.get("parties", {})
-    numeric = find_reporters(result).values()
+    party_columns = result.columns.get("parties", {})
+    numeric_reporters = find_reporters(result).values()
     for name in names:
-        is_reporter = name in parties and is_user_column(parties, name)
-        if is_reporter and name not in numeric:
+        is_reporter = name in party_columns and is_user_column(party_columns, name)
+        if is_reporter and name not in numeric_reporters:
             return InputError(f"the reporter {name} is not a number; give each number its own reporter")
 
     if _has_user_model(result) and not _has_recorded_reporters(result):
@@ -87,8 +95,11 @@ def add_reporter_advice(error: Exception, result: Result, *names: str) -> Except
 
 
 def _has_user_model(result: Result) -> bool:
-    """Return whether the model has a name such as "module:Class", or an entry for its code in the manifest."""
-    return ":" in result.model or bool(result.manifest["identity"].get("code", {}).get("model"))
+    """Return whether the model is the user's own, and not one of accord's."""
+    if ":" in result.model:  # as in "module:Class"
+        return True
+    code_hashes = result.manifest["identity"].get("code", {})
+    return bool(code_hashes.get("model"))  # empty for accord's models
 
 
 def _has_recorded_reporters(result: Result) -> bool:

@@ -1,7 +1,8 @@
 """The number of parties of each run, as a column of its own.
 
 The text of a network includes its size, as in "ring(n=5)". To draw one curve for all rings against their size, a figure
-needs "ring" and 5 in separate columns. `scenarios.described` supplies the complete texts.
+needs "ring" and 5 in separate columns. Both functions need a frame from `scenarios.described`, which writes out the
+network of each run, even if it is the default.
 """
 
 import re
@@ -24,8 +25,8 @@ def count_parties(runs: pd.DataFrame) -> "pd.Series[int]":
     """
     # if runs failed, the dtype of this column is object, and pandas 2 would warn when missing values are filled
     nodes = runs["nodes"].astype("Int64")
-    nodes = nodes.fillna(nodes.groupby(runs["network"]).transform("first"))
-    return nodes.fillna(0).astype(int)
+    nodes_on_same_network = nodes.groupby(runs["network"]).transform("first")  # skips missing values
+    return nodes.fillna(nodes_on_same_network).fillna(0).astype(int)
 
 
 def separate_sizes(runs: pd.DataFrame) -> pd.DataFrame:

@@ -1,8 +1,16 @@
 """Digests: the few columns and rows of a summary that a report shows as the main table of a measure.
 
-A summary has the settings, then `runs`, and then the values. A value `x` can come with an interval (`x_low`, `x_high`),
-an *upper end* that counts inconclusive runs as successes (`x_upper`), and *gaps*, which count the runs that lack it
-(such as `x_missing`). A *setting* is a column such as `rule`, and a *level* is one of its entries, such as "linear".
+A summary has three groups of columns::
+
+    rule    traitors  |  runs  |  solved  solved_low  solved_high
+    linear  1         |  100   |  0.5     0.4         0.6
+
+The columns before `runs` are the *key columns*, and their entries, such as "linear", are *levels*. An argument called
+`setting` is the name of one key column.
+
+The columns after `runs` are the *values*. A value `x` can have extra columns, whose suffixes are in `ENDS`: its
+interval (`x_low`, `x_high`), its size if inconclusive runs count as successes (`x_upper`), and counts of the runs that
+lack it (such as `x_missing`).
 """
 
 import numpy as np
@@ -33,11 +41,12 @@ _SCREEN_ROWS = 12  # rows on the first screen of a report
 def build_digest(
     table: DataFrame, *values: str, across: str | None = None, keep: str | None = None
 ) -> DataFrame:
-    """Return some values of a summary, with readable levels, and without the settings that all rows share.
+    """Return some values of a summary, with readable levels, and without the key columns that are constant.
 
-    The columns in `values` keep their intervals, upper ends and gaps. The levels of the setting `across` become the
-    columns. The digest then has only the first value, without intervals. The first setting and the setting `keep` stay
-    even if all rows share them.
+    The first key column and the key column `keep` stay even if constant. The `values` keep their extra columns.
+
+    If `across` names a key column, each of its levels becomes a column. The digest then has only the first value,
+    without its extra columns.
 
     Examples
     --------
@@ -50,21 +59,22 @@ def build_digest(
         rule  traitors=0  traitors=1
     0  W-MSR         1.0         0.5
     """
-    settings = [name for name in list_key_columns(table) if name != across]
-    optional = [name for name in settings[1:] if name != keep]
-    shared = [name for name in optional if table[name].nunique(dropna=False) < 2]
+    row_keys = [name for name in list_key_columns(table) if name != across]
+    droppable_keys = [name for name in row_keys[1:] if name != keep]
+    constant_keys = [name for name in droppable_keys if table[name].nunique(dropna=False) < 2]
+
     for name in list_key_columns(table):
         if all(isinstance(level, str) for level in table[name]):
             table = table.assign(**{name: table[name].map(level_labels(table[name]))})
 
     if across is not None:
-        return spread_levels(table, across, values[0]).drop(columns=shared)
-    columns = [f"{value}{suffix}" for value in values for suffix in ("", *ENDS)]
-    return table.filter([*settings, *columns]).drop(columns=shared).reset_index(drop=True)
+        return spread_levels(table, across, values[0]).drop(columns=constant_keys)
+    value_columns = [f"{value}{suffix}" for value in values for suffix in ("", *ENDS)]
+    return table.filter([*row_keys, *value_columns]).drop(columns=constant_keys).reset_index(drop=True)
 
 
 def split_into_parameters(table: DataFrame, setting: str) -> DataFrame:
-    """Replace a setting by the parameters that vary, if its levels differ only in these.
+    """Replace a key column by the parameters that vary, if its levels differ only in these.
 
     >>> table = DataFrame({"domain": ["pie(size=1, steps=5)", "pie(size=2, steps=5)"], "runs": 9})
     >>> split_into_parameters(table, "domain")
@@ -75,6 +85,7 @@ def split_into_parameters(table: DataFrame, setting: str) -> DataFrame:
     if setting not in table.columns or table[setting].nunique() < 2:
         return table
     try:
+        # "pie(size=1)" has the name "pie", no positional arguments, and the keyword argument `size`
         forms = [parse_text_form(str(level)) for level in table[setting]]
     except InputError:  # a level can be a path or a free text
         return table
@@ -93,7 +104,7 @@ def split_into_parameters(table: DataFrame, setting: str) -> DataFrame:
 
 
 def drop_implied_settings(table: DataFrame, *settings: str) -> DataFrame:
-    """Drop each of these settings if the remaining ones still tell all rows apart."""
+    """Drop each of these key columns if the remaining ones still tell all rows apart."""
     for setting in settings:
         others = [name for name in list_key_columns(table) if name != setting]
         if others and not table.duplicated(others).any():
@@ -102,7 +113,7 @@ def drop_implied_settings(table: DataFrame, *settings: str) -> DataFrame:
 
 
 def select_levels(table: DataFrame, setting: str, most: int) -> DataFrame:
-    """Return the rows of at most `most` levels of a setting. They are evenly spread from the first to the last one."""
+    """Return the rows of at most `most` levels of a key column, evenly spread from the first to the last one."""
     levels = table[setting].drop_duplicates()
     places = np.linspace(0, len(levels) - 1, min(most, len(levels))).round().astype(int)
     return table.loc[table[setting].isin(levels.iloc[places])]
@@ -119,14 +130,14 @@ def select_representative_rows(table: DataFrame) -> DataFrame:
 
 
 def _thin_out_levels(table: DataFrame) -> DataFrame:
-    """Drop one level at a time, until the rows fit on a screen or no setting has more than two levels."""
-    all_counts = {setting: table[setting].nunique(dropna=False) for setting in list_key_columns(table)}
-    kept_counts = dict(all_counts)
+    """Drop one level at a time, until the rows fit on a screen or no key column has more than two levels."""
+    original_counts = {column: table[column].nunique(dropna=False) for column in list_key_columns(table)}
+    kept_counts = dict(original_counts)
     chosen = table
     while len(chosen) > _SCREEN_ROWS and max(kept_counts.values()) > 2:
-        # the setting with the most levels left loses one; in a tie, it is the one that began with the fewest
-        setting = max(kept_counts, key=lambda name: (kept_counts[name], -all_counts[name]))
-        kept_counts[setting] -= 1
+        # the key column with the most levels left loses one; in a tie, it is the one that began with the fewest
+        column = max(kept_counts, key=lambda name: (kept_counts[name], -original_counts[name]))
+        kept_counts[column] -= 1
 
         rows = _select_grid(table, kept_counts)
         if not rows.empty:  # the sweep may have no combination of the kept levels
@@ -135,9 +146,9 @@ def _thin_out_levels(table: DataFrame) -> DataFrame:
 
 
 def _select_grid(table: DataFrame, level_counts: dict[str, int]) -> DataFrame:
-    """Return the rows that remain if each setting keeps the given number of evenly spread levels."""
+    """Return the rows that remain if each key column keeps the given number of evenly spread levels."""
     rows = table
-    for setting, count in level_counts.items():
-        kept_levels = select_levels(table, setting, count)[setting]
-        rows = rows.loc[rows[setting].isin(kept_levels)]
+    for column, count in level_counts.items():
+        kept_levels = select_levels(table, column, count)[column]
+        rows = rows.loc[rows[column].isin(kept_levels)]
     return rows

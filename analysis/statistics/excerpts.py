@@ -1,4 +1,6 @@
-"""Excerpts: the rows of a long table that are printed. Each level of each factor keeps at least one row.
+"""Excerpts: the rows of a long table that are printed.
+
+Each level of each factor keeps at least one row, unless the factor has more than `_MAX_LEVELS` levels.
 
 The factors of a table are the columns in ``attrs["factors"]``. Without this entry, they are the columns before `runs`,
 or else the first columns, as many as it takes to tell the rows apart.
@@ -36,7 +38,8 @@ def select_excerpt(table: pd.DataFrame, most: int = EXCERPT_ROWS) -> pd.DataFram
         return table
     is_shown = _extend_to_all_levels(table, np.zeros(len(table), dtype=bool))
     free_rows = max(most - is_shown.sum(), 0)
-    is_shown[np.flatnonzero(~is_shown)[:free_rows]] = True
+    hidden_positions = np.flatnonzero(~is_shown)
+    is_shown[hidden_positions[:free_rows]] = True
 
     shown = table[is_shown]
     shown.attrs["is_excerpt"] = True
@@ -76,7 +79,7 @@ def describe_excerpt(table: pd.DataFrame, most: int = EXCERPT_ROWS, noun: str = 
     counted = f"These are {first}{len(shown):,} of {len(table):,} {noun}"
     if lacking:
         return f"{counted}, with {' and '.join(lacking)}."
-    # the table of a sampled design does not count the randomly drawn columns among its factors
+    # in a sample, `factors` omits those whose levels were drawn at random, so "every level" could be false
     if not factors or table.attrs.get("is_sample"):
         return f"{counted}."
     return f"{counted}, with every level of each factor."

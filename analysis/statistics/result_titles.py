@@ -26,26 +26,28 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
     ('Agreed and stayed valid', 'Honest gain')
     """
     column_names = [str(column) for column in columns]
+    # bargaining sessions record `outcome_count`, and legislatures `proposer_share`
     is_negotiation = "outcome_count" in column_names or "proposer_share" in column_names
     if name == "round" and is_negotiation:  # a deal in the first round has the value 0
         return "Rounds before the deal"
     if name in issues(column_names).values():  # a negotiated issue, such as `issue_price`
         return heading(name.removeprefix("issue_"))
-    if name in quantities and not _is_namesake(name, columns):
+    if name in quantities and not _has_other_meaning(name, columns):
         return quantities[name].title
     return heading(name)
 
 
-def _is_namesake(name: str, columns: Sequence[str] | pd.DataFrame) -> bool:
+def _has_other_meaning(name: str, columns: Sequence[str] | pd.DataFrame) -> bool:
     """Return whether the runs have a column that shares only its name with a built-in quantity."""
     if name not in columns:
         return False
-    can_be_derived = all(needed in columns for needed in quantities[name].needs)
-    if not can_be_derived:
+    has_inputs = all(needed in columns for needed in quantities[name].needs)
+    if not has_inputs:  # accord cannot have derived the column
         return True
+    if name not in UNRESERVED:  # users' reporters may take only a few built-in names, such as `final_error`
+        return False
+    if not isinstance(columns, pd.DataFrame):  # without values to compare, assume the built-in meaning
+        return False
 
-    # A user's reporter may take one of the `UNRESERVED` names, such as `final_error`. Only its values reveal this.
-    if name in UNRESERVED and isinstance(columns, pd.DataFrame):
-        has_derived_values = find_quantity(columns, name) is not None
-        return not has_derived_values
-    return False
+    # `find_quantity` computes the built-in quantity, and returns None if the column has other values
+    return find_quantity(columns, name) is None
