@@ -75,7 +75,9 @@ def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:
         first_runs = first_runs.sample(_MAX_POINTS, random_state=0)
     scenarios = {}
     unknown: dict[Hashable, list[str]] = {}
-    for point, row in first_runs.filter([*factors, "results_folder"]).to_dict("index").items():
+    # the results folder has copies of the files that a scenario reads
+    row_of_point = first_runs.filter([*factors, "results_folder"]).to_dict("index")
+    for point, row in row_of_point.items():
         scenario, unknown[point] = _rebuild_scenario(model, row)
         if scenario is not None:
             scenarios[point] = scenario
@@ -91,6 +93,7 @@ def _rebuild_scenario(model: type[AgreementModel], row: dict[Any, Any]) -> tuple
     fields = model.Scenario.model_fields
     candidates = [name for name in _USER_CLASS_PARAMETERS if name in row]
     unknown = [name for name in candidates if read_field(fields[name], name, row) is UNKNOWN]
+    # if "rule" is unknown, its parameters such as "rule.f" are removed too
     known = {name: level for name, level in row.items() if name.partition(".")[0] not in unknown}
     return read_valid_scenario(model, known), unknown
 

@@ -9,6 +9,14 @@ For example::
 Each cell is one setting, that is, one combination of levels. The brackets have the change and its 95 % interval, and a
 star marks a significant change. Here, `traitors` is the compared factor, whereas `network` is shared by a setting and
 its baseline. If runs ended before their outcome was known, a mean or a change is a range of possible values.
+
+The numbers come from `Comparison.settings`, which has these columns for each setting:
+
+- `mean` to `mean_upper`, and `min_change` to `max_change`: the ranges of possible values. Usually, both ends are equal.
+- `mean_low` to `mean_high`, and `change_low` to `change_high`: the 95 % intervals.
+- `mean_unfinished`: the number of runs in which a duration had not ended. They make the mean a lower bound.
+
+`Comparison.pairs` matches each run with its baseline run, and is None if there is no baseline.
 """
 
 from typing import Any, NamedTuple
@@ -46,21 +54,22 @@ def tabulate_comparison(comparison: Comparison) -> TitledTable:
     """Return the table of a comparison. A long table keeps the extreme values, and a row for every level."""
     layout = _lay_out_settings(comparison)
     shown_rows = _choose_rows(comparison, layout)
-    shown_settings = comparison.settings[layout.row_of_setting.isin(shown_rows)]
-    settings = [setting for _, setting in shown_settings.iterrows()]
+    is_shown = layout.row_of_setting.isin(shown_rows)
+    shown_settings = [setting for _, setting in comparison.settings[is_shown].iterrows()]
     shows_interval = layout.column_of_setting.nunique() <= _MAX_COLUMNS_WITH_INTERVALS
 
     cells = {
-        setting.name: format_cell(comparison, setting, shows_interval=shows_interval) for setting in settings
+        setting.name: format_cell(comparison, setting, shows_interval=shows_interval)
+        for setting in shown_settings
     }
     table = _arrange_cells(cells, layout, shown_rows, comparison.is_baseline)
     table.attrs = {
         "is_excerpt": True,  # the report must not shorten it again
-        "symbols": _list_symbols(comparison, settings),
+        "symbols": _list_symbols(comparison, shown_settings),
     }
 
     title = _explain_cells(comparison, shows_interval=shows_interval)
-    if any(map(_has_star, settings)):
+    if any(map(_has_star, shown_settings)):
         title += " A star marks a significant change, which needs more evidence if there are more settings."
     if len(shown_rows) < len(layout.row_labels):
         extreme = "changes" if comparison.differs else "values"
@@ -106,13 +115,17 @@ def _choose_column_factors(comparison: Comparison) -> list[str]:
 
 
 def _choose_rows(comparison: Comparison, layout: _Layout) -> list[int]:
-    """Return the numbers of the rows to show. The baseline comes first, unless it has more cells than a row."""
-    baseline_rows = layout.row_of_setting[comparison.is_baseline]  # one for each setting, so rows can repeat
-    column_count = layout.column_of_setting.nunique()
-    top_rows: list[int] = baseline_rows.unique().tolist() if len(baseline_rows) <= column_count else []
+    """Return the numbers of the rows to show. A small baseline comes first, and the other rows keep their order."""
+    # a large baseline, such as a whole column, can have a cell in every row, and would leave no rows to choose from
+    is_baseline_small = comparison.is_baseline.sum() <= layout.column_of_setting.nunique()
+    top_rows: list[int] = []
+    if is_baseline_small:
+        top_rows = layout.row_of_setting[comparison.is_baseline].unique().tolist()
+
     ranked_rows = [row for row in _rank_rows(comparison, layout) if row not in top_rows]
     if len(layout.row_labels) <= MAX_ROWS:
         return [*top_rows, *sorted(ranked_rows)]
+    # a shortened table reserves only one row for the baseline
     return _shorten_rows(layout.row_labels, top_rows[:1], ranked_rows)
 
 
@@ -128,11 +141,14 @@ def _shorten_rows(row_labels: pd.DataFrame, top_rows: list[int], ranked_rows: li
 def _rank_rows(comparison: Comparison, layout: _Layout) -> list[int]:
     """Return the numbers of the rows, sorted by their most extreme change, or by their mean if nothing changes."""
     if comparison.differs:
-        values = comparison.settings[["change", "change_upper"]].mean(axis=1)  # the middle of a range
+        # inconclusive runs turn the mean change into a range, whose middle is ranked
+        values = comparison.settings[["change", "change_upper"]].mean(axis=1)
     else:
         values = comparison.settings["mean"]
-    extremes = values.fillna(0).groupby(layout.row_of_setting).agg(lambda row: max(row, key=abs))
-    ranked_rows: list[int] = extremes.sort_values(kind="stable").index.tolist()
+
+    values_by_row = values.fillna(0).groupby(layout.row_of_setting)
+    farthest_from_zero = values_by_row.agg(lambda row_values: max(row_values, key=abs))
+    ranked_rows: list[int] = farthest_from_zero.sort_values(kind="stable").index.tolist()
     if values.isna().all():
         return ranked_rows
 
@@ -179,7 +195,7 @@ def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_inte
         return "unfinished" if is_unfinished else "no value"
 
     text = comparison.format_mean(setting)
-    if setting["runs_if_incomplete"]:
+    if setting["runs_if_incomplete"]:  # the number of runs in the mean, or 0 if none were left out
         text += f" [{plural(int(setting['runs_if_incomplete']), 'run')}]"
 
     if _has_changed(setting):
@@ -200,7 +216,7 @@ def _has_changed(setting: "pd.Series[Any]") -> bool:
 
 
 def _has_change_interval(setting: "pd.Series[Any]") -> bool:
-    """Return whether a change has an interval to show. One that is itself a range, such as "+2 to +5", has none."""
+    """Return whether a change has an interval to show. A range of changes, such as "+2 to +5", has none."""
     is_exact = setting["min_change"] == setting["max_change"]
     return bool(is_exact and pd.notna(setting["change_low"]))
 

@@ -62,7 +62,7 @@ _Section = _ChangesSection | InteractionSection | EffectsSection | MeansSection
 class Overview(NamedTuple):
     """The answer, the tables and the figures of an overview."""
 
-    first_screen: FirstScreen  # the top of the report, so far with the answer and the main table
+    first_screen: FirstScreen  # the answer and the main table; the report adds the question and the figure
     sections: Sequence[_Section] = ()  # the other tables
     figures: Sequence[SavedFigure] = ()  # the main figure comes first
 
@@ -78,6 +78,7 @@ def build_overview(
         return Overview(FirstScreen(question="", answer=["No run has finished."]))
 
     headlines = Headlines(tuple(columns)) if columns else _choose_headlines(result)
+    # a reporter is a user's function of an agent; to compare it, the runs need a column with its mean
     result = add_reporter_means(result, headlines.names)
     outcomes = list(headlines.names[:_MAX_OUTCOMES])
 

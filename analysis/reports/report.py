@@ -1,11 +1,12 @@
 """Write the report of a study, which is a sweep with a question.
 
-The report is a Markdown file and a page of HTML next to the results. It begins with the question and its answer, and
-then has the runs, the tables, the figures and the checks against theory. Its tables are also written as CSV and LaTeX
-files, and its figures as PNG and PDF files.
+The report is a Markdown file and a page of HTML next to the results. It begins with the *first screen*: the question,
+its answer, the main figure and the main table. The runs, the further tables and figures, and the checks against theory
+follow. The tables are also written as CSV and LaTeX files, and the figures as PNG and PDF files.
 
-Each table comes from a measure, which is a function of the runs. If a measure or figure fails, the report shows the
-reason instead, and still contains everything else.
+A study can name *measures*, which are functions that turn the runs into a table. Each measure gets a section with its
+*digest*, the part of this table that readers see. Without measures, an *overview* compares the model's main results.
+If a measure or figure fails, the report shows the reason instead, and still contains everything else.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -97,36 +98,38 @@ def write_report(
     # compute the content
     findings = compute_findings(selected, study, folder, workers=workers, columns=columns, against=against)
     first_screen = replace(findings.first_screen, question=_format_question(study, result))
-    sections = findings.sections
+    measure_sections = findings.sections.measures
+    figure_sections = findings.sections.figures
     overview = findings.overview
-    tables, passed_checks = _split_off_passed_checks(sections.measures)
-    further_figures = choose_further_figures(sections.figures, overview.figures, first_screen.figure, folder)
-    figure_notes = explain_figures(selected, sections.figures)
+    result_sections, passed_checks = _split_off_passed_checks(measure_sections)
+    further_figures = choose_further_figures(figure_sections, overview.figures, first_screen.figure, folder)
+    figure_notes = explain_figures(selected, figure_sections)
 
-    # a table that the first screen shows in full needs no section, so its caption follows it there
-    lines: list[str] = []
-    further_tables = []
-    for table in tables:
-        if _is_shown_in_full(table, first_screen):
-            lines += _complete_main_table(table, first_screen)
+    lines: list[str] = []  # everything below the first screen
+
+    # if the first screen shows a table in full, add its caption here instead of repeating the table later
+    further_sections = []
+    for section in result_sections:
+        if _is_shown_in_full(section, first_screen):
+            lines += _complete_main_table(section, first_screen)
         else:
-            further_tables.append(table)
+            further_sections.append(section)
 
     # describe the runs
     lines += [Heading("What was run"), "", *describe_design(result), ""]
     lines += _describe_study(study, selected, findings.answer_error)
     lines += _write_factor_table(result, folder)
-    if not further_figures.has_section:  # the main figure still needs the notes
+    if not further_figures.has_section:  # the notes would be there, but also apply to the main figure
         lines += figure_notes
-    if any(measure.digest for measure in sections.measures):
+    if any(section.digest for section in measure_sections):
         lines += [_INTERVALS_NOTE, ""]
     lines += _describe_selection(only or {})
     lines += _describe_failed_runs(result)
 
     # show the results
-    lines += _format_tables(further_tables)
-    for section in overview.sections:
-        lines += section.to_markdown()
+    lines += _format_tables(further_sections)
+    for overview_section in overview.sections:
+        lines += overview_section.to_markdown()
     lines += further_figures.to_markdown(figure_notes)
 
     # add the appendices
@@ -142,7 +145,9 @@ def write_report(
     lines += _format_checks(passed_checks)
 
     report = write_document(first_screen, lines, folder / "report.md")
-    failures = sections.list_failures()
+
+    # the report is a path with attributes, which tell the caller about failed measures and figures
+    failures = findings.sections.list_failures()
     report.refusals = [(name, failure.reason) for name, failure in failures if not failure.is_bug]
     report.has_bug = any(failure.is_bug for _, failure in failures)
     return report
@@ -157,14 +162,14 @@ def _split_off_passed_checks(
     sections: list[MeasureSection],
 ) -> tuple[list[MeasureSection], list[MeasureSection]]:
     """Return the measures with the main results, and those that only confirm theory, which end the report."""
-    tables = sections[:1]  # the main table stays, even if it confirms theory
+    result_sections = sections[:1]  # the main table stays, even if it confirms theory
     passed_checks = []
     for section in sections[1:]:
         if section.contradictions == 0:  # it is None if the measure tests no theory
             passed_checks.append(section)
         else:
-            tables.append(section)
-    return tables, passed_checks
+            result_sections.append(section)
+    return result_sections, passed_checks
 
 
 def _format_checks(checks: list[MeasureSection]) -> Iterator[str]:
@@ -216,10 +221,10 @@ def _is_shown_in_full(section: MeasureSection, first_screen: FirstScreen) -> boo
 
 
 def _complete_main_table(section: MeasureSection, first_screen: FirstScreen) -> Iterator[str]:
-    """Yield what the first screen lacks of its table's section: the rest of the caption, the links and any figure."""
+    """Yield the lines below the main table: its caption with the links to its files, and any figure of its measure."""
     if section.digest:
         caption = section.digest.format_caption()
-        if len(first_screen.table):  # its title and notes are already printed, so do not repeat them
+        if len(first_screen.table):  # the first screen prints the title and the notes with its table
             for sentence in (first_screen.title, *first_screen.notes):
                 caption = caption.replace(f"{sentence} ", "", 1)
         yield from (caption, "")

@@ -2,6 +2,9 @@
 
 A model goes in, and a dictionary such as ``{"kept": 7, "broken": 2, "efficiency": 0.8}`` comes out. It has the counts
 of the deals, the outcomes that are worth showing, and the mean gains of groups of parties.
+
+The method `model.outcome()` returns the values of the outcomes, whereas `model.outcomes` only declares their names. The
+kind of a model is recognised by these names. A party's *due* is the gain that theory predicts for it.
 """
 
 from collections.abc import Mapping
@@ -21,7 +24,7 @@ __all__ = ["SHARE_TITLES", "TITLES", "collect_deal_numbers", "find_sides", "has_
 _MAX_SIDES = 4  # largest number of parties or roles whose gains are shown separately
 _MAX_SHORTAGE = 0.05  # largest unmet demand for power, in MW, at which the excess cost is shown
 
-# the title of each result, in the order of display
+# The title of each result, in the order of display. Models have different names for their efficiency.
 SHARE_TITLES = {
     "efficiency": "Efficiency",
     "realised_efficiency": "Efficiency",
@@ -44,12 +47,12 @@ def collect_deal_numbers(model: AgreementModel) -> dict[str, float]:
     counts = model.count_deals()
     assert counts is not None
     has_sessions = bool(counts.sessions)  # the separate talks of a negotiation
-    outcomes = {} if has_sessions and model.running else model.outcome()  # open sessions have no efficiency
+    is_still_negotiating = has_sessions and model.running
+    outcomes = {} if is_still_negotiating else model.outcome()  # open sessions have no efficiency yet
     results = _select_meaningful_outcomes(outcomes, has_sessions=has_sessions)
 
-    # in the dispatch of power plants, the only deal is the final schedule
-    is_running_dispatch = model.running and "excess_cost" in outcomes
-    if not is_running_dispatch:
+    # in the dispatch of power plants, the only deal is the final schedule, so there is nothing to count before the end
+    if not (_is_power_dispatch(outcomes) and model.running):
         results |= counts._asdict()
     if has_gains(model):
         results |= _summarise_gains(model)
@@ -63,10 +66,15 @@ def _select_meaningful_outcomes(outcomes: Mapping[str, Any], *, has_sessions: bo
     names = [*TITLES, *find_price_column(outcomes)]
     if has_sessions:
         names.remove("efficiency")  # it would leave out sessions without a deal
-    if "proposer_share" not in outcomes:
+
+    is_legislature = "proposer_share" in outcomes
+    if not is_legislature:
         names.remove("welfare")  # it is a share only where a legislature divides one dollar
-    if "excess_cost" in outcomes and outcomes.get("mismatch", 0) < -_MAX_SHORTAGE:
-        names.remove("excess_cost")  # producing too little power would look like a saving
+
+    if _is_power_dispatch(outcomes):
+        supply_minus_demand = outcomes.get("mismatch", 0)
+        if supply_minus_demand < -_MAX_SHORTAGE:
+            names.remove("excess_cost")  # producing too little power would look like a saving
     return {name: outcomes[name] for name in names if name in outcomes}
 
 
@@ -106,6 +114,10 @@ def find_sides(model: AgreementModel) -> dict[str, list[int]]:
 def has_gains(model: AgreementModel) -> TypeGuard["DealingModel"]:
     """Return whether a model computes the actual and the predicted gain of each party."""
     return "traitor_due" in model.outcomes
+
+
+def _is_power_dispatch(outcomes: Mapping[str, Any]) -> bool:
+    return "excess_cost" in outcomes
 
 
 def _is_negotiation(model: AgreementModel) -> TypeGuard["DealingModel"]:

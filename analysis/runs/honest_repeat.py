@@ -63,17 +63,30 @@ def _step_within_limit(model: AgreementModel) -> None:
 
 def find_honest_settings(model: AgreementModel) -> dict[str, Any]:
     """Return the settings that make all liars honest; empty if nobody lies, or if the run is steered from outside."""
-    changes: dict[str, Any] = {}
+    changes = _find_honest_party_settings(model)
     scenario = model.scenario
-    if has_gains(model) and len(model.traitors) and model.scenario.conduct.lies:
-        # `seats` keeps the same parties as traitors, because their number also sets the defences
-        changes = {"conduct": "honest", **model.scenario.seats()}
-        if model.scenario.placement.tried > 1:
-            # the run chose the worst of several placements; keep it, as another could be the worst without lies
-            changes["placement"] = Given.at(map(int, model.traitors), model.network)
     if _has_servers(scenario) and scenario.voting.traitors and scenario.server_conduct.lies:
         changes["server_conduct"] = "honest"
     return {} if _is_steered(model) else changes
+
+
+def _find_honest_party_settings(model: AgreementModel) -> dict[str, Any]:
+    """Return the settings with which the same parties are traitors, but do not lie; empty if none of them lies.
+
+    Simply setting ``traitors=0`` would change more than the lies, because the defences depend on this number.
+    """
+    if not has_gains(model):  # there would be no gains to compare
+        return {}
+    scenario = model.scenario
+    if len(model.traitors) == 0 or not scenario.conduct.lies:
+        return {}
+
+    traitors_and_placement = scenario.seats()
+    changes: dict[str, Any] = {"conduct": "honest", **traitors_and_placement}
+    if scenario.placement.tried > 1:
+        # the run chose the worst of several placements; keep it, as another could be the worst without lies
+        changes["placement"] = Given.at(map(int, model.traitors), model.network)
+    return changes
 
 
 def _has_servers(scenario: object) -> TypeGuard["SettlementScenario"]:
@@ -84,5 +97,5 @@ def _has_servers(scenario: object) -> TypeGuard["SettlementScenario"]:
 def _is_steered(model: AgreementModel) -> bool:
     """Return whether an outside player, a schedule or a language model makes choices in the run."""
     outside_players = getattr(model, "_awaited", None)
-    schedule = getattr(model, "schedule", None)
+    schedule = getattr(model, "schedule", None)  # given choices, such as the order of the messages
     return bool(outside_players or schedule or find_language_model_parts(model.scenario))

@@ -11,10 +11,12 @@ __all__ = ["select_honest_runs", "select_typical_runs"]
 
 
 def select_honest_runs(runs: pd.DataFrame) -> pd.DataFrame:
-    """Return the runs without traitors, and remove repetitions of the same run. The frame must come from `described`.
+    """Return the runs without traitors, and remove repetitions of the same run.
 
     Without traitors, it does not matter where they sit (`placement`) or how they behave (`conduct`). Rows that differ
     only in these settings or their parameters are therefore repetitions.
+
+    The frame must come from `described`, which adds columns for the settings that were not factors.
     """
     runs = runs[runs["traitors"] == 0]
     model_class = find_model_class(runs)
@@ -35,5 +37,6 @@ def select_typical_runs(runs: pd.DataFrame) -> pd.DataFrame:
     runs = runs[runs["replicate"] == runs["replicate"].min()]
     if "traitors" not in runs.columns:
         return runs
-    counts = sorted({*runs["traitors"]} - {0})
-    return runs[runs["traitors"].isin([0, *counts[:1], *counts[-1:]])]
+    positive_counts = sorted(set(runs["traitors"]) - {0})
+    fewest_and_most = positive_counts[:1] + positive_counts[-1:]
+    return runs[runs["traitors"].isin([0, *fewest_and_most])]

@@ -28,7 +28,7 @@ __all__ = ["Start", "generate_starts"]
 def generate_starts(runs: pd.DataFrame) -> Iterator["Start"]:
     """Yield the initial state of each run: its model before the first step, or a `_Start` with the same numbers.
 
-    A model also prepares its simulation and its Mesa base class, which takes several times as long as the state alone.
+    A `_Start` is several times faster to build, because a model also prepares its simulation and its Mesa base class.
     """
     return rebuild_models(runs, build_substitute=_draw_start)
 
@@ -47,7 +47,7 @@ class _Start:
 
     @cached_property
     def matrix(self) -> csr_array:
-        """The weights. Those of a large complete network are written out only if a prediction needs them."""
+        """The weights, built on demand if a large complete network has only the placeholder `EqualWeights`."""
         if isinstance(self._weights, EqualWeights):
             return self.scenario.weights.matrix(self.network)
         return self._weights
@@ -75,7 +75,9 @@ def _draw_start(model_class: type[AgreementModel], scenario: Scenario, seed: See
         return None
     if model_class.involves_user_code(scenario) or find_language_model_parts(scenario):
         return None
-    first, *others = draw_initial_settings(scenario, seed)
-    if others:  # several placements of traitors: only the model can try them and keep the worst
+    candidates = list(
+        draw_initial_settings(scenario, seed)
+    )  # an initial state for each placement of traitors
+    if len(candidates) > 1:  # only the model can try them and keep the worst
         return None
-    return _Start(scenario, first)
+    return _Start(scenario, candidates[0])

@@ -70,7 +70,8 @@ def are_many_numbers(levels: Collection[Any]) -> bool:
 def has_sampled_design(result: "Result") -> bool:
     """Return whether a sweep has a sampled design, in which no two points isolate the effect of one factor.
 
-    This is the case if each point has its own random numbers, or if several continuous factors change together.
+    This is the case if each point has its own random numbers, or if several continuous factors are *zipped*: point i
+    has the i-th level of each, so they all change together.
     """
     if result.design.own_seeds:
         return True
@@ -118,11 +119,16 @@ def summarise_by_factor(
     4      x   8 to 11       4     4       0    0.75
     5      x  12 to 15       4     4       0    0.75
     """
-    # `x_upper` counts inconclusive runs as successes, and is averaged like `x`; counts of runs are summed
-    with_upper_ends = [name + end for name in list_quantities(table) for end in ("", "_upper")]
-    quantities = [name for name in with_upper_ends if name in table.columns]
+    # the columns to average; `solved_upper` is `solved` with the inconclusive runs counted as successes
+    quantities = []
+    for name in list_quantities(table):
+        quantities.append(name)
+        if f"{name}_upper" in table.columns:
+            quantities.append(f"{name}_upper")
+
+    # the columns to sum; a gap column, such as `price_missing`, counts the runs without a final value
     run_counts = [name for name in ("runs", "failed") if name in table.columns]
-    possible_gaps = [f"{name}_{gap}" for name in quantities for gap in GAPS]  # such as `price_missing`
+    possible_gaps = [f"{name}_{gap}" for name in quantities for gap in GAPS]
     gap_counts = [column for column in possible_gaps if column in table.columns]
 
     rows = []
@@ -142,9 +148,11 @@ def list_quantities(table: pd.DataFrame) -> list[str]:
     >>> list_quantities(pd.DataFrame({"n": [4], "runs": 9, "failed": 0, "price": 5, "price_low": 4}))
     ['price']
     """
-    after_runs = table.columns[len(list_key_columns(table)) + 1 :]
-    detail_columns = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}
-    results = after_runs.difference([*detail_columns, "failed", "cut", "cut_runs"], sort=False)
+    factor_columns = list_key_columns(table)
+    after_runs = table.columns[len(factor_columns) + 1 :]  # `runs` follows the factors
+    details = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}  # such as `price_low`
+    run_counts = ["failed", "cut", "cut_runs"]
+    results = after_runs.difference([*details, *run_counts], sort=False)
     numeric = [name for name in results if is_numeric_dtype(table[name])]
     return [name for name in numeric if table[name].notna().any()]
 
@@ -216,7 +224,10 @@ def _is_number(value: Any) -> bool:
 
 
 def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
-    """Return the points with each level, or with the levels of each range of numbers."""
+    """Return the points with each level, or with the levels of each range of numbers.
+
+    Points that are not in the index of `levels`, such as the control group, are left out.
+    """
     if not is_numeric_dtype(levels):
         by_level = levels.groupby(levels, sort=False, dropna=False)
         return [Group(str(level), table.loc[part.index]) for level, part in by_level]
@@ -233,8 +244,8 @@ def group_points(table: pd.DataFrame, levels: "pd.Series[Any]") -> list[Group]:
 def assign_ranges(levels: "pd.Series[Any]") -> "pd.Series[Any]":
     """Split many numbers into four ranges, and return the range of each, from 0 to 3.
 
-    The ranges have about equally many distinct numbers. A frequent number, such as the 0 of a control group, therefore
-    cannot merge them.
+    The ranges have about equally many distinct numbers. Quartiles would coincide if one number is very frequent, such
+    as the 0 of a control group.
 
     >>> assign_ranges(pd.Series([0, 0, 0, 0, 0, 0, 1, 2, 3])).tolist()
     [0, 0, 0, 0, 0, 0, 1, 2, 3]

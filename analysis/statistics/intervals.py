@@ -72,7 +72,8 @@ def mean_interval(totals: ArrayLike, counts: ArrayLike = 1, confidence: float = 
     (1.0368, 4.9632)
     """
     total, count = np.broadcast_arrays(np.asarray(totals, dtype=float), np.asarray(counts, dtype=float))
-    _, low, high = estimate_group_means(np.zeros(len(total), dtype=np.intp), total, count, 1, confidence)
+    single_group = np.zeros(len(total), dtype=np.intp)
+    _, low, high = estimate_group_means(single_group, total, count, size=1, confidence=confidence)
     return float(low[0]), float(high[0])
 
 
@@ -116,7 +117,8 @@ def estimate_group_means(
         t_quantile = stdtrit(n - 1, (1 + confidence) / 2)
         half_width = t_quantile * scale * np.sqrt(squares * n / (n - 1)) / value_counts
 
-        has_interval = (n > 1) & np.isfinite(scale) & (most - least > _ROUNDING * scale)
+        observations_differ = most - least > _ROUNDING * scale
+        has_interval = (n > 1) & np.isfinite(scale) & observations_differ
         half_width = np.where(has_interval, half_width, np.nan)
         return Estimates(means, means - half_width, means + half_width)
 
@@ -135,22 +137,26 @@ def _find_group_extremes(
 def compute_padded_interval(values: "pd.Series[float]", padding: Padding) -> tuple[float, float]:
     """Return the 95 % t interval of some values, to which the two extremes in `padding` are added.
 
-    The more values are whole numbers, such as exactly 0 or 1, the more weight the extremes get. NaN is ignored. Ten
-    runs with full efficiency, for example, do not prove that the mean is 1:
+    NaN is ignored. Whole numbers, such as exactly 0 or 1, are a sign of an all-or-nothing result, so the extremes get
+    more weight if there are more of them. Ten runs with full efficiency, for example, do not prove that the mean is 1:
 
     >>> low, high = compute_padded_interval(pd.Series([1.0] * 10), padding=(0, 1))
     >>> round(low, 2), high
     (0.73, 1.0)
     """
     known = np.asarray(values.dropna(), dtype=np.float64)
-    groups = np.zeros(len(known), dtype=np.intp)
-    weights = compute_padding_weights(known, groups, 1)
-    ends = np.concatenate(compute_padded_intervals(groups, known, np.ones(len(known)), padding, weights))
-    if weights.any():
+    single_group = np.zeros(len(known), dtype=np.intp)
+    counts = np.ones(len(known))
+    padding_weights = compute_padding_weights(known, single_group, size=1)
+    low, high = compute_padded_intervals(single_group, known, counts, padding, padding_weights)
+    if padding_weights.any():
         record_padding()
+
+    # the extremes also limit the interval, unless the data show that values can lie beyond them
     if is_within(values, padding):
-        ends = np.clip(ends, *padding)
-    return float(ends[0]), float(ends[1])
+        low = np.clip(low, *padding)
+        high = np.clip(high, *padding)
+    return float(low[0]), float(high[0])
 
 
 def compute_padded_intervals(
@@ -161,10 +167,11 @@ def compute_padded_intervals(
     weights: Floats,
     confidence: float = 0.95,
 ) -> tuple[Floats, Floats]:
-    """Return the ends of each group's padded interval. `weights` has the weight of an added value in each group.
+    """Return the ends of each group's padded interval.
 
     A small sample of shares can miss a rare extreme run. To allow for it, the two values of `padding` join the sample.
-    The first three arguments describe the observations, as in `estimate_group_means`.
+    The first three arguments describe the observations, as in `estimate_group_means`. However, `weights` has one entry
+    for each group: the weight of each of its two added values. Real observations have the weight 1.
     """
     group_count = len(weights)
     observation_counts = np.bincount(groups, minlength=group_count)
@@ -221,6 +228,8 @@ def combine_strata(
 ) -> tuple[float, float, float]:
     """Return a weighted sum of the shares of independent strata, with its confidence interval [3]_.
 
+    Strata are parts of a population that are sampled separately.
+
     The lower end is ``sum(w * share) - sqrt(sum((w * (share - low))**2))``. For each stratum, `w` is the weight,
     `share` is the share of successes, and `low` is the lower end of its exact interval. The upper end is computed in
     the same way.
@@ -233,12 +242,14 @@ def combine_strata(
     >>> [round(each, 4) for each in combine_strata([20, 15, 0], [20, 20, 20], [0.5, 0.25, 0.25])]
     [0.6875, 0.5839, 0.7462]
     """
-    k, n, weight = np.broadcast_arrays(
-        *(np.asarray(array, dtype=float) for array in (successes, trials, weights))
-    )
+    arrays = [np.asarray(array, dtype=float) for array in (successes, trials, weights)]
+    k, n, weight = np.broadcast_arrays(*arrays)
     low, high = share_interval(k, n, confidence)
+
+    # a stratum without trials makes the sum unknown, unless its weight is 0
     share_without_trials = np.where(weight > 0, np.nan, 0.0)
     share = np.divide(k, n, out=share_without_trials, where=n > 0)
+
     total = float(weight @ share)
     below = float(np.sqrt(weight**2 @ (share - low) ** 2))
     above = float(np.sqrt(weight**2 @ (high - share) ** 2))
@@ -248,20 +259,20 @@ def combine_strata(
 def compute_ratio_terms(
     part: "pd.Series[float]", whole: "pd.Series[float]", by: "Sequence[pd.Series[Any]]"
 ) -> "pd.Series[float]":
-    """Return one term for each run, whose mean in a group is the ratio of the group's means of `part` and `whole`.
+    """Write the ratio ``mean(part) / mean(whole)`` of each group as a mean of terms, and return the term of each run.
 
-    An interval for the mean of the terms is an interval for the ratio. Differences between the values of `whole` do not
-    widen it. Terms are missing if the mean of `whole` is 0.
+    The usual interval for a mean then gives an interval for the ratio. Terms are missing if the mean of `whole` is 0.
+    Runs with the same ratio, such as 1 of 2 and 2 of 4, show no uncertainty, although their `whole` differs:
 
     >>> group = [pd.Series([1, 1])]
     >>> compute_ratio_terms(pd.Series([1.0, 2.0]), pd.Series([2.0, 4.0]), group).tolist()
     [0.5, 0.5]
     """
-    mean_part, mean_whole = (
-        values.groupby(list(by), dropna=False).transform("mean").astype(float) for values in (part, whole)
-    )
-    # the delta method: the ratio of the means, plus each run's effect on it to first order
+    mean_part = part.groupby(list(by), dropna=False).transform("mean").astype(float)
+    mean_whole = whole.groupby(list(by), dropna=False).transform("mean").astype(float)
     ratio = mean_part / mean_whole
+
+    # the delta method: `ratio`, plus the run's first-order effect on it, (part - ratio * whole) / mean_whole
     terms: pd.Series[float] = (mean_part + part - ratio * whole) / mean_whole
     return terms.where(mean_whole != 0)
 

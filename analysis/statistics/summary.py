@@ -2,7 +2,8 @@
 
 `summarise` reads each result as an `Outcome` (its value in each run), groups the runs, and estimates each mean. Two
 kinds of uncertainty stay apart. The confidence interval, `x_low` to `x_high`, comes from random numbers. The range, `x`
-to `x_upper`, comes from inconclusive runs. Columns such as `x_missing` count the *gaps*: runs without a final value.
+to `x_upper`, comes from *inconclusive* runs, which ended before their result was known. Columns such as `x_missing`
+count the *gaps*: runs without a final value.
 """
 
 from collections.abc import Mapping, Sequence
@@ -107,31 +108,32 @@ def summarise(
     # turn the three kinds of arguments into outcomes
     if not isinstance(means, Mapping):
         means = {name: name for name in means}
-    results = {name: _read_share(finished, name, given) for name, given in (shares or {}).items()}
-    results |= {name: _read_mean(runs, finished, name, given) for name, given in means.items()}
+    all_outcomes = {name: _read_share(finished, name, given) for name, given in (shares or {}).items()}
+    all_outcomes |= {name: _read_mean(runs, finished, name, given) for name, given in means.items()}
     if not isinstance(outcomes, Mapping):
         outcomes = {name: read_outcome(runs, name) for name in outcomes}
-    results.update(outcomes)
+    all_outcomes.update(outcomes)
 
     groups = number_groups(runs, by)
     observations = Observations(finished, groups, confidence=confidence, is_known_random=is_known_random)
     _, first_runs = np.unique(groups.to_numpy(), return_index=True)
-    names = summary_names(by, list(results))  # resolves clashes between column names
+    column_names = summary_names(by, list(all_outcomes))  # adds suffixes to names that clash
 
     # collect all columns first, because pandas takes long to add each single one to a table
     table: dict[str, Any] = {
-        names.factors[factor]: runs[factor].take(first_runs).reset_index(drop=True) for factor in by
+        column_names.factors[factor]: runs[factor].take(first_runs).reset_index(drop=True) for factor in by
     }
     table["runs"] = observations.count_runs()
-    table["failed"] = np.bincount(groups) - table["runs"]
-    if (cut := observations.count_runs(is_cut(runs))).any():
-        table[names.cut] = cut
+    table["failed"] = np.bincount(groups) - table["runs"]  # all runs minus the finished ones
+    cut_counts = observations.count_runs(is_cut(runs))
+    if cut_counts.any():
+        table[column_names.cut] = cut_counts
 
-    for result, outcome in results.items():
-        name = names.results[result]
-        bounds = (ranges or {}).get(result, outcome.bounds)
-        table |= _estimate_columns(observations, name, outcome, bounds)
-        table |= _count_gap_columns(observations, name, outcome)
+    for name, outcome in all_outcomes.items():
+        column = column_names.results[name]
+        bounds = (ranges or {}).get(name, outcome.bounds)
+        table |= _estimate_columns(observations, column, outcome, bounds)
+        table |= _count_gap_columns(observations, column, outcome)
     return pd.DataFrame(table)
 
 
@@ -145,35 +147,37 @@ def _estimate_columns(
     observations: Observations, name: str, outcome: Outcome, bounds: tuple[float | None, float | None]
 ) -> dict[str, NDArray[Any]]:
     """Return the columns with a result's mean, its upper end if runs are inconclusive, and its interval."""
-    lower_values, upper_values = outcome.compute_range()
-    lower = observations.estimate_means(lower_values, outcome)
-    mean, low, high = lower
+    # inconclusive runs count first as failures, and then as successes
+    pessimistic_values, optimistic_values = outcome.compute_range()
+    pessimistic = observations.estimate_means(pessimistic_values, outcome)
+    mean, low, high = pessimistic
     columns = {name: mean}
 
-    if not lower_values.equals(upper_values):
-        upper = observations.estimate_means(upper_values, outcome)
-        columns[f"{name}_upper"] = upper.mean
-        low, high = _join_intervals(lower, upper)
+    if not pessimistic_values.equals(optimistic_values):
+        optimistic = observations.estimate_means(optimistic_values, outcome)
+        columns[f"{name}_upper"] = optimistic.mean
+        low, high = _join_intervals(pessimistic, optimistic)
 
     low, high = np.clip([low, high], *bounds)
     if outcome.padding is not None:
-        # a padded interval also ends at the outcome's own bounds, even if `ranges` has replaced them in `bounds`
+        # Padding widens the interval of a fraction to allow for a rare collapse. The interval must stay within the
+        # fraction's own bounds, even if the caller has passed wider ones.
         low, high = np.clip([low, high], *outcome.bounds)
-        # a mean can exceed its bound by a rounding error
+        # keep the mean inside the interval, even if a rounding error has put it just beyond a bound
         low = np.minimum(low, mean)
         high = np.maximum(high, mean)
     return columns | {f"{name}_low": low, f"{name}_high": high}
 
 
-def _join_intervals(lower: Estimates, upper: Estimates) -> tuple[NDArray[Any], NDArray[Any]]:
-    """Return the interval from `lower.low` to `upper.high`.
+def _join_intervals(pessimistic: Estimates, optimistic: Estimates) -> tuple[NDArray[Any], NDArray[Any]]:
+    """Return the interval from `pessimistic.low` to `optimistic.high`.
 
     An estimate from equal values can lack an interval. If only one of the two does, its mean serves as that end.
     """
-    has_low = ~np.isnan(lower.low)
-    has_high = ~np.isnan(upper.high)
-    low = np.where(has_high & ~has_low, lower.mean, lower.low)
-    high = np.where(has_low & ~has_high, upper.mean, upper.high)
+    has_low = ~np.isnan(pessimistic.low)
+    has_high = ~np.isnan(optimistic.high)
+    low = np.where(has_high & ~has_low, pessimistic.mean, pessimistic.low)
+    high = np.where(has_low & ~has_high, optimistic.mean, optimistic.high)
     return low, high
 
 
@@ -199,9 +203,10 @@ def _read_mean(runs: pd.DataFrame, finished: pd.DataFrame, name: str, given: Val
         return read_outcome(runs, given)._replace(gaps={})  # `means` ignores missing values
 
     values = as_floats(finished[given])
-    is_duration = is_unfinished(runs, given) is not None
+    is_duration = is_unfinished(runs, given) is not None  # it returns None for all other columns
     if is_duration:
-        gaps = {gap: marks for gap, marks in read_outcome(runs, given).gaps.items() if gap == "unfinished"}
+        all_gaps = read_outcome(runs, given).gaps
+        gaps = {"unfinished": all_gaps["unfinished"]} if "unfinished" in all_gaps else {}
         return Outcome(values, gaps=gaps, bounds=(0, None))
     if is_count(runs, given):
         return Outcome(values, bounds=(0, None))
