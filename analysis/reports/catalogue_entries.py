@@ -155,7 +155,8 @@ def find_entries(kinds: Iterable[str], text: str) -> Matches:
     Matches(entries=[('rule', 'linear')], is_from_literature=True)
     """
     catalogues = {kind: load_catalogue(kind) for kind in kinds}
-    exact = [(kind, entries.listed_name(text)) for kind, entries in catalogues.items() if text in entries]
+    # a catalogue also accepts aliases, which `listed_name` turns into the entry's own name
+    exact = [(kind, catalogues[kind].listed_name(text)) for kind in catalogues if text in catalogues[kind]]
     if exact:
         return Matches(exact, is_from_literature=False)
 
@@ -163,8 +164,11 @@ def find_entries(kinds: Iterable[str], text: str) -> Matches:
     if similar:
         return Matches(similar, is_from_literature=False)
 
-    synonyms = [(kind, name) for kind in catalogues for name in also_known_as(catalogues[kind].modules, text)]
-    return Matches(synonyms, is_from_literature=True)
+    # the docstring of each entry's module lists its names in the literature
+    from_literature = [
+        (kind, name) for kind in catalogues for name in also_known_as(catalogues[kind].modules, text)
+    ]
+    return Matches(from_literature, is_from_literature=True)
 
 
 def suggest_names(kinds: Iterable[str], text: str) -> list[str]:
@@ -176,11 +180,11 @@ def suggest_names(kinds: Iterable[str], text: str) -> list[str]:
     names: set[str] = set()
     literature_names: set[str] = set()
     for kind in kinds:
-        entries = load_catalogue(kind)
-        names.update(entries)
-        if kind == "network":  # its synonyms include common terms, such as "small-world"
-            names.update(entries.synonyms)
-        literature_names.update(listed_words(entries.modules))
+        catalogue = load_catalogue(kind)
+        names.update(catalogue)
+        if kind == "network":  # the aliases of networks include common terms, such as "small-world"
+            names.update(catalogue.synonyms)
+        literature_names.update(listed_words(catalogue.modules))
 
     from_literature = find_similar_names(text, literature_names, cutoff=0.8)[:1]
     return find_similar_names(text, [*names, *from_literature])[:3]

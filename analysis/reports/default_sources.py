@@ -117,14 +117,15 @@ def _is_built_in_field(part: Parameters, field: str) -> bool:
 
 def read_source(declared: Assumptions[Any], scenario: Scenario, source: str) -> object:
     """Return the value of a quantity that `_SOURCES` names, or a text that changes with it."""
-    if source == "n":  # in a market, the valuation can determine the number of parties
+    if source == "n":
+        # The count is 0 if no parameter states it. In a market, it can then follow from the valuation.
         return scenario.count_parties() or str(getattr(scenario, "valuation", None))
     if source == FAULTS:
-        chosen = declared.count_tolerated_faults(scenario)
-        return getattr(scenario, "f", None) if chosen is None else chosen
+        computed_by_model = declared.count_tolerated_faults(scenario)
+        return getattr(scenario, "f", None) if computed_by_model is None else computed_by_model
     if source == "has_network":
         return getattr(scenario, "network", None) is not None
 
-    part, _, field = source.rpartition(".")
-    owner = getattr(scenario, part) if part else scenario
-    return str(getattr(owner, field, None))
+    part_name, _, field = source.rpartition(".")
+    part = getattr(scenario, part_name) if part_name else scenario
+    return str(getattr(part, field, None))

@@ -2,6 +2,10 @@
 
 There are two kinds: those that the study asks for, and the default figures of the model's main outcomes. One of them is
 the main figure at the top of the report. This module orders the rest, so that none appears twice.
+
+The first default figure is meant to be the main one. If a figure of the study takes this place, the first default
+figure is *displaced*. With the default figures A, B and C, the section "Figures" then begins with B, C and A. If A is
+the only default figure, it follows the tables directly.
 """
 
 from collections.abc import Iterator, Sequence
@@ -21,7 +25,7 @@ __all__ = ["FurtherFigures", "choose_further_figures", "explain_figures"]
 class FurtherFigures(NamedTuple):
     """The figures that follow the tables, in the order of the report."""
 
-    after_tables: Sequence[SavedFigure]  # these precede the heading "Figures"
+    after_tables: Sequence[SavedFigure]  # the displaced figure, if it is the only default figure
     defaults: Sequence[SavedFigure]
     of_study: Sequence[FigureSection]
     earlier: Sequence[str]  # names of the figures that an earlier report left in the folder
@@ -32,7 +36,7 @@ class FurtherFigures(NamedTuple):
         return bool(self.defaults or self.of_study or self.earlier)
 
     def to_markdown(self, notes: Sequence[str]) -> Iterator[str]:
-        """Yield the lines of the figures. If they have a section, the `notes` precede those of the study."""
+        """Yield the lines of the figures. The `notes` appear under "Figures", before the study's figures."""
         for figure in self.after_tables:
             yield from figure.to_markdown()
         if not self.has_section:
@@ -56,20 +60,22 @@ def choose_further_figures(
     folder: Path,
 ) -> FurtherFigures:
     """Return all figures apart from the `main` one."""
-    shown = [main, *defaults] if main else defaults
-    of_study = [section for section in study_sections if not _is_among(section.figure, shown)]
-    current_names = {section.name for section in study_sections} | {figure.png.stem for figure in shown}
+    main_and_defaults = [main, *defaults] if main else defaults
+    of_study = [section for section in study_sections if not _is_among(section.figure, main_and_defaults)]
+
+    current_names = {section.name for section in study_sections}
+    current_names |= {figure.png.stem for figure in main_and_defaults}
     earlier = [name for name in _list_figures_in(folder) if name not in current_names]
 
-    # The first default figure is meant for the top of the report. If a figure of the study has taken this place, it
-    # follows the other default figures, or the tables if there are no others.
-    displaced = [defaults[0]] if defaults and defaults[0] is not main else []
-    others = defaults[1:]
-    if others:
-        return FurtherFigures(
-            after_tables=[], defaults=[*others, *displaced], of_study=of_study, earlier=earlier
-        )
-    return FurtherFigures(after_tables=displaced, defaults=[], of_study=of_study, earlier=earlier)
+    after_tables = []
+    under_heading = list(defaults[1:])
+    if defaults and defaults[0] is not main:
+        displaced = defaults[0]
+        if len(defaults) == 1:
+            after_tables.append(displaced)
+        else:
+            under_heading.append(displaced)
+    return FurtherFigures(after_tables, defaults=under_heading, of_study=of_study, earlier=earlier)
 
 
 def _is_among(figure: SavedFigure | None, others: Sequence[SavedFigure]) -> bool:

@@ -30,11 +30,12 @@ def call_in_parallel(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     if workers < 2 or not can_fork():
         return [task() for task in tasks]
     with warnings.catch_warnings():
-        warnings.simplefilter("ignore", DeprecationWarning)  # Python 3.12 warns of native threads
-        # forks inherit the initial arguments, so they need not be pickled
-        pool = ProcessPoolExecutor(workers, get_context("fork"), _start_worker, (tasks,))
+        # since 3.12, Python warns about a fork if a native library has started threads
+        warnings.simplefilter("ignore", DeprecationWarning)
+        # forks inherit `initargs`, so only the index of each task is pickled, and not the task itself
+        pool = ProcessPoolExecutor(workers, get_context("fork"), initializer=_start_worker, initargs=(tasks,))
         try:
-            with postponed_interrupts():  # the first task starts the processes
+            with postponed_interrupts():  # `map` forks the workers, and a Ctrl-C during a fork can get lost
                 results = pool.map(_run_task, range(len(tasks)))
             return list(results)  # type: ignore[arg-type]
         finally:

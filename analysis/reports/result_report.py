@@ -25,14 +25,19 @@ def rebuild_study(result: Result) -> Study:
     plan = result.manifest["plan"]
     fields = _read_study_fields(result)
     answer = result.manifest.get("study_answer")
-    preview = result.manifest.get("study_preview")
+    is_preview = bool(result.manifest.get("study_preview"))  # whether the small version of the study was run
 
-    built_in = _find_built_in_study(fields, plan["model"]) if answer is None else None
-    if built_in is not None:
-        answer = built_in.answer
-        fields = {**fields, "question": built_in.question}
+    # Earlier versions of accord stored no template for the answer, and their questions could be too broad.
+    # For a built-in study, take both from its current definition.
+    if answer is None:
+        built_in = _find_built_in_study(fields, plan["model"])
+        if built_in is not None:
+            answer = built_in.answer
+            fields = {**fields, "question": built_in.question}
+
+    # the study needs no factors, because the report reads them from the result
     return Study(
-        **fields, answer=answer, preview=bool(preview), model=plan["model"], factors={}, record=plan["record"]
+        **fields, answer=answer, preview=is_preview, model=plan["model"], factors={}, record=plan["record"]
     )
 
 
@@ -46,10 +51,7 @@ def _read_study_fields(result: Result) -> dict[str, Any]:
 
 
 def _find_built_in_study(fields: Mapping[str, Any], model: str) -> Study | None:
-    """Return the built-in study with the recorded name, model and measures, if there is one.
-
-    Folders of earlier versions need it: they store no template for the answer, and their question can be too broad.
-    """
+    """Return the built-in study with the recorded name, model and measures, if there is one."""
     if fields["name"] not in studies:
         return None
     study = studies[fields["name"]]

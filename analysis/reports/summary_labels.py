@@ -1,7 +1,7 @@
 """The words that readers see in a summary, in place of the stored levels and column names.
 
-A summary has a row for each setting of a sweep. Its columns are the factors, the counts of runs, and the results.
-`label_summary` changes it in three steps:
+A summary has a row for each setting of a sweep. Its columns are the factors, the counts of runs, and the outcomes.
+If no factor varies, the column `model` takes the place of the factors. `label_summary` takes three steps:
 
 1. Levels that the user has named with `accord.named` get these names.
 2. Other levels get the labels that figures show. Beside "accusers(q=1)", for example, the level "accusers" becomes
@@ -36,12 +36,12 @@ __all__ = [
 def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
     """Return a summary with titles, names and labels. The column `failed` is dropped if no run failed.
 
-    `result` is the sweep, and `result_names` are the columns of its runs that `table` summarises, such as "price".
+    `result` is the sweep, and `result_names` are the outcomes that `table` summarises, such as "price".
     """
     table = apply_level_names(result, table, result_names)
     table = apply_labels(table, find_changed_labels(result, table, result_names))
     if not list_varied_factors(result):
-        table = table.drop(columns="model")  # it only stood in for the missing factors
+        table = table.drop(columns="model")
     if not table["failed"].any():
         table = table.drop(columns="failed")
 
@@ -58,7 +58,10 @@ def apply_level_names(result: Result, table: pd.DataFrame, result_names: Sequenc
 
 
 def find_factor_columns(result: Result, result_names: Sequence[str]) -> dict[str, str]:
-    """Return the column of each varied factor in a summary. It has the factor's name, unless this name is taken."""
+    """Return the column of each varied factor in a summary.
+
+    The column has the factor's name, unless the summary needs this name itself, as with "runs" or "price_low".
+    """
     return summary_names(list_varied_factors(result), result_names).factors
 
 
@@ -85,7 +88,7 @@ def apply_labels(table: pd.DataFrame, labels: Mapping[str, Mapping[str, str]]) -
 
 
 def _give_titles(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
-    """Return a summary whose factors and results are renamed to their titles."""
+    """Return a summary whose factors and outcomes are renamed to their titles."""
     stored_names = summary_names(list_varied_factors(result) or ["model"], result_names)
     titles = _choose_titles(table, stored_names, result.runs)
     table = table.rename(columns=titles)
@@ -96,16 +99,16 @@ def _give_titles(result: Result, table: pd.DataFrame, result_names: Sequence[str
 
 
 def _choose_titles(table: pd.DataFrame, stored_names: SummaryNames, runs: pd.DataFrame) -> dict[str, str]:
-    """Return ``{column: title}``. If titles collide, the counts have the first claim, then factors, then results.
+    """Return ``{column: title}``. If titles collide, the counts have the first claim, then factors, then outcomes.
 
-    Suppose that a user's model has the factor `gini` and the result `Gini`. Both would be printed as "Gini", so the
-    result becomes "Gini (result)". `stored_names` gives the column of each factor and result in the table.
+    Suppose that a user's model has the factor `gini` and the outcome `Gini`. Both would be printed as "Gini", so the
+    outcome becomes "Gini (result)". `stored_names` gives the column of each factor and outcome in the table.
     """
     count_columns = ("runs", "failed", stored_names.cut)  # the last counts the runs that hit the step limit
     present_counts = [column for column in count_columns if column in table.columns]
-    literal_headings = [heading(column) for column in present_counts]  # such as "Cut"
-    printed_headings = headings(present_counts)  # such as "Stopped at limit"
-    taken = {*literal_headings, *printed_headings}
+    # a count claims both its capitalised name ("Cut") and the heading that tables print for it ("Stopped at limit")
+    capitalised_names = [heading(column) for column in present_counts]
+    taken = {*capitalised_names, *headings(present_counts)}
 
     titles = {}
     for column in stored_names.factors.values():
@@ -113,7 +116,7 @@ def _choose_titles(table: pd.DataFrame, stored_names: SummaryNames, runs: pd.Dat
             titles[column] = _claim_title(column, "factor", taken)
 
     for name, column in stored_names.results.items():
-        # a result named "runs" is titled after its column "runs_mean", so that nobody takes it for the count
+        # an outcome named "runs" is titled after its column "runs_mean", so that nobody takes it for the count
         wanted = find_result_title(column if name in count_columns else name, runs)
         title = _claim_title(wanted, "result", taken)
         for ending in ("", *ENDS):  # with "price", also rename "price_low", "price_high" and so on

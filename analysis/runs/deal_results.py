@@ -44,37 +44,46 @@ def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) ->
 
 def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[str, str]:
     """Map the names of the results to the titles of their tiles, in the order of display."""
-    side_titles = {title: title for title in find_sides(model)}  # such as "Gain per buyer"
+    # the gain of each side of a negotiation has its title as its name, such as "Gain per buyer"
+    side_titles = {title: title for title in find_sides(model)}
+    # at most one negotiated issue is the price: "issue_rent" gets the title "Rent"
     price_titles = {name: heading(name.removeprefix("issue_")) for name in find_price_column(results)}
     titles = TITLES | price_titles | side_titles
 
-    # Without liars, "Gain per honest party" covers everybody. The gains of the sides replace it, if there are any.
+    # The results "honest" and "traitors" are the gains per honest party and per liar. Without liars, the first covers
+    # everybody. The gains of the sides then replace it, or else it gets a plainer title and moves to the end.
     is_everybody_honest = "traitors" not in results
     if is_everybody_honest:
         del titles["honest"]
         if not side_titles:
-            titles["honest"] = "Gain per party"  # now the last tile
+            titles["honest"] = "Gain per party"
     return titles
 
 
 def describe_tiles(model: AgreementModel, shown: list[Tile]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
-    other_tiles = ", ".join(_describe_tile(tile) for tile in shown if not tile.title.startswith("Deals"))
-    first = shown[0]
-    if first.title != TITLES["kept"]:
-        # power plants that still negotiate their output have a provisional schedule, but no deal yet
-        return f"If the schedule of step {model.clock} were delivered: {other_tiles}."
+    other_results = ", ".join(_describe_tile(tile) for tile in shown if not tile.title.startswith("Deals"))
+    has_deal_count = shown[0].title == TITLES["kept"]  # "Deals kept" comes first if it is present
+    if not has_deal_count:
+        # This happens only in the model `dispatch`, while its power plants still negotiate their output.
+        # They have a provisional schedule, but no deal yet.
+        return f"If the schedule of step {model.clock} were delivered: {other_results}."
 
-    deals = str(model.count_deals())
+    deals_in_words = str(model.count_deals())
     if model.running:
-        deals = deals.replace("no deal", "no deal yet")
-    if first.usual not in ("", first.value):
-        deals += f" (without lies: {first.usual} kept)"
+        deals_in_words = deals_in_words.replace("no deal", "no deal yet")
+    kept_deals = shown[0]
+    if _differs_without_lies(kept_deals):
+        deals_in_words += f" (without lies: {kept_deals.usual} kept)"
 
-    text = f"By step {model.clock}, {deals}."
-    if other_tiles:
-        text += f" {other_tiles[0].upper()}{other_tiles[1:]}."
+    text = f"By step {model.clock}, {deals_in_words}."
+    if other_results:
+        text += f" {other_results[0].upper()}{other_results[1:]}."
     return text
+
+
+def _differs_without_lies(tile: Tile) -> bool:
+    return tile.usual not in ("", tile.value)
 
 
 def _describe_tile(tile: Tile) -> str:
@@ -84,7 +93,7 @@ def _describe_tile(tile: Tile) -> str:
     'Ann gains 7 instead of 9'
     """
     text = f"{_introduce_value(tile.title)} {tile.value}"
-    return text if tile.usual in ("", tile.value) else f"{text} instead of {tile.usual}"
+    return f"{text} instead of {tile.usual}" if _differs_without_lies(tile) else text
 
 
 def _introduce_value(title: str) -> str:

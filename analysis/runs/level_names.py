@@ -2,6 +2,9 @@
 
 A *level* is one value of a factor, such as "ring(n=8)" for `network`. If the user has named it "small", these functions
 put that name in its place for tables and figures.
+
+Frames store the *label* of a level. A number, a boolean or None is its own label, and any other level becomes a string.
+A result keeps the user's names under ``str(label)``, as in ``{"ring(n=8)": "small"}`` or ``{"0.1": "low"}``.
 """
 
 from collections.abc import Mapping
@@ -23,12 +26,12 @@ def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Se
     if not names:
         return column
 
-    # a cell can hold a level or its text, and the level None appears as a missing value
+    # a cell can hold the label (0.1) or its string ("0.1"), and the level None appears as a missing value
     name_by_cell: dict[Any, str] = {}
-    for level in map(level_to_label, result.factors[factor]):
-        name = names.get(str(level), str(level))
-        name_by_cell[level] = name
-        name_by_cell[str(level)] = name
+    for label in map(level_to_label, result.factors[factor]):
+        name = names.get(str(label), str(label))
+        name_by_cell[label] = name
+        name_by_cell[str(label)] = name
 
     texts = []
     for cell in column:
@@ -49,9 +52,9 @@ def find_level_names(result: Result) -> dict[str, dict[Any, str]]:
     by_factor = {}
     for factor, levels in result.factors.items():
         given_names = result._levels.get_names(factor)
-        names = {level: given_names.get(str(level), "") for level in map(level_to_label, levels)}
-        texts = [level for level in levels if isinstance(level, str)]
-        long_forms = spell_out_texts(find_known_model(result.model), factor, texts)
+        names = {label: given_names.get(str(label), "") for label in map(level_to_label, levels)}
+        short_forms = [level for level in levels if isinstance(level, str)]
+        long_forms = spell_out_texts(find_known_model(result.model), factor, short_forms)
         for short, long in long_forms.items():
             names[long] = given_names.get(short, "")
         by_factor[factor] = names

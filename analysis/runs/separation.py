@@ -6,6 +6,9 @@ would be mixed in one mark. `select_unmixed_runs` keeps only the first level of 
 
 For example, a sweep varies `traitors` and `rule`, but a curve shows only `traitors`. Each *mark* (a dot or a bar) would
 then average two rules. The curve keeps the first rule, and the setting `rule` is called *thinned*.
+
+A setting is a *field* of the model's scenario. It can have further columns for its parameters: both "network" and
+"network.n" belong to the field `network`.
 """
 
 from collections.abc import Collection
@@ -64,10 +67,11 @@ def select_unmixed_runs(runs: pd.DataFrame, places: pd.DataFrame, mixed: Collect
         if column in exempt:
             continue
         level_numbers = _number_levels(runs[column], kept_rows)
-        has_several_levels = level_numbers.any()
+        has_several_levels = (level_numbers > 0).any()
         if not has_several_levels:
             continue
 
+        # rows at the same place get the same number
         place_numbers = number_groups(places, places.columns).loc[runs.index].to_numpy()
         has_first_level = _mark_first_levels(level_numbers, place_numbers[kept_rows])
         if not has_first_level.all():
@@ -133,7 +137,8 @@ def describe_shown_levels(
         elif field in mixed:
             clauses["Combined"].append(f"{column} ({len(shown_levels)} levels)")
 
-    # a thinned setting can still show all its levels, each in different marks
+    # A thinned setting can still show all its levels, such as "linear" in one mark and "median" in the next.
+    # No level is then missing from the drawing, but readers must learn that each mark has only one.
     for field in thinned:
         if field not in fields_with_listed_levels and field not in fields_with_nothing_to_list:
             clauses["Shown"].append(f"only one {field} in each mark")
@@ -158,6 +163,7 @@ def _list_effective_levels(runs: pd.DataFrame, column: str) -> list[Any]:
 
 
 def _describe_levels(column: str, levels: list[Any], total: int) -> str:
+    # prefer the name that the user gave to a level; `number` formats any value, and returns "" for a missing one
     names = [find_name(level, column) or number(level) or "none" for level in levels[:_MAX_LISTED_LEVELS]]
     if len(levels) > _MAX_LISTED_LEVELS:
         names.append("…")

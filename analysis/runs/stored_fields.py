@@ -59,15 +59,24 @@ def read_field(info: FieldInfo, field: str, row: Row) -> Any:
     if isinstance(row[field], Parameters):  # already an object
         return row[field]
 
-    # a cell such as "None" can be a text or a value, so prefer the reading that the field accepts
+    # a cell can have several readings, the most likely one first: "None" gives [None, "None"]
     readings = list_cell_levels(row, field)
+    # If a reading names a file that has changed since the run, use the copy in the results folder.
+    # With `exact=False`, a file without a copy keeps its path.
     readings = find_stored_files(row).replace_changed_files_by_copies(readings, exact=False)
-    level = readings[0]
-    if len(readings) > 1:
-        level = next((reading for reading in readings if accepts_level(info, reading)), level)
+    reading = _choose_reading(info, readings)
 
-    value = build_part(info, level)  # returns the text itself if it describes no known object
+    value = build_part(info, reading)  # returns the text itself if it describes no known object
     return UNKNOWN if isinstance(value, str) and holds_objects(info) else value
+
+
+def _choose_reading(info: FieldInfo, readings: list[Any]) -> Any:
+    """Return the first reading that the field accepts, or else the most likely one."""
+    if len(readings) > 1:
+        for reading in readings:
+            if accepts_level(info, reading):
+                return reading
+    return readings[0]
 
 
 def holds_objects(info: FieldInfo) -> bool:

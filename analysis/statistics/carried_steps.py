@@ -3,6 +3,10 @@
 Suppose that one run ends at step 3, and another at step 5. A mean at step 5 would describe only the slow run. The last
 row of the first run is therefore *carried*: it is copied to steps 4 and 5. A run that a limit stopped is not carried,
 because its later states are unknown.
+
+The *horizon* of a run is the last step to which it may be carried, and is usually infinite. But if a limit stopped some
+runs of a setting, the horizon of all its runs is the last step of the longest one. A mean at a later step would
+describe only the fast runs.
 """
 
 from typing import Any
@@ -41,15 +45,27 @@ def carry_steps(result: Result, *, carry: bool) -> pd.DataFrame:
     if steps.empty:
         return steps.assign(carried=False)
 
-    # `source_rows[i, j]` is the recorded row that has the state of run i at step j, or NaN
-    numbered = recorded.assign(row=np.arange(len(recorded)))
-    source_rows = read_values_at_steps(numbered, result.runs, "row", all_steps).to_numpy()
-    is_wanted = ~np.isnan(source_rows) & (all_steps <= horizons[:, np.newaxis])
+    source_rows, new_steps = _find_source_rows(result.runs, recorded, all_steps, horizons)
+    rows: pd.DataFrame = steps.iloc[source_rows].reset_index(drop=True)
+    is_carried = rows["step"] != new_steps
+    return rows.assign(step=new_steps, carried=is_carried)
 
-    rows: pd.DataFrame = steps.iloc[source_rows[is_wanted].astype(np.intp)].reset_index(drop=True)
+
+def _find_source_rows(
+    runs: pd.DataFrame, recorded: pd.DataFrame, all_steps: NDArray[Any], horizons: NDArray[Any]
+) -> tuple[NDArray[Any], NDArray[Any]]:
+    """Return for each row of the new frame the position of the recorded row that it copies, and its new step."""
+    # `read_values_at_steps` carries a single column, here the row numbers. If one run ends at step 1 and another at
+    # step 2, the result is [[0, 1, 1], [2, 3, 4]]. It has NaN where the state of a run is unknown.
+    numbered = recorded.assign(row=np.arange(len(recorded)))
+    row_by_run_and_step = read_values_at_steps(numbered, runs, "row", all_steps).to_numpy()
+
+    is_known = ~np.isnan(row_by_run_and_step)
+    is_within_horizon = all_steps <= horizons[:, np.newaxis]
+    is_wanted = is_known & is_within_horizon
+    source_rows = row_by_run_and_step[is_wanted].astype(np.intp)
     _, step_positions = is_wanted.nonzero()
-    new_steps = all_steps[step_positions]
-    return rows.assign(step=new_steps, carried=rows["step"] != new_steps)
+    return source_rows, all_steps[step_positions]
 
 
 def _load_steps(result: Result) -> pd.DataFrame:
@@ -58,13 +74,9 @@ def _load_steps(result: Result) -> pd.DataFrame:
 
 
 def _find_horizons(result: Result, recorded: pd.DataFrame) -> NDArray[Any]:
-    """Return for each run the last step to which it may be carried, which is usually infinite.
-
-    If a limit stopped some runs of a setting, all its runs end with the longest. A mean at a later step would describe
-    only the fast runs.
-    """
+    """Return for each run the last step to which it may be carried."""
     runs = result.runs
-    setting_of_run = runs["run"] // result.replicates
+    setting_of_run = runs["run"] // result.replicates  # the runs of a setting have consecutive numbers
     last_step_of_run = runs["run"].map(recorded.groupby("run")["step"].max())
     last_step_of_setting = last_step_of_run.groupby(setting_of_run).transform("max")
     setting_hit_limit = is_stopped(runs).groupby(setting_of_run).transform("any")

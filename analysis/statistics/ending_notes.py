@@ -1,4 +1,9 @@
-"""The notes under a table or figure that say how many runs did not end normally, and how this affects the means."""
+"""The notes under a table or figure that say how many runs did not end normally, and how this affects the means.
+
+The counts come from the columns of a summary. `failed` counts the runs that raised an error, and `cut` those that hit a
+limit. A finished run can also lack a single result. Such a *gap* is "untested", "inconclusive", "unfinished" or
+"missing", and is counted in a column such as `price_missing`.
+"""
 
 import pandas as pd
 
@@ -22,7 +27,8 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     'Of 60 runs, 1 failed, and 22 hit the step or event limit.
     Means with unfinished durations (22 runs) are lower bounds.'
     """
-    results = table.loc[:, "runs":]  # without the settings, since one of them can be called `cut`
+    # drop the settings, which precede `runs`, so that a setting called `cut` is not taken for the count
+    results = table.loc[:, "runs":]
     counts = _count_endings(results, name)
     total = int(results["runs"].sum()) + counts.get("failed", 0)  # `runs` counts only the finished runs
 
@@ -37,7 +43,8 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     listed = f"{', '.join(parts[:-1])}, and {parts[-1]}" if len(parts) > 1 else "".join(parts)
     sentences = [f"Of {plural(total, 'run')}, {listed}."] if parts else []
 
-    if counts.get("inconclusive") and f"{name}_upper" in results.columns:
+    is_shown_as_range = f"{name}_upper" in results.columns
+    if counts.get("inconclusive") and is_shown_as_range:
         sentences.append(RANGE_NOTE)
     elif counts.get("untested") or counts.get("inconclusive"):
         sentences.append("Only the runs that decided it count.")

@@ -60,8 +60,9 @@ class Observations:
         self._group_count = int(groups.max()) + 1
         self._group_of_run = self._select_finished(groups)
 
-        # one integer encodes a group and a replicate, so the observations are sorted by group
-        base = len(runs) + 1
+        # Each distinct pair of a group and a replicate is an observation. One integer encodes the pair:
+        # with the base 100, replicate 7 of group 3 has the code 307.
+        base = len(runs) + 1  # larger than any replicate number
         codes = self._group_of_run * base + _number_replicates(runs)
         distinct_codes, self._observation_of_run = np.unique(codes, return_inverse=True)
         self._group_of_observation = distinct_codes // base
@@ -79,7 +80,7 @@ class Observations:
         sums = self._sum_values(values)
         if outcome.is_share:
             return self._estimate_shares(sums)
-        if outcome.padding is None or not allows_padding():
+        if outcome.padding is None or not allows_padding():  # users can turn padding off with interval="t"
             return estimate_group_means(*sums, self._group_count, self._confidence)
         return self._estimate_padded_means(values, sums, outcome.padding)
 
@@ -96,32 +97,43 @@ class Observations:
         return _Sums(self._group_of_observation[has_values], totals[has_values], counts[has_values])
 
     def _estimate_shares(self, sums: _Sums) -> Estimates:
-        size = self._group_count
-        runs = np.bincount(sums.groups, sums.counts, size)
-        successes = np.bincount(sums.groups, sums.totals, size)
-        share = np.divide(successes, runs, out=np.full(size, np.nan), where=runs > 0)
+        group_count = self._group_count
+        run_counts = np.bincount(sums.groups, sums.counts, group_count)
+        successes = np.bincount(sums.groups, sums.totals, group_count)
+        has_runs = run_counts > 0
+        share = np.divide(successes, run_counts, out=np.full(group_count, np.nan), where=has_runs)
 
-        # Kish's effective sample size: observations with 2 and 2 runs are worth 2, but with 1 and 3 runs only 1.6
-        squared_counts = np.bincount(sums.groups, sums.counts**2, size)
-        trials = np.divide(runs**2, squared_counts, out=np.zeros(size), where=runs > 0)
-        low, high = share_interval(np.nan_to_num(share) * trials, trials, self._confidence)
+        # The runs of an observation are not independent, so the number of trials is Kish's effective sample size.
+        # Two observations with 2 runs each are worth 2 trials, but with 1 and 3 runs only 1.6.
+        squared_counts = np.bincount(sums.groups, sums.counts**2, group_count)
+        trials = np.divide(run_counts**2, squared_counts, out=np.zeros(group_count), where=has_runs)
+        successful_trials = np.nan_to_num(share) * trials
+        low, high = share_interval(successful_trials, trials, self._confidence)
 
-        observation_counts = np.bincount(sums.groups, minlength=size)
+        observation_counts = np.bincount(sums.groups, minlength=group_count)
         has_interval = self._is_random & (observation_counts > 1)
         return Estimates(share, np.where(has_interval, low, np.nan), np.where(has_interval, high, np.nan))
 
     def _estimate_padded_means(self, values: NDArray[Any], sums: _Sums, padding: Padding) -> Estimates:
+        # The weight of the two added values in each group is between 0 and 1. It grows with the fraction of values
+        # that are whole numbers, such as an efficiency of exactly 0 or 1.
         weights = compute_padding_weights(values, self._group_of_run, self._group_count)
         unpadded = estimate_group_means(*sums, self._group_count, self._confidence)
         low, high = compute_padded_intervals(*sums, padding, weights, self._confidence)
 
-        is_deterministic = np.isnan(unpadded.low) & ~self._is_random
-        if np.any((weights > 0) & ~is_deterministic & ~np.isnan(low)):
+        # Equal values have no t interval. Padding gives them one, which is wanted only if the group is random.
+        has_no_spread = np.isnan(unpadded.low)
+        is_deterministic = has_no_spread & ~self._is_random
+        has_interval = ~is_deterministic & ~np.isnan(low)
+        if np.any(has_interval & (weights > 0)):
             record_padding()  # lets the table or figure say that its intervals are padded
 
         # the padding shifts the interval, which at a low confidence level could leave out the mean
-        low = np.where(is_deterministic, np.nan, np.minimum(low, unpadded.mean))
-        high = np.where(is_deterministic, np.nan, np.maximum(high, unpadded.mean))
+        low = np.minimum(low, unpadded.mean)
+        high = np.maximum(high, unpadded.mean)
+
+        low[is_deterministic] = np.nan
+        high[is_deterministic] = np.nan
         return Estimates(unpadded.mean, low, high)
 
     @cached_property
@@ -135,6 +147,7 @@ class Observations:
 
 
 def _number_replicates(runs: pd.DataFrame) -> Integers:
+    """Return a number for the replicate of each run. Replicates with different seeds get different numbers."""
     if "replicate" not in runs.columns:
         return np.arange(len(runs))  # each run is an observation
     return number_groups(runs, [name for name in ("seed", "replicate") if name in runs.columns]).to_numpy()

@@ -37,13 +37,15 @@ def name_row(
     for column in list_key_columns(table):
         if column in omit or table[column].nunique(dropna=False) < 2:
             continue
-        value = row[column]
-        if isinstance(value, str):
-            parts.append(panel_title(column, level_labels(table[column])[value]))
+        level = row[column]
+        if isinstance(level, str):
+            # use the same words as a figure: "random" has the label "Random", and the title "Random placement"
+            label = level_labels(table[column])[level]
+            parts.append(panel_title(column, label))
         elif column == "traitors":
-            parts.append(plural(int(value), "traitor"))
+            parts.append(plural(int(level), "traitor"))
         else:
-            parts.append(f"{column}={number(value) or 'none'}")
+            parts.append(f"{column}={number(level) or 'none'}")
 
     listed = ", ".join(parts)
     if start and listed:
@@ -52,7 +54,9 @@ def name_row(
 
 
 def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
-    """Return one value of a summary with a column for each level of a setting, and with its upper ends and gaps.
+    """Return a wide table of one `value`, in which the levels of the setting `column` stand side by side.
+
+    Each level also gets the value's upper end and gaps, as in "traitors=1_missing", unless they are all 0 or NaN.
 
     >>> table = pd.DataFrame({"rule": ["a", "a", "b"], "traitors": [0, 1, 1], "runs": 9, "solved": [1.0, 0.5, 0.2]})
     >>> spread_levels(table, "traitors", "solved")
@@ -72,15 +76,15 @@ def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
     details = [value + suffix for suffix in suffixes]
     wide = table.assign(place=wide_row).pivot(index="place", columns=column, values=[value, *details])
 
-    columns = {}
+    level_columns = {}
     for level in dict.fromkeys(table[column]):
         title = f"{column}={level}"
-        columns[title] = wide[value][level].to_numpy()
+        level_columns[title] = wide[value][level].to_numpy()
         for suffix in suffixes:
             detail = wide[value + suffix][level]
             if detail.any():
-                columns[title + suffix] = detail.to_numpy()
-    return row_labels.reset_index(drop=True).assign(**columns)
+                level_columns[title + suffix] = detail.to_numpy()
+    return row_labels.reset_index(drop=True).assign(**level_columns)
 
 
 def drop_intervals(table: pd.DataFrame, *names: str) -> pd.DataFrame:
