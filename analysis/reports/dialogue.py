@@ -15,8 +15,8 @@ _MAX_LINES = 200
 def describe_dialogue(usage: Usage, model: object) -> list[str]:
     """Return the answers of a run. In a negotiation, valid answers appear as the moves that they made.
 
-    `usage` holds the answers that the run received. `model` is the simulation, or None if the run has failed. The lines
-    have no control characters.
+    `usage` holds the answers that the run received. `model` is the simulation (not a language model), or None if the
+    run has failed. The lines have no control characters.
     """
     if isinstance(model, Negotiation):
         lines = _list_spoken_moves(model)
@@ -42,9 +42,10 @@ def describe_dialogue(usage: Usage, model: object) -> list[str]:
 def _list_spoken_moves(model: Negotiation) -> list[str]:
     """Return the moves of the sessions in which a language model or a person takes part."""
     lines = []
-    for number, session in enumerate(model.tables, start=1):
+    sessions = model.tables  # one for each negotiating table
+    for number, session in enumerate(sessions, start=1):
         if any(session.speaks):
-            prefix = f"Session {number}. " if len(model.tables) > 1 else ""
+            prefix = f"Session {number}. " if len(sessions) > 1 else ""
             moves = describe_moves([*session.transcript], session.space, name_parties(session.transcript))
             lines += [f"{prefix}{move}" for move in moves]
     return lines

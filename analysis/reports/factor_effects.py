@@ -54,8 +54,8 @@ def build_effects_section(result: Result, outcomes: Sequence[str], folder: Path)
     """Compute the effects of the factors, and save their table. Return None if it would be empty."""
     values = {}
     for outcome in outcomes:
-        lower_bounds, _ = read_outcome(result.runs, outcome).compute_range()
-        values[outcome] = lower_bounds  # so an inconclusive run counts as a failure
+        # an inconclusive run has a range of possible values; taking the lower end counts it as a failure
+        values[outcome] = read_outcome(result.runs, outcome).compute_range().lower
     effects = compute_effects(result.runs, list_varied_factors(result), values)
     if effects.empty:
         return None
@@ -72,6 +72,8 @@ def answer_with_effects(
     first_screen: FirstScreen, section: EffectsSection, result: Result, outcomes: Sequence[str]
 ) -> tuple[FirstScreen, EffectsSection]:
     """Return the first screen and the section, with three changes.
+
+    The first screen is the top of the report, with a short answer and one table.
 
     1. Each line of the answer, one for each outcome, names the strongest factor if there is a clear one.
     2. The table of the first screen shows the means at each level of each factor.
@@ -101,8 +103,9 @@ def answer_with_effects(
 def _find_strongest_factors(effects: pd.DataFrame, setting_count: int) -> "pd.Series[Any]":
     """Return the strongest factor of each outcome that has a clear one."""
     # a factor without any effect rarely explains more than this by chance
-    by_chance = min(10 / setting_count, 0.9)
-    return effects[effects["explains"] > by_chance].groupby("outcome")["factor"].first()
+    chance_share = min(10 / setting_count, 0.9)
+    clear_effects = effects[effects["explains"] > chance_share]
+    return clear_effects.groupby("outcome")["factor"].first()  # the rows are sorted by strength
 
 
 def _compute_level_means(result: Result, outcomes: Sequence[str]) -> pd.DataFrame:

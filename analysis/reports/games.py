@@ -5,6 +5,9 @@ for you)". In these, rounds count from 1, and utilities are called points.
 
 Parties bargain over issues, such as price and delivery. An `outcome` has a value for each issue, and is passed as its
 index in the `Space` of all outcomes. A `seat` is the index of a party, and a `Turn` is the decision that is due now.
+
+A turn's `view` is what the person knows. It has a `profile` with the utilities of all outcomes and that of leaving (the
+`reservation`). If utilities change over time, `view.answering` is the profile of the round of the received offer.
 """
 
 import re
@@ -95,17 +98,19 @@ def _shorten_linear_issues(turn: Turn) -> str:
     """
     view, rules = turn.view, turn.question.rules
     points_by_issue = value_points(view.space, view.profile)
-    if not points_by_issue:
+    if not points_by_issue:  # the utilities are not sums of points for single issues
         return rules
 
-    for issue, scores in zip(view.space.issues, points_by_issue, strict=True):
+    for issue, points in zip(view.space.issues, points_by_issue, strict=True):
         is_numeric = hasattr(issue, "low")
-        if not is_numeric or len(scores) <= _MAX_LISTED_VALUES:
+        if not is_numeric or len(points) <= _MAX_LISTED_VALUES:
             continue
-        is_linear = np.allclose(np.diff(scores, n=2), 0)
+        is_linear = np.allclose(np.diff(points, n=2), 0)
         if is_linear:
-            start = f"- {issue.name}: {shown(issue, 0)} -> {scores[0]:g}"
-            end = f"{shown(issue, len(scores) - 1)} -> {scores[-1]:g}"
+            first_value = shown(issue, 0)
+            last_value = shown(issue, len(points) - 1)
+            start = f"- {issue.name}: {first_value} -> {points[0]:g}"
+            end = f"{last_value} -> {points[-1]:g}"
             rules = _replace_list(rules, start, f"{start}, {end}, and linear between them")
     return rules
 
@@ -125,11 +130,12 @@ def _round_listed_points(rules: str) -> str:
 
 def describe_decision(turn: Turn) -> str:
     """Return the round, and what the person gets by accepting and by leaving."""
-    view = turn.view  # what the person knows about the session
+    view = turn.view
     offer = turn.question.offer  # the offer to answer, if there is one
     shown_round = view.round
-    if offer is not None:  # an answer belongs to the round of its offer, as in the transcript and the result
-        shown_round = max((move.round for move in view.transcript or ()), default=shown_round)
+    if offer is not None:
+        # an answer belongs to the round of its offer, which is the latest round in the transcript
+        shown_round = max((move.round for move in view.transcript or ()), default=view.round)
     when = f"Round {shown_round + 1}" + (f" of {view.deadline}" if view.deadline else "")
 
     sentences = [f"{when}."]
@@ -140,7 +146,6 @@ def describe_decision(turn: Turn) -> str:
     elif shown_round < view.round:
         sentences.append(f"A counter-offer would open round {view.round + 1}.")
 
-    # A profile has the person's utilities. If they change over time, `answering` has those of the offer's round.
     profile = view.answering or view.profile
     sentences.append(f"Leaving is worth {format_points(profile.reservation)} to you.")
     return " ".join(sentences)

@@ -37,15 +37,16 @@ def describe_networks(result: Result) -> list[str]:
     factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
     if not factors or runs.empty:
         return []
-    listed_factors = _choose_listed_factors(result, runs, factors)
 
-    size_by_name = {}
+    # Each combination of the listed factors gets a clause. Without listed factors, all runs form one group.
+    listed_factors = _choose_listed_factors(result, runs, factors)
+    size_by_name = {}  # such as {"`petersen`": "10 nodes and 15 links"}; an unknown size is ""
     for _, network_runs in runs.groupby(number_groups(runs, listed_factors)):
         name = _name_network(result, listed_factors, row=network_runs.index[0])
         size_by_name[name] = _describe_size(network_runs)
 
     distinct_sizes = set(size_by_name.values())
-    if not any(distinct_sizes):  # all are unknown
+    if not any(distinct_sizes):
         return []
 
     when = " at the end" if _counts_final_links(result) else ""
@@ -62,7 +63,7 @@ def _choose_listed_factors(result: Result, runs: pd.DataFrame, factors: list[str
 
     - Few networks are listed by all factors: "`ring` with `network.n = 6` has 6 nodes".
     - Many networks are listed only by the factor `network`: "`ring` has 4 to 10 nodes".
-    - If this factor is fixed or drawn at random, they are all combined: "each has 4 to 10 nodes".
+    - If `network` is fixed or drawn at random, many networks are all combined: "each has 4 to 10 nodes".
     """
     if number_groups(runs, factors).nunique() <= MAX_LISTED_LEVELS:
         return factors
@@ -93,6 +94,7 @@ def _describe_size(runs: pd.DataFrame) -> str:
     """Return a text such as "10 nodes and 12 to 17 links" for some runs; empty if the numbers are unknown."""
     recorded = runs.reindex(columns=["nodes", "edges"]).apply(pd.to_numeric, errors="coerce")
     runs_without_size = runs[recorded.isna().any(axis=1)]
+    # ask for one more than the limit, to learn whether there are more
     rebuilt_sizes = list(islice(_rebuild_sizes(runs_without_size), _MAX_REBUILT_NETWORKS + 1))
     has_stopped_early = len(rebuilt_sizes) > _MAX_REBUILT_NETWORKS
 
@@ -128,7 +130,8 @@ def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
     for network_runs in _group_by_network(model, runs):
         with suppress(InputError):  # such as a file that no longer exists
             scenario = read_scenario(model, network_runs.iloc[0].to_dict())
-            # `topology` is the network joined with the table `parties`, in the models that accept one
+            # Some models accept a table `parties`, with names and attributes of nodes. Their `topology` combines both
+            # settings. Other models have only `network`.
             topology = getattr(scenario, "topology", None) or getattr(scenario, "network", None)
             if not isinstance(topology, Topology):
                 return
@@ -137,7 +140,8 @@ def _rebuild_sizes(runs: pd.DataFrame) -> Iterator[dict[str, int]]:
             if not topology.is_random:  # a ring, for example, is the same for every seed
                 seeds = seeds.head(1)
             for row in seeds.to_dict("records"):
-                network = build_undirected_network(topology, read_seed_of_row(row).stream(Purpose.NETWORK))
+                rng = read_seed_of_row(row).stream(Purpose.NETWORK)  # the same random numbers as in the run
+                network = build_undirected_network(topology, rng)
                 yield {"nodes": network.n, "edges": network.m}
 
 
@@ -148,6 +152,7 @@ def _group_by_network(model: type[AgreementModel], runs: pd.DataFrame) -> Iterat
     """
     factors = list_settings(model, runs.columns)
     network_factors = [factor for factor in factors if factor.startswith(("network", "parties"))]
-    groups = number_groups(runs, network_factors)
-    for group in dict.fromkeys([*groups.head(1), *groups.tail(1), *groups.unique()]):
-        yield runs[groups == group]
+    group_of_run = number_groups(runs, network_factors)
+    ends_first = [*group_of_run.head(1), *group_of_run.tail(1), *group_of_run.unique()]
+    for group in dict.fromkeys(ends_first):  # each group once
+        yield runs[group_of_run == group]

@@ -22,6 +22,12 @@ if TYPE_CHECKING:
 
 __all__ = ["describe_prompts"]
 
+_INTRODUCTION = (
+    "A repetition needs the recorded answers in the folder `answers`. A model can answer differently when it is "
+    "asked again, even with the same seed. "
+    # the parameter `role` is the user's own instruction, which a request places after the rules of the game
+    "A `role` follows the rules."
+)
 _DEFAULT_SET = "first"  # the name of the built-in set that applies if a record names no set
 
 # an answer is a JSON object, whose first key shows which kind of decision was requested
@@ -37,7 +43,7 @@ _KIND_BY_ANSWER_KEY = {
 class _Topic(NamedTuple):
     """The set of templates that a request used, and the kind of its decision."""
 
-    prompt_set: str  # the name of a built-in set, or the checksum of a file
+    set_id: str  # the name of a built-in set, or the checksum of a file
     kind: str  # empty for a question of the user's code
 
 
@@ -47,15 +53,8 @@ def describe_prompts(result: "Result") -> Iterator[str]:
     if not examples:
         return
 
-    # "A `role` follows the rules": in a request, the user's own instruction comes after the rules of the game
-    yield from (
-        Heading("Prompts"),
-        "",
-        "A repetition needs the recorded answers in the folder `answers`. A model can answer differently when it is "
-        "asked again, even with the same seed. A `role` follows the rules.",
-        "",
-    )
-    files = get_stored_files(result.folder, result.manifest)
+    yield from (Heading("Prompts"), "", _INTRODUCTION, "")
+    files = get_stored_files(result.folder, result.manifest)  # the user's files that the sweep read
     for topic in sorted(examples):
         yield from _format_templates(topic, files)
         chat = "\n\n".join(f"[{message['role']}]\n{message['content']}" for message in examples[topic])
@@ -65,7 +64,7 @@ def describe_prompts(result: "Result") -> Iterator[str]:
 def _find_shortest_requests(result: "Result") -> dict[_Topic, list[dict[str, Any]]]:
     """Return the messages of the shortest recorded request on each topic."""
     shortest: dict[_Topic, list[dict[str, Any]]] = {}
-    for _, line in AnswerFiles(result.folder).intact():
+    for _, line in AnswerFiles(result.folder).intact():  # skips damaged lines
         _, _, json_text = line.split(b" ", 2)  # the line begins with two checksums
         record = json.loads(json_text)
         request = record.get("request", {})
@@ -85,38 +84,39 @@ def _find_decision_kind(request: dict[str, Any]) -> str:
 
 def _format_templates(topic: _Topic, files: StoredFiles) -> Iterator[str]:
     """Yield the heading of a topic, and its templates."""
-    name_or_checksum, kind = topic
-    path = _find_path_with_checksum(name_or_checksum, files)  # empty for a built-in set
-    file_name = files.names.get(path, path)
-    label = file_name or name_or_checksum
-    yield from (Heading(f"Set {format_code(label)}: {kind or 'a question of your own code'}", level=3), "")
+    path = _find_path_with_checksum(topic.set_id, files)  # empty for a built-in set
+    set_label = files.names.get(path, path) if path else topic.set_id
+    kind_label = topic.kind or "a question of your own code"
+    yield from (Heading(f"Set {format_code(set_label)}: {kind_label}", level=3), "")
 
-    prompt_set = _load_prompt_set(name_or_checksum, path, files)
+    prompt_set = _load_prompt_set(topic.set_id, path, files)
     if prompt_set is None:
         yield from ("The file with these templates is missing.", "")
         return
-    if kind:
-        templates = prompt_set.templates
-        parts = {**templates[kind], "invalid answer": templates["invalid"]["question"]}
-        for part, text in parts.items():
-            yield from (f"Template for the {part}:", "", format_code_block(text), "")
+    if not topic.kind:  # a set has no templates for the user's own questions
+        return
+
+    templates = prompt_set.templates  # by kind of decision, and then by part of the request
+    retry_template = templates["invalid"]["question"]  # shared by all kinds
+    parts = {**templates[topic.kind], "invalid answer": retry_template}
+    for part, text in parts.items():
+        yield from (f"Template for the {part}:", "", format_code_block(text), "")
 
 
 def _find_path_with_checksum(checksum: str, files: StoredFiles) -> str:
     """Return the path of the sweep's input file with this checksum; empty if there is none."""
-    for path, expected in files.checksums.items():
-        # a copy with other line ends has another checksum, which is translated to the recorded one
-        translated = files.recorded_checksum(path, checksum)
-        if translated == expected:
+    for path, recorded in files.checksums.items():
+        # unlike `checksum == recorded`, this also matches a copy of the file that differs only in its line ends
+        if files.recorded_checksum(path, checksum) == recorded:
             return path
     return ""
 
 
-def _load_prompt_set(name: str, path: str, files: StoredFiles) -> Prompts | None:
-    """Return the built-in set `name`, or else the user's set at `path`; None if its file is lost or has changed."""
+def _load_prompt_set(set_id: str, path: str, files: StoredFiles) -> Prompts | None:
+    """Return the built-in set `set_id`, or else the user's set at `path`; None if its file is lost or has changed."""
     try:
-        if name in SETS:
-            return prompts_of(name)
+        if set_id in SETS:
+            return prompts_of(set_id)
         unchanged_file = files.intact(path) if path else None
         return None if unchanged_file is None else prompts_of(str(unchanged_file))
     except InputError:

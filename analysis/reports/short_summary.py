@@ -30,12 +30,14 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     names = _choose_results(headlines.names)
     table = label_summary(result, summarise_result(result, names), names)
 
-    columns = format_cells(table, equal_decimals=True)
-    texts = pd.DataFrame(dict(zip(headings(columns), columns.values(), strict=True)))
+    cells_by_column = format_cells(table, equal_decimals=True)  # also chooses the rows of a long table
+    titles = headings(cells_by_column)
+    texts = pd.DataFrame(dict(zip(titles, cells_by_column.values(), strict=True)))
     texts.attrs["is_excerpt"] = True  # the rows are chosen, so later steps must not shorten the table again
 
+    why_no_intervals = describe_single_replicate(result).replace("`", "")  # a terminal shows no Markdown
     notes = [
-        describe_single_replicate(result).replace("`", "") or "Means with 95 % intervals.",
+        why_no_intervals or "Means with 95 % intervals.",
         table.attrs.get("padding"),  # a sentence about intervals that were widened
         describe_excerpt(table, noun="settings"),
         *describe_symbols(table, equal_decimals=True),
@@ -45,25 +47,34 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
 
 
 def _choose_results(names: tuple[str, ...]) -> Sequence[str]:
-    """Return the first four headline results. Auctions and some negotiations need more."""
+    """Return the headlines that get a column: the first four, or more for auctions and some negotiations."""
+    # a negotiation can begin with the utilities of both sides, which are shown in addition to the usual results
     utilities = ("utility", "rival_utility")
-    if names[:2] == utilities:  # they do not count towards the limit
+    if names[:2] == utilities:
         return (*utilities, *_choose_results(names[2:]))
 
     is_auction = names[-2:] == ("revenue", "buyer_surplus")
     if is_auction:  # the results of its two sides come last, and must not be cut off
         return names
 
-    has_gain_beside_efficiency = "realised_efficiency" in names[:_MAX_RESULTS] and "total_gain" in names
-    if not has_gain_beside_efficiency:
-        return names[:_MAX_RESULTS]
+    is_negotiation = "realised_efficiency" in names[:_MAX_RESULTS] and "total_gain" in names
+    if is_negotiation:
+        return _choose_negotiation_results(names)
+    return names[:_MAX_RESULTS]
 
-    count = _MAX_RESULTS + 1  # the gain and the efficiency count as one result
-    if _has_issue_but_no_price(names[:count]):
-        count += 1  # an issue such as `issue_days` must not displace another result
+
+def _choose_negotiation_results(names: Sequence[str]) -> Sequence[str]:
+    """Return the first five or six headlines of a negotiation.
+
+    The model inserts up to two results among its usual headlines. Each gets an extra column, so that it displaces none:
+
+    - `total_gain`, because the efficiency ignores the size of the stakes.
+    - The agreed value of the only issue, such as `issue_days`. A price gets no extra column, since it is among the
+      usual headlines.
+    """
+    count = _MAX_RESULTS + 1  # with `total_gain`
+    has_issue = any(name.startswith("issue_") for name in names[:count])
+    has_price = bool(find_price_column(names[:count]))
+    if has_issue and not has_price:
+        count += 1
     return names[:count]
-
-
-def _has_issue_but_no_price(names: Sequence[str]) -> bool:
-    has_issue = any(name.startswith("issue_") for name in names)
-    return has_issue and not find_price_column(names)

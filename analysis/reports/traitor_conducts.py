@@ -3,6 +3,10 @@
 An example is "Conduct of the traitors: `stubborn` (the default)." Readers need it because the default conduct is a lie
 in some models and silence in others. A model can have several kinds of traitors, such as lying traders and faulty
 servers, and each kind gets a clause.
+
+The frame of runs omits defaults, so the conducts come from *scenarios*: objects with all parameters of a run, which are
+built again from the frame. A scenario has one `Traitors` record for each kind. The record has the `noun` for this kind,
+its `conduct`, and the `parameter` that chooses the conduct, if there is one.
 """
 
 from collections.abc import Iterator, Sequence
@@ -13,7 +17,7 @@ import pandas as pd
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
 from ...models.scenario import Traitors
-from ...models.shares import SHARE
+from ...models.shares import SHARE as TRAITOR_SHARE
 from ..labels import plural
 from ..runs.frames import number_groups, select_finished_runs
 from ..runs.setting_columns import find_model_class, list_settings
@@ -35,14 +39,15 @@ def describe_conducts(runs: pd.DataFrame) -> list[str]:
     factors = list_settings(model, runs.columns)
     distinct_runs = _drop_runs_with_same_traitors(model, runs, factors)
 
-    # A scenario holds all parameters of a run, including the defaults. It gives a list with one item for each kind of
-    # traitors, which is empty if all parties are honest.
-    all_kinds = [scenario.traitors_by_kind() for scenario in sample_scenarios(model, distinct_runs)]
-    traitors_by_scenario = [kinds for kinds in all_kinds if kinds]
+    traitors_by_scenario = []
+    for scenario in sample_scenarios(model, distinct_runs):
+        kinds = scenario.traitors_by_kind()
+        if kinds:  # empty if all parties are honest
+            traitors_by_scenario.append(kinds)
     if not traitors_by_scenario:
         return []
 
-    # the sample omits the runs that need a user's class, so their conducts come from the frame
+    # a scenario that needs a user's class cannot be built again, so its conduct comes from the frame
     traitors_by_scenario += [
         [Traitors(noun="traitor", conduct=conduct, parameter="conduct")]
         for conduct in _list_conducts_without_scenario(distinct_runs)
@@ -57,11 +62,12 @@ def _drop_runs_with_same_traitors(
     model: type[AgreementModel], runs: pd.DataFrame, factors: Sequence[str]
 ) -> pd.DataFrame:
     """Keep one run for each combination of the factors that affect the traitors."""
-    # with `traitor_share`, all factors count: "network.n", for example, then changes the number of traitors
-    if SHARE not in factors:
-        traitor_parameters = (*model.Scenario.of_traitors, SHARE)
-        factors = [factor for factor in factors if _get_parameter(factor) in traitor_parameters]
-    is_repeat = number_groups(runs, factors).duplicated().to_numpy()
+    if TRAITOR_SHARE in factors:  # other factors, such as "network.n", then change the number of traitors too
+        relevant_factors = factors
+    else:
+        traitor_parameters = (*model.Scenario.of_traitors, TRAITOR_SHARE)
+        relevant_factors = [factor for factor in factors if _get_parameter(factor) in traitor_parameters]
+    is_repeat = number_groups(runs, relevant_factors).duplicated().to_numpy()
     return runs[~is_repeat]
 
 
@@ -77,6 +83,7 @@ def _list_conducts_without_scenario(runs: pd.DataFrame) -> list[str]:
     runs = select_finished_runs(runs[runs["traitors"] > 0])
     factors = list_settings(find_model_class(runs), runs.columns)
     parameters = [factor for factor in factors if "." not in factor]  # "network", but not "network.n"
+    # the cells become objects again, or UNKNOWN if accord does not know their class
     parameter_columns = [read_field_values(runs, parameter) for parameter in parameters]
 
     conducts = []
@@ -111,7 +118,8 @@ def _name_traitors(occurrences: Sequence[Traitors], scenario_count: int) -> str:
     `occurrences` has one item for each scenario that has this kind, out of `scenario_count` scenarios.
 
     A model can add faulty parties by itself: if the user sets `traitors` but not `faulty_servers`, some servers become
-    faulty too. The user has never seen their number, so the words include it.
+    faulty too. The user has never seen their number, so the words include it: "2 servers that became faulty with
+    them", where "them" means the traitors of the previous clause.
     """
     noun = occurrences[0].noun
     added_counts = [traitors.implied for traitors in occurrences]  # 0 if the user chose the number

@@ -1,7 +1,10 @@
 """The cautions that follow from the outcomes in a frame of runs.
 
-A caution is a sentence about something that can make a conclusion false. Each model checks its own outcomes. This
-module adds a caution about runs that were cut, which means that a limit of steps or events stopped them.
+A caution is a sentence about something that can make a conclusion false. `Caution` is a subclass of `str` that also has
+a `kind` and a `subject`, which is the setting that causes the problem.
+
+Each model checks its own outcomes. This module adds a caution about runs that were *cut*, which means that a limit of
+steps or events stopped them.
 """
 
 from collections.abc import Collection, Mapping
@@ -31,9 +34,11 @@ def list_frame_cautions(
     runs
         The frame of runs.
     earlier
-        The cautions found so far. If one says that a setting has no effect, this setting gets no further caution.
+        The cautions found so far. If one says that a setting is *idle* (has no effect), the model's cautions about this
+        setting are dropped. Plain strings are ignored, because they have no kind or subject.
     explained
-        The numbers of the runs whose model has already said why they were cut.
+        The numbers of the runs whose model has already said why they were cut. If these include all cut runs, no
+        caution about the limit is added.
     """
     cautions = []
     finished = runs[is_ok(runs)]
@@ -55,19 +60,22 @@ def list_frame_cautions(
 
 
 def find_explained_cuts(runs_by_caution: Mapping[Caution, set[int]]) -> set[int]:
-    """Return the runs whose model has said why they reached the limit."""
+    """Return the numbers of the runs that have issued a caution of their own about why they were cut."""
     explained: set[int] = set()
-    for caution, runs in runs_by_caution.items():
+    for caution, run_numbers in runs_by_caution.items():
         if caution.kind == CautionKind.CUT_RUNS:
-            explained |= runs
+            explained |= run_numbers
     return explained
 
 
 def _find_idle_settings(sentences: Collection[str]) -> set[str]:
     """Return the settings that have no effect, according to the cautions among the sentences."""
     cautions = [sentence for sentence in sentences if isinstance(sentence, Caution)]
-    subjects = {caution.subject for caution in cautions if caution.kind == CautionKind.IDLE_SETTING}
-    return subjects - {""}
+    return {
+        caution.subject
+        for caution in cautions
+        if caution.kind == CautionKind.IDLE_SETTING and caution.subject
+    }
 
 
 def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, total: int) -> Caution:
@@ -75,23 +83,24 @@ def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, to
     limits = [f"max_{unit}" for unit in units]
     finding = f"{len(cut):,} of {total:,} runs reached a limit of {' or '.join(units)}"
     fix = f"if they were only slow, raise {' and '.join(limits)}"
-    if model is None or Feature.STORE not in (model.has or ()):
+    is_replicated_store = model is not None and Feature.STORE in (model.has or ())
+    if not is_replicated_store:
         return Caution(f"{finding}; {fix}", CautionKind.CUT_RUNS, subject=limits[0])
 
     # a replicated store serves the commands of clients, so a cut also lowers its `served_share`
-    caption = f"unfinished commands count as not served; {fix}"  # a figure counts the runs itself
+    consequence = "unfinished commands count as not served"
     return Caution(
-        f"{finding}, and their {caption}",
+        f"{finding}, and their {consequence}; {fix}",
         CautionKind.CUT_RUNS,
         subject=limits[0],
         results=["served_share"],
-        caption=caption,
+        caption=f"{consequence}; {fix}",  # for figures, which state the number of cut runs themselves
     )
 
 
 def _list_reached_limits(cut: pd.DataFrame) -> list[str]:
     """Return what the runs had too many of: "steps", "events" or both."""
-    if "ended" not in cut.columns:
+    if "ended" not in cut.columns:  # the model does not record why a run ended
         return ["steps"]
     at_event_limit = cut["ended"].isin(["event-limit"])
     if at_event_limit.all():

@@ -2,6 +2,10 @@
 
 A reporter records a value of each agent, such as `wealth`, in the frame of parties. Its mean is a result of the run,
 and usually has the same name. If the name already means something else, as `steps` does, `_reported` is appended.
+
+The frame of runs usually stores this mean already. Its column `wealth` is therefore either the agents' mean, and the
+reporter keeps the name, or a value of the model itself, and the reporter becomes `wealth_reported`. Most of this module
+tells these two cases apart.
 """
 
 from collections.abc import Mapping
@@ -26,7 +30,8 @@ def find_reporters(result: Result) -> dict[str, str]:
         name for name in result.columns["runs"] if not _can_hold_mean(result, name, reporters)
     ]
     step_columns = result.columns.get("steps", ())
-    reserved_names = quantities.keys() - UNRESERVED  # of results that accord computes, such as `solved`
+    # quantities are results that accord computes, such as `solved`; a reporter may replace only the unreserved ones
+    reserved_names = quantities.keys() - UNRESERVED
     taken = {*other_run_columns, *step_columns, *reserved_names}
 
     name_by_column = choose_unused_column_names(reporters, taken, "_reported")
@@ -34,7 +39,8 @@ def find_reporters(result: Result) -> dict[str, str]:
 
 
 def is_user_column(columns: Mapping[str, Column], name: str) -> bool:
-    """Return whether a column exists and is the user's. Such a column has only its name in place of a description."""
+    """Return whether a column exists and comes from the user's code."""
+    # accord describes each of its own columns, whereas the `meaning` of a user's column only repeats its name
     return name in columns and columns[name].meaning == name
 
 
@@ -54,25 +60,22 @@ def _find_clock_column(result: Result, names: list[str]) -> str | None:
         return None
     if "mesa_time" in names:  # the clock gets this name if the user has taken `time`
         return "mesa_time"
-    if mesa_version.startswith("3.3."):  # models have a clock of their own only in later versions
+    if mesa_version.startswith("3.3."):  # this version has no clock, so a column `time` is the user's
         return None
     return "time"
 
 
 def _can_hold_mean(result: Result, name: str, reporters: list[str]) -> bool:
-    """Return whether a column of the runs can hold the mean of the agents' reporter of the same name.
-
-    A user's column `wealth` is either the mean wealth of the agents, or a value that the model itself reports. It
-    counts as the mean unless the sweep shows otherwise.
-    """
+    """Return whether a column of the runs can hold the mean of the agents' reporter of the same name."""
     if not is_user_column(result.columns["runs"], name):
         return False  # a column of accord, such as `steps`
     if _has_renamed_mean(result, name, reporters):
         return False  # the mean is in another column
-    if not _is_mesa_sweep_begun_without_means(result):
+    if _has_stored_means_from_start(result):
         return True
 
-    # Only runs that were added later have means, so a column of means has gaps at the first runs.
+    # An earlier version of accord began this sweep without storing means. They can only come from a later session that
+    # added runs, and their column is then empty in the first runs.
     was_continued = len(result.manifest["sessions"]) > 1
     return was_continued and result.runs[name].hasnans
 
@@ -88,21 +91,19 @@ def _has_renamed_mean(result: Result, name: str, reporters: list[str]) -> bool:
     return is_user_column(result.columns["runs"], renamed)
 
 
-def _is_mesa_sweep_begun_without_means(result: Result) -> bool:
-    """Return whether the first runs of a Mesa model lack the means of its agents' reporters.
-
-    Earlier versions of accord stored these means only if the model made deals.
-    """
-    if not _read_mesa_version(result):
-        return False
+def _has_stored_means_from_start(result: Result) -> bool:
+    """Return whether the sweep has stored the means of its agents' reporters since its first run."""
+    if has_means(result.manifest):  # the manifests of newer versions say so
+        return True
+    # earlier versions omitted the means only for Mesa models without deals
+    is_mesa_model = bool(_read_mesa_version(result))
     has_deals = "contracts" in result.columns["runs"]
-    began_with_means = has_deals or has_means(result.manifest)
-    return not began_with_means
+    return not is_mesa_model or has_deals
 
 
 def _read_mesa_version(result: Result) -> str:
     """Return the version of Mesa that began a sweep of a Mesa model; empty for other models."""
-    if "model_seed" not in result.columns["runs"]:
+    if "model_seed" not in result.columns["runs"]:  # only Mesa models record this column
         return ""
     version: str = result.manifest["sessions"][0]["versions"]["mesa"]
     return version

@@ -25,15 +25,19 @@ def convert_to_result(given: Any) -> Result | None:
         return None
     scenario = given.scenario
     seed = given.seed
+    # pydantic's `model_fields_set` has the fields that the user gave, and `model_fields` keeps them in order
     explicit_fields = [field for field in type(scenario).model_fields if field in scenario.model_fields_set]
     settings = {field: [getattr(scenario, field)] for field in explicit_fields}  # factors with one level
 
-    # a sweep counts its replicates from 0, so it must run up to the model's own
+    # a sweep treats `seed=[3]` differently from `seed=3`, so the seed must keep the form in which it was given
+    sweep_seed = [seed.number] if isinstance(seed, ListedSeed) else seed.number
+
+    # A sweep always starts at replicate 0. To repeat replicate 2, it runs 0, 1 and 2, and only the last run is kept.
     result = sweep(
         type(given),
         settings,
         replicates=seed.replicate + 1,
-        seed=[seed.number] if isinstance(seed, ListedSeed) else seed.number,
+        seed=sweep_seed,
         record=("steps", "parties"),
         progress=False,
     )

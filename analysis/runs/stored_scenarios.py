@@ -1,7 +1,7 @@
 """Read the rows of a frame of runs as scenarios.
 
 A scenario is the object with all settings of a run. A frame stores these settings as numbers and texts, so a cell such
-as "ring(n=8)" must become an object again.
+as "ring(n=8)" must become an object again. The value for which a cell stands is called a *level*.
 """
 
 import json
@@ -47,13 +47,15 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
     def build_from_levels(levels: dict[str, Any]) -> Scenario:
         levels = files.replace_changed_files_by_copies(levels, exact=exact)
         levels_json = json.dumps(levels, default=str)
-        # a label such as "ndarray(50, 2)#1f3a9c0e" can mean another object in another folder, so it is not cached
+        # An object without a text form has a label such as "ndarray(50, 2)#1f3a9c0e". The same label can mean another
+        # object in another results folder, so its scenario must not be cached.
         if "#" in levels_json:
             return kind.Scenario(**json.loads(levels_json))
         checksums = tuple(files.checksums.values())
         return _build_cached_scenario(kind, levels_json, checksums)  # type: ignore[arg-type]  # classes are hashable
 
     columns = [name for name in list_settings(kind, row) if not _belongs_to_absent_rival(row, name)]
+    # a cell such as "None" can stand for a value or a string, so this tries the possible levels until they are valid
     return build_from_cells(build_from_levels, row, columns)
 
 
@@ -66,7 +68,7 @@ def _belongs_to_absent_rival(row: Row, column: str) -> bool:
 def _build_cached_scenario(
     model_class: type[AgreementModel], levels_json: str, _checksums: tuple[str, ...]
 ) -> Scenario:
-    """Return a scenario. `_checksums` only renews the cache when the content of its files changes."""
+    """Return a scenario. `_checksums` is only part of the cache key, so that changed input files are read again."""
     return model_class.Scenario(**json.loads(levels_json))
 
 
@@ -82,7 +84,8 @@ def sample_scenarios(kind: type[AgreementModel], runs: pd.DataFrame) -> Iterator
     """Yield the valid scenarios of the runs; of a large sweep, only a sample."""
     distinct_rows = find_design_points(runs, list_settings(kind, runs.columns)).rows
     shuffled = np.random.default_rng(0).permutation(len(distinct_rows))
-    for position in sorted(shuffled[:_MAX_SAMPLE_SIZE]):
+    sampled_positions = sorted(shuffled[:_MAX_SAMPLE_SIZE])
+    for position in sampled_positions:
         scenario = read_valid_scenario(kind, distinct_rows[position])
         if scenario is not None:
             yield scenario
@@ -93,11 +96,12 @@ def list_setting_cautions(runs: pd.DataFrame) -> list[Caution]:
     model_class = find_model_class(runs)
     if model_class is None:
         return []
-    cautions = SettingCautions()
+    # a setting without effect in one scenario can matter in another, so the scenarios are judged together
+    collector = SettingCautions()
     for scenario in sample_scenarios(model_class, runs):
-        cautions.add(scenario)
+        collector.add(scenario)
     levels = {factor: runs[factor].unique() for factor in list_settings(model_class, runs.columns)}
-    return cautions.of_sweep(levels)
+    return collector.of_sweep(levels)
 
 
 def list_price_ranges(runs: pd.DataFrame) -> list[str]:

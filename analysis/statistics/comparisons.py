@@ -25,12 +25,15 @@ def compute_sign_test(moves: ArrayLike, reversals: ArrayLike = 0) -> NDArray[np.
     """Return the two-sided p-value of the sign test for some paired differences.
 
     `moves` counts the differences other than 0, and `reversals` those whose sign is opposite to that of the mean.
-    Use it if all differences are equal. Their variance is then 0, so a t test would call even two of them significant.
+    Unlike a t test, this test also works if all differences are equal. Their variance is then 0, so a t test would call
+    even two of them significant.
 
     >>> compute_sign_test([3, 6]).tolist()
     [0.25, 0.03125]
     """
-    return np.asarray(np.minimum(2 * bdtr(np.asarray(reversals), np.asarray(moves), 0.5), 1))
+    # the binomial probability of at most this many reversals, if both signs are equally likely
+    one_sided = bdtr(np.asarray(reversals), np.asarray(moves), 0.5)
+    return np.asarray(np.minimum(2 * one_sided, 1))
 
 
 def mark_significant_rows(
@@ -86,4 +89,5 @@ def mark_contradictions(table: DataFrame, name: str, theory: str) -> "Series[boo
     [False, True]
     """
     width = table[f"{name}_high"] - table[f"{name}_low"]
-    return ~table["within"] & ((table[name] - table[theory]).abs() > width)
+    distance = (table[name] - table[theory]).abs()
+    return ~table["within"] & (distance > width)

@@ -32,14 +32,17 @@ def mark_equal_replicates(
     >>> mark_equal_replicates(runs, groups=np.array([0, 0, 1, 1]), replicates=np.arange(4), group_count=2).tolist()
     [False, True]
     """
-    is_equal = np.bincount(groups, minlength=group_count) > 0
-    rows = np.argsort(replicates, kind="stable")
+    # each group with runs counts as equal until a column shows a difference
+    is_group_equal = np.bincount(groups, minlength=group_count) > 0
+    rows = np.argsort(replicates, kind="stable")  # the positions of the runs to compare, sorted by replicate
     for column in _list_result_columns(runs):
-        rows = rows[is_equal[groups[rows]]]  # skip the groups that already differ
+        is_in_equal_group = is_group_equal[groups[rows]]
+        rows = rows[is_in_equal_group]
         if not len(rows):
             break
-        is_equal[_find_differing_groups(column.iloc[rows], groups[rows], replicates[rows])] = False
-    return is_equal
+        differing_groups = _find_differing_groups(column.iloc[rows], groups[rows], replicates[rows])
+        is_group_equal[differing_groups] = False
+    return is_group_equal
 
 
 def _list_result_columns(runs: pd.DataFrame) -> "list[pd.Series[Any]]":

@@ -56,6 +56,7 @@ class Pairs(NamedTuple):
 
     def restrict_to(self, places: NDArray[np.intp]) -> "Pairs":
         """Return the pairs within ``runs.iloc[places]``, with positions that refer to this smaller frame."""
+        # `get_indexer` gives the new position of each run, or -1 if the run is not in `places`
         treated = pd.Index(places).get_indexer(pd.Index(self.treated))
         partners = pd.Index(places).get_indexer(pd.Index(self.partners))
         is_kept = treated >= 0
@@ -66,8 +67,9 @@ class Pairs(NamedTuple):
     def subtract_partners(self, outcome: Outcome) -> Outcome:
         """Return the value of each treated run minus that of its partner.
 
-        An inconclusive run has a range of possible values, and so has its difference. For example, a run between 0 and
-        1 whose partner has 1 gives a difference between -1 and 0.
+        An `Outcome` holds one result, such as the price, for all runs. A run is inconclusive if it ended before this
+        result was decided. It then has a range of possible values, and so has its difference. For example, a run
+        between 0 and 1 whose partner has 1 gives a difference between -1 and 0.
 
         >>> is_baseline = np.array([True, True, False, False])
         >>> pairs = Pairs(["traitors"], [], is_baseline, treated=np.array([2, 3]), partners=np.array([0, 1]))
@@ -79,14 +81,17 @@ class Pairs(NamedTuple):
         least_change = self._subtract(least_value, greatest_value)
         greatest_change = self._subtract(greatest_value, least_value)
 
+        # Padding adds two extreme values to a sample, so that its confidence interval allows for rare extreme runs.
+        # A difference of shares, or of padded fractions such as the efficiency, gets the values `CHANGE`: -1 and 1.
+        needs_padding = outcome.is_share or outcome.padding is not None
+
         return Outcome(
             self._subtract(outcome.values, outcome.values),
             is_share=False,
             gaps=self._combine_gaps(outcome.gaps, is_known=least_change.notna()),
             bounds=_bound_difference(*outcome.bounds),
             possible=(least_change, greatest_change),
-            # the interval of a difference of shares allows for rare pairs with the extreme values -1 and 1
-            padding=CHANGE if outcome.is_share or outcome.padding else None,
+            padding=CHANGE if needs_padding else None,
         )
 
     def _subtract(self, left: "pd.Series[float]", right: "pd.Series[float]") -> "pd.Series[float]":
@@ -138,6 +143,7 @@ def pair_with_baseline(result: Result, against: Mapping[str, Any], option: str =
         raise InputError(
             f"{option}={quote_value(against)} must name the level of a factor, such as {{'traitors': 0}}"
         )
+    # {"traitors": 0} becomes {"traitor_share": 0} if the sweep has that factor instead, and vice versa
     against = adapt_baseline_to_traitor_factor(against, result.factors)
     for factor, level in against.items():
         if factor not in list_varied_factors(result):
@@ -178,5 +184,5 @@ def pair_runs(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]
     partners = baseline_run_of_key[keys[treated]]
 
     unshared = [factor for factor in others if factor not in shared]
-    differing = [factor for factor in unshared if runs[factor].nunique(dropna=False) > 1]
-    return Pairs([*factors, *differing], shared, is_baseline, treated, partners)
+    varied_outside_baseline = [factor for factor in unshared if runs[factor].nunique(dropna=False) > 1]
+    return Pairs([*factors, *varied_outside_baseline], shared, is_baseline, treated, partners)
