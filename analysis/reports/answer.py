@@ -24,19 +24,19 @@ _DIRECTION_WORDS = {"higher": "higher", "lower": "lower", "same": "the same", "o
 def describe_comparison(comparison: Comparison) -> str:
     """Return a line with the changes of an outcome. If there are none, it gives the range of the means."""
     title = comparison.title
-    settings = comparison.settings.dropna(subset="mean")
-    if settings.empty:
+    with_mean = comparison.settings.dropna(subset="mean")
+    if with_mean.empty:
         return f"{title}: no run has a value."
     if comparison.has_converged:
         return f"{title}: 0 in every setting, apart from errors of convergence."
     if len(comparison.settings) == 1:
-        return f"{title}: {format_cell(comparison, settings.iloc[0], shows_interval=True)}."
+        return f"{title}: {format_cell(comparison, with_mean.iloc[0], shows_interval=True)}."
 
     # if runs were inconclusive, a mean is only known to lie between `mean` and `mean_upper`
-    lowest = comparison.format_mean(settings.sort_values(["mean", "mean_upper"]).iloc[0])
-    highest = comparison.format_mean(settings.sort_values(["mean_upper", "mean"]).iloc[-1])
+    lowest = comparison.format_mean(with_mean.sort_values(["mean", "mean_upper"]).iloc[0])
+    highest = comparison.format_mean(with_mean.sort_values(["mean_upper", "mean"]).iloc[-1])
     means = lowest if lowest == highest else f"from {lowest} to {highest}"
-    range_of_means = f"{title}: {means} in {plural(len(settings), 'setting')}."
+    range_of_means = f"{title}: {means} in {plural(len(with_mean), 'setting')}."
     has_baseline = comparison.pairs is not None
     is_constant = lowest == highest and not comparison.differs
     if is_constant or not has_baseline:
@@ -51,7 +51,8 @@ def describe_comparison(comparison: Comparison) -> str:
     else:
         line = f"{range_of_means} Each paired mean is the same as with {comparison.name_baseline()}."
 
-    unpaired = settings[settings["direction"].isna() & ~comparison.is_baseline[settings.index]]
+    outside_baseline = with_mean[~comparison.is_baseline[with_mean.index]]
+    unpaired = outside_baseline[outside_baseline["direction"].isna()]
     if len(unpaired):
         line += f" No pair has values in {plural(len(unpaired), 'other setting')}."
     return line
@@ -61,7 +62,8 @@ def _describe_changes(comparison: Comparison, settings: pd.DataFrame) -> str:
     """Return a sentence for each compared level, such as `traitors = 1`, or a single one if there are many levels."""
     title = comparison.title
     baseline = comparison.name_baseline()
-    groups = list(settings.groupby(comparison.name_settings(comparison.compared_factors), sort=False))
+    level_of_setting = comparison.name_settings(comparison.compared_factors)
+    groups = list(settings.groupby(level_of_setting, sort=False))
     if len(groups) > _MAX_NAMED_LEVELS:
         return f"{title}, compared with {baseline}: {_count_directions(comparison, settings)}."
 
@@ -80,7 +82,8 @@ def _count_directions(comparison: Comparison, settings: pd.DataFrame) -> str:
     for direction in _DIRECTION_WORDS:
         matching = settings[settings["direction"] == direction]
         if len(matching):
-            count = f"{len(matching):,}" if parts else plural(len(matching), "setting")
+            is_first = not parts
+            count = plural(len(matching), "setting") if is_first else f"{len(matching):,}"
             parts.append(_describe_direction(comparison, matching, count))
     return ", ".join(parts)
 

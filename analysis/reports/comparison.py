@@ -27,6 +27,7 @@ from .escaping import format_code
 
 __all__ = ["Comparison"]
 
+# the columns of `compute_directions` that have other names in `Comparison.settings`
 _COLUMN_NAMES = {
     "counted": "runs_if_incomplete",
     "least": "min_change",
@@ -58,6 +59,10 @@ class Comparison:
         For each row, whether it belongs to the baseline.
     compared_factors
         The factors in which the two runs of a pair can differ, such as `traitors`.
+    sampled_factors
+        The factors of a sampled design that have too many levels for a table to list.
+    has_converged
+        Whether the model stops within a tolerance, and the outcome is nearly 0 in all runs.
     differs
         Whether any setting differs from its baseline, or may do so.
     """
@@ -67,7 +72,8 @@ class Comparison:
         outcome = read_outcome(runs, name)
         self.has_converged = has_converged(runs, outcome)
         if self.has_converged:  # the values are only the tiny errors that remain, so they count as 0
-            outcome = outcome._replace(values=outcome.values * 0 + 0.0)  # keeps NaN, and avoids -0.0
+            zeros = outcome.values.abs() * 0.0  # missing values stay missing
+            outcome = outcome._replace(values=zeros)
 
         self.name = name
         self.title = find_result_title(name, runs)

@@ -21,6 +21,9 @@ if TYPE_CHECKING:
 
 __all__ = ["explain_entry", "explain_own_class"]
 
+# A study with this design zips its lists of levels: a=[1, 1, 2] and b=[3, 4, 4] give (1, 3), (1, 4) and (2, 4).
+_ZIPPED_DESIGN = "paired"
+
 
 def explain_entry(kind: str, name: str) -> Iterator[str]:
     """Yield the lines that explain an entry: its docstring, its parameters and its properties."""
@@ -50,15 +53,18 @@ def explain_own_class(name: str | type) -> Iterator[str]:
     from ...experiments.user_code.loading import imported, load_model
     from ...models.mesa_model import MesaModel, adapted
 
-    given = imported(name) if isinstance(name, str) else name
-    is_model = adapted(given) is not None  # true for accord's models and for plain Mesa models
-    entry: Any = load_model(given) if is_model else given
+    user_class = imported(name) if isinstance(name, str) else name
+    is_model = adapted(user_class) is not None  # true for accord's models and for plain Mesa models
+    entry: Any = load_model(user_class) if is_model else user_class  # wraps a plain Mesa model in `MesaModel`
+
+    # If a results folder needs code that the user has never run, accord refuses to import it. It tells the user to
+    # approve the class with `accord show`. A model is approved with the option `--model` instead.
     if not is_model and isinstance(name, str):
-        _remember_as_trusted(name, given)
+        _remember_as_trusted(name, user_class)
 
     yield name if isinstance(name, str) else name.__name__
     yield ""
-    yield cleandoc(given.__doc__ or "").partition("\n\nParameters\n")[0]
+    yield cleandoc(user_class.__doc__ or "").partition("\n\nParameters\n")[0]
     yield from _list_parameters(entry)
     if isinstance(entry, type) and issubclass(entry, MesaModel):
         yield from _list_reporters(entry)
@@ -67,16 +73,20 @@ def explain_own_class(name: str | type) -> Iterator[str]:
 
 
 def _remember_as_trusted(address: str, user_class: object) -> None:
-    """Import a class as a sweep would. accord then remembers that the user trusts this code."""
+    """Import a class with the functions that sweeps use, because they record the code that they import as trusted."""
     from ...experiments.user_code.own_parts import (
         import_classes_and_rename_levels,
         import_named_negmas_negotiators,
         is_guest,
     )
 
-    imported_name = import_classes_and_rename_levels(address)
-    if is_guest(user_class):  # a negotiator from the library NegMAS
-        import_named_negmas_negotiators("tactic.agent", [imported_name])
+    # this call imports only classes in files, such as "mine.py:Rule"
+    name_in_results = import_classes_and_rename_levels(address)
+    is_negmas_negotiator = is_guest(user_class)
+    if is_negmas_negotiator:
+        # Such a class can also be in a module, as in "package:Agent". A sweep would name it as the parameter `agent`
+        # of its tactic, so it is imported as a level of that factor.
+        import_named_negmas_negotiators(factor="tactic.agent", levels=[name_in_results])
 
 
 def _read_description(kind: str, name: str) -> str:
@@ -109,36 +119,40 @@ def _collect_study_fields(study: Any) -> dict[str, Any]:
     """Return the fields of a study (a predefined sweep) that are known before it runs."""
     fields = dict(study)
     del fields["answer"], fields["preview"]
+    fields["small"] = _describe_small_version(study)
 
-    # `small` has the factors and the replicates that differ in the quick version of the study
-    small = {**study.small.factors, "replicates": study.small.replicates or study.replicates}
-    has_small_version = study.small.factors or study.small.replicates
-    fields["small"] = small if has_small_version else None
-
-    if study.design == "paired":
-        fields |= _shorten_paired_design(study.factors, small)
+    if study.design == _ZIPPED_DESIGN:
+        zipped_factors = _find_zipped_factors(study)
+        # zipped lists are long and repeat their levels, so show each level once
+        distinct_levels = {
+            name: list(dict.fromkeys(map(str, levels))) for name, levels in zipped_factors.items()
+        }
+        combination_count = max(map(len, zipped_factors.values()), default=1)
+        fields["factors"] = study.factors | distinct_levels
+        fields["design"] = f"{combination_count} chosen combinations of these levels"
     return fields
 
 
-def _shorten_paired_design(factors: dict[str, Any], small: dict[str, Any]) -> dict[str, Any]:
-    """Return shorter fields for a study that zips its lists of levels. They show each level once.
+def _describe_small_version(study: Any) -> dict[str, Any] | None:
+    """Return the changed factors and the replicates of a study's small, quick version; None if it changes nothing."""
+    changed_factors = study.small.factors
+    if not (changed_factors or study.small.replicates):
+        return None
+    replicates = study.small.replicates or study.replicates
 
-    >>> _shorten_paired_design({"a": [1, 1, 2], "b": [3, 4, 4]}, small={})
-    {'factors': {'a': ['1', '2'], 'b': ['3', '4']}, 'design': '3 chosen combinations of these levels'}
-    """
-    varied = {factor: levels for factor, levels in factors.items() if isinstance(levels, list)}
-    distinct = {factor: list(dict.fromkeys(map(str, levels))) for factor, levels in varied.items()}
-    points = max(map(len, varied.values()), default=1)
-    fields: dict[str, Any] = {
-        "factors": factors | distinct,
-        "design": f"{points} chosen combinations of these levels",
-    }
+    zipped_factors = _find_zipped_factors(study)
+    if zipped_factors and all(name in changed_factors for name in zipped_factors):
+        # this version has its own combinations of levels, so show only their number
+        any_factor = min(zipped_factors)  # all lists have the same length
+        return {"replicates": replicates, "points": len(changed_factors[any_factor])}
+    return {**changed_factors, "replicates": replicates}
 
-    small_has_own_points = bool(varied) and all(factor in small for factor in varied)
-    if small_has_own_points:  # the quick version replaces every list, so show only the number of its points
-        any_factor = min(varied)  # all lists have the same length
-        fields["small"] = {"replicates": small["replicates"], "points": len(small[any_factor])}
-    return fields
+
+def _find_zipped_factors(study: Any) -> dict[str, list[Any]]:
+    """Return the factors whose lists of levels the study zips."""
+    if study.design != _ZIPPED_DESIGN:
+        return {}
+    return {name: levels for name, levels in study.factors.items() if isinstance(levels, list)}
 
 
 def _format_study_field(value: Any) -> list[str]:

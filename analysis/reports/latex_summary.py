@@ -64,11 +64,15 @@ def _check_caption_and_label(caption: object, label: object) -> None:
 def format_latex_table(
     result: Result, table: pd.DataFrame, names: Sequence[str], *, title: str = "", label: str | None = None
 ) -> str:
-    """Return a `table` that summarises the columns `names` as LaTeX. The caption begins with `title`."""
-    violations = [describe_violation_steps(result.runs, name) for name in names]
+    """Return a `table` that summarises the columns `names` as LaTeX. The caption begins with `title`.
+
+    The table comes from `summarise_result`, which notes its arguments `against` and `versus` in ``table.attrs``.
+    """
+    # a column such as `agreement_step` needs a warning if it includes the steps at which agreement was violated
+    warnings = [describe_violation_steps(result.runs, name) for name in names]
     sentences = [
         _describe_numbers(result, table, names),
-        *filter(None, violations),
+        *filter(None, warnings),
         *list_caption_cautions(result, names),
         *describe_circumstances(result),
     ]
@@ -84,7 +88,7 @@ def format_latex_table(
 
 def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
     """Return sentences that say whether the numbers are means or differences, and how certain they are."""
-    against = table.attrs.get("against")  # `summarise_result` notes in `attrs` how it made the table
+    against = table.attrs.get("against")
     if "versus" in table.attrs:
         caption = describe_versus(table)
     elif against:
@@ -95,10 +99,10 @@ def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str])
     else:
         caption = "Means over the runs of each setting."
 
-    has_censored_durations = any(f"{name}_unfinished" in table.columns for name in names)
-    if has_censored_durations and against:
+    has_unfinished_durations = any(f"{name}_unfinished" in table.columns for name in names)
+    if has_unfinished_durations and against:
         caption += " Differences of unfinished durations are uncertain in both directions."
-    elif has_censored_durations:
+    elif has_unfinished_durations:
         caption += " Means with unfinished durations are lower bounds."
     if "padding" in table.attrs:  # a sentence about intervals that were widened
         caption += f" {table.attrs['padding']}"

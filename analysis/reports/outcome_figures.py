@@ -39,7 +39,7 @@ def draw_headline_figure(result: Result, folder: Path, cited: Sequence[str] = ()
     if select_finished_runs(result.runs).empty:
         return None
     cited_first = sorted(find_headlines(result).names, key=lambda name: name not in cited)
-    return next(draw_outcomes(result, cited_first, folder), None)
+    return next(draw_outcomes(result, cited_first, folder), None)  # the generator draws only the first figure
 
 
 def draw_outcomes(result: Result, outcomes: Sequence[str], folder: Path) -> Iterator[SavedFigure]:
@@ -71,7 +71,8 @@ def _compose_caption(result: Result, outcome: str, view: _View, fixed_levels: st
     column = result.columns[view.frame].get(outcome)
     if column and column.meaning != outcome:  # an undocumented column has its name as its meaning
         sentences.append(f"Meaning: {escape_markdown(column.meaning)}.")
-    if describe_single_replicate(result):
+    has_single_replicate = bool(describe_single_replicate(result))
+    if has_single_replicate:
         sentences.append("Each setting has only one run.")
     else:
         sentences.append(f"Means with 95 % intervals, from {describe_replicates(result)}.")

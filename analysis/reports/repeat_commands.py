@@ -46,7 +46,7 @@ def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
         yield from _describe_accord_commands(result, commands)
         return
 
-    is_script = not is_launcher(last_command[0])
+    is_script = not is_launcher(last_command[0])  # a launcher starts a notebook or a console
     is_only_command = len(commands) == 1
     if is_script and (is_only_command or of_question):
         yield format_code_block(format_shell_command(*last_command))
@@ -59,7 +59,7 @@ def _list_commands(result: "Result") -> list[_Command]:
 
     `accord resume` is left out, because it names only a folder and does not say which sweep to run.
     """
-    last_command: _Command = ("python",)
+    last_command: _Command = ("python",)  # without any command, assume a Python console
     commands_with_runs = []
     for session in result.sessions:
         command = _split_command(session["command"])
@@ -146,20 +146,24 @@ def _has_literal_arguments(result: "Result") -> bool:
     """Return whether the sweep is a grid that strings and numbers alone can describe."""
     manifest = result.manifest
     plan = manifest["plan"]
-    if plan.get("side_by_side"):  # as in a random sample; lists of these levels would give all combinations
+    # Some designs, such as random samples, zip their lists of levels. Passing these lists to `sweep` would run all
+    # their combinations instead.
+    if plan.get("side_by_side"):
         return False
 
-    has_own_code = ":" in plan["model"] or manifest.get("parts")  # "module:Class", or a user's rule
+    has_own_model = ":" in plan["model"]  # as in "module:Class"
+    has_own_classes = manifest.get("parts")  # such as a user's rule; unrelated to the option `--part`
     # "answers" are the recorded decisions of language models or human players
     has_own_data = manifest.get("files") or manifest.get("answers") or plan.get("networks")
     # a level that is a Python object is recorded with its checksum
     has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"]))
-    return not (has_own_code or has_own_data or has_objects)
+    return not (has_own_model or has_own_classes or has_own_data or has_objects)
 
 
 def _format_sweep_call(result: "Result") -> str:
     """Return the Python code that repeats a sweep."""
     plan = result.manifest["plan"]
+    # `until` starts with "first" replicates, and adds more, up to "most", to narrow the intervals to "widths"
     until = result.manifest.get("until")
     factors = plan["factors"]
     options: dict[str, Any] = {}

@@ -4,9 +4,12 @@ The author of a study writes its answer as a template::
 
     Answer("Traitors gain {gain:.0%}.", gain=cell("traitor_gain", traitors=8), holds="gain > 0")
 
-This cell is the value in the column `traitor_gain` and the row with 8 traitors. If it is 0.12, the answer becomes
-"Traitors gain 12 %." If it is negative, the condition `holds` is false, and the answer is refused. With its field
-`of_rows`, a cell can also be the least or the greatest value of several rows, or their count.
+A *cell* says where a number is in a table: here, in the column `traitor_gain` and the row with 8 traitors. If the
+number is 0.12, the answer becomes "Traitors gain 12 %." If it is negative, the condition `holds` is false, and the
+answer is refused. With its field `of_rows`, a cell can also be the least or the greatest value of several rows, or
+their count.
+
+In the error messages, "its cell" and "its condition" refer to the answer.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -121,8 +124,10 @@ def _fill_template(
 def _read_interval(name: str, cell: Cell, table: pd.DataFrame) -> _Interval | None:
     """Return the interval of a cell. There is none with a single replicate, for example."""
     try:
-        low = _read_cell(name, cell.but(column=f"{cell.column}_low"), table).value
-        high = _read_cell(name, cell.but(column=f"{cell.column}_high"), table).value
+        low_cell = cell.but(column=f"{cell.column}_low")  # a copy with the same rows
+        high_cell = cell.but(column=f"{cell.column}_high")
+        low = _read_cell(name, low_cell, table).value
+        high = _read_cell(name, high_cell, table).value
     except InputError:
         return None
     return _Interval(low, high)
@@ -143,7 +148,10 @@ def list_cited_columns(answer: Answer, result: Result) -> list[str]:
 
 
 def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) -> pd.DataFrame:
-    """Return the table of the first measure that has a cell's column, or else a summary of the runs."""
+    """Return the table of the first measure that has a cell's column, or else a summary of the runs.
+
+    Unless `cell.table` is None, it limits the search to one measure, or to the "summary".
+    """
     for name, table in tables.items():
         if cell.table in (None, name) and cell.column in table.columns:
             return table
@@ -157,7 +165,7 @@ def _find_table(cell: Cell, result: Result, tables: Mapping[str, pd.DataFrame]) 
 
 def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
     """Return the value of a cell, and its upper bound."""
-    for column in (cell.column, *cell.row):
+    for column in (cell.column, *cell.row):  # `cell.row` is a dict, such as {"traitors": 8}
         if column not in table.columns:
             raise InputError(f"the table of its cell {name} has no column {quote_value(column)}")
 
@@ -194,7 +202,8 @@ def _select_cell_rows(name: str, cell: Cell, table: pd.DataFrame) -> Any:
     """Return whether each row has the levels of a cell and meets its condition."""
     is_selected = _match_rows(cell.where, table) if cell.where else np.ones(len(table), dtype=bool)
     for column, level in cell.row.items():
-        has_level = table[column].isna() if level is None else table[column].isin([level, str(level)])
+        spellings = [level, str(level)]  # a table can have the level 8 as the text "8"
+        has_level = table[column].isna() if level is None else table[column].isin(spellings)
         # If `traitors=8` was never run, a count of 0 would mislead. If no row has `agreed=False`, 0 is the answer.
         may_be_absent = isinstance(level, bool)
         if not (has_level.any() or may_be_absent):
@@ -220,9 +229,10 @@ def _match_rows(condition: str, table: pd.DataFrame) -> Any:
     columns = {str(name): table[name].reset_index(drop=True) for name in table.columns}
     rows_by_column = dict.fromkeys(columns, np.arange(len(table)))  # use all rows, in their order
     try:
-        found = evaluate_condition(condition, columns, rows_by_column)
-        return pd.Series(found, index=range(len(table))).fillna(False).to_numpy(dtype=bool, copy=True)
-    except Exception as error:  # the type depends on the reason
+        truth_values = evaluate_condition(condition, columns, rows_by_column)
+        is_met = pd.Series(truth_values, index=range(len(table)))  # a single truth value applies to all rows
+        return is_met.fillna(False).to_numpy(dtype=bool, copy=True)
+    except Exception as error:  # a faulty condition can raise errors of many types
         raise InputError(f"its condition {condition} cannot be evaluated: {error}") from None
 
 
@@ -245,6 +255,7 @@ def _format_value(value: Any, format_spec: str) -> str:
             if rounded_percentage not in (0, 100):
                 break
             text = f"{value:.{digits}%}"
-    if not text.strip("-0.%"):  # a value that rounds to zero has no sign
+    rounds_to_zero = set(text) <= set("-0.%")
+    if rounds_to_zero:
         text = text.lstrip("-")
     return text.replace("%", " %")

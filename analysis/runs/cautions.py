@@ -1,6 +1,7 @@
 """The cautions of a result: sentences about something that can make a conclusion false, each with a fix.
 
 An example is "shouts has no effect; leave it out". Summaries, plots and reports all show the same list.
+A `Caution` is a string with further attributes, such as its `kind` and the names of the `results` that it concerns.
 
 A results folder stores the cautions that arose before and during the runs. All others follow from the frame of runs,
 so the folders of earlier versions have them, too.
@@ -39,18 +40,18 @@ def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution
     With `saves_memory`, the cautions about outcomes and step limits are left out, because they need the whole frame of
     runs. A failed run still makes it necessary to load this frame.
     """
-    runs = _read_run_columns(result) if saves_memory else _take_run_columns(result.runs)
+    columns = _read_columns_from_folder(result) if saves_memory else _take_columns_from_frame(result.runs)
     design = result._layout.design
-    finished_numbers = runs.numbers[runs.is_finished]
+    finished_numbers = columns.numbers[columns.is_finished]
     runs_by_caution = result._run_cautions  # what the model has reported, and in which runs
 
     cautions = [
-        *_list_plan_cautions(result, runs.numbers),
-        *_generate_folder_cautions(result, runs.numbers),
+        *_list_plan_cautions(result, columns.numbers),
+        *_generate_folder_cautions(result, columns.numbers),
         *merge_run_cautions(runs_by_caution, finished_numbers, design, result.replicates),
-        *list_seed_cautions(runs.seeds, result.replicates, design),
+        *list_seed_cautions(columns.seeds, result.replicates, design),
     ]
-    if not runs.is_finished.all():
+    if not columns.is_finished.all():
         cautions.append(result._describe_failures())
 
     if not saves_memory:
@@ -76,8 +77,8 @@ def list_caption_cautions(result: Result, names: Collection[str]) -> list[str]:
     for caution in result.cautions:
         concerns_shown_column = not set(caution.results).isdisjoint(names)
         if concerns_shown_column or caution.kind in _KINDS_IN_EVERY_CAPTION:
-            caption = escape_control_characters(caution.caption)  # empty without a special wording
-            sentences.append(format_caution(caption or caution))
+            short_wording = escape_control_characters(caution.caption)  # empty if the caution has none
+            sentences.append(format_caution(short_wording or caution))
     return sentences
 
 
@@ -89,7 +90,7 @@ class _RunColumns(NamedTuple):
     seeds: Mapping[Any, list[Any]]  # by the name of the column
 
 
-def _take_run_columns(runs: pd.DataFrame) -> _RunColumns:
+def _take_columns_from_frame(runs: pd.DataFrame) -> _RunColumns:
     return _RunColumns(
         numbers=runs["run"].to_numpy(),
         is_finished=is_ok(runs).to_numpy(),
@@ -97,24 +98,26 @@ def _take_run_columns(runs: pd.DataFrame) -> _RunColumns:
     )
 
 
-def _read_run_columns(result: Result) -> _RunColumns:
+def _read_columns_from_folder(result: Result) -> _RunColumns:
     """Read the columns from the results folder, without loading the whole frame."""
     folder = result._require_folder()
     numbers, statuses = read_run_numbers_and_statuses(folder, result._layout)
     is_finished = np.array([status == "ok" for status in statuses], dtype=bool)
 
-    seed_table = read_table(folder, "runs", result._layout, None, SEED_COLUMNS)
+    seed_table = read_table(folder, "runs", result._layout, columns=SEED_COLUMNS)
     has_seeds = seed_table.num_columns > 1  # the table always has the column `run`
     return _RunColumns(numbers, is_finished, seed_table.to_pydict() if has_seeds else {})
 
 
 def _list_plan_cautions(result: Result, run_numbers: NDArray[np.int64]) -> list[Caution]:
     """Return the cautions about the settings of the given runs, which were known before the sweep began."""
-    if "cautions" not in result.manifest:  # before version 0.7
+    if "cautions" not in result.manifest:  # they were not stored before version 0.7
         return list_setting_cautions(result.runs)
     is_selection = result._whole is not None
-    design_points = run_numbers // result.replicates if is_selection else None
-    return read_plan_cautions(result.manifest, design_points)
+    if not is_selection:
+        return read_plan_cautions(result.manifest, None)  # those of all settings
+    setting_numbers = run_numbers // result.replicates  # the replicates of a setting have consecutive numbers
+    return read_plan_cautions(result.manifest, setting_numbers)
 
 
 def _generate_folder_cautions(result: Result, run_numbers: NDArray[np.int64]) -> Iterator[Caution]:

@@ -1,4 +1,4 @@
-"""Headlines: the results that the model of a sweep declares as the first ones to show.
+"""Headlines: the outcomes that the model of a sweep declares as the first ones to show.
 
 Plots, summaries, reports, notebooks and the browser all take them from here.
 
@@ -19,14 +19,14 @@ __all__ = ["Headlines", "find_headlines"]
 
 
 class Headlines(NamedTuple):
-    """The headline results of a sweep.
+    """The headline outcomes of a sweep.
 
     Parameters
     ----------
     names
         The columns, properties or quantities, the most important one first.
     note
-        A sentence about declared results that the runs lack; usually empty.
+        A sentence about declared outcomes that the runs lack; usually empty.
     """
 
     names: tuple[str, ...]
@@ -34,9 +34,9 @@ class Headlines(NamedTuple):
 
 
 def find_headlines(result: Result) -> Headlines:
-    """Return the headline results of a sweep. Without a declaration, these are the model's columns with numbers.
+    """Return the headline outcomes of a sweep. Without a declaration, these are the model's columns with numbers.
 
-    A result is left out if no run has a value, such as the gain of traitors in a sweep without any.
+    An outcome is left out if no run has a value, such as the gain of traitors in a sweep without any.
 
     >>> from accord import sweep
     >>> find_headlines(sweep("market", {"periods": 1})).names
@@ -70,13 +70,16 @@ def _list_declared_names(result: Result) -> list[str]:
 
 
 def _is_empty_column(result: Result, name: str) -> bool:
-    """Return whether a stored column has no values. A computed share without values can still be shown as a range."""
+    """Return whether `name` is a stored column without any values.
+
+    A computed quantity never counts as empty, because a share of inconclusive runs can still be shown as a range.
+    """
     is_stored = name in result.columns["runs"] and name in result.runs.columns
     return is_stored and bool(result.runs[name].isna().all())
 
 
 def _is_available(result: Result, name: str) -> bool:
-    """Return whether a result is stored, or can be computed from the stored columns."""
+    """Return whether an outcome is stored, or can be computed from the stored columns."""
     stored = result.columns["runs"]
     if name in stored:
         return True
@@ -84,18 +87,20 @@ def _is_available(result: Result, name: str) -> bool:
 
 
 def _choose_default_names(result: Result) -> list[str]:
-    """Return the results with numbers, then the properties (such as agreement), and then the number of steps."""
+    """Return the outcomes with numbers, then the properties (such as agreement), and then the number of steps."""
     stored = result.columns["runs"]
     numeric = list_numeric_outcomes(result)
     is_society = "model_seed" in stored and "traitor_nodes" in stored  # a Mesa model with traitors
     if is_society:
         numeric = _order_society_results(result, numeric)
-    numeric.remove("steps")
+    numeric.remove("steps")  # it belongs after the properties
 
     names = [*numeric, *list_properties(result)]
-    # the steps of a model that never ends by itself only repeat its limit
-    omits_steps = bool(numeric) and result.runs["steps"].nunique() <= 1
-    return names if omits_steps else [*names, "steps"]
+    # constant steps say nothing, as in a model that always runs to its step limit
+    has_constant_steps = result.runs["steps"].nunique() <= 1
+    if numeric and has_constant_steps:
+        return names
+    return [*names, "steps"]
 
 
 def _is_taken_by_reporter(result: Result, name: str) -> bool:
@@ -110,11 +115,12 @@ def _is_taken_by_reporter(result: Result, name: str) -> bool:
         return False  # these runs have no such quantity, so the headline means the model's own column
     if name in stored:
         return is_user_column(stored, name)
-    return is_user_column(result.columns.get("parties", {}), name)  # a reporter without a stored mean
+    # the values that agents report are in the frame of parties, even if the runs have no column with their mean
+    return is_user_column(result.columns.get("parties", {}), name)
 
 
 def _order_society_results(result: Result, names: list[str]) -> list[str]:
-    """Put the gains first, or drop them if they are all zero. Drop the size of the network."""
+    """Put the gains first, or drop them if they are all zero. Drop `nodes` and `edges`, which describe the network."""
     gains = ["honest_gain", "traitor_gain"]
     others = [name for name in names if name not in (*gains, "nodes", "edges")]
     has_gains = result.runs.filter(gains).fillna(0).to_numpy().any()

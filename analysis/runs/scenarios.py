@@ -17,7 +17,7 @@ from pydantic.fields import FieldInfo
 
 from ...experiments.result import Result
 from ...models.scenario import Scenario
-from ...models.shares import SHARE
+from ...models.shares import SHARE as TRAITOR_SHARE
 from .frames import require_rows_and_columns, select_finished_runs
 from .object_texts import value_to_cell
 from .setting_columns import (
@@ -53,24 +53,26 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
         return frame
     factors = list_settings(model_class, frame.columns)
     points = find_design_points(frame, factors)
-    scenarios = [read_valid_scenario(model_class, row) for row in points.rows]
+    scenarios = [read_valid_scenario(model_class, row) for row in points.rows]  # None if invalid
 
-    # A run can record the value that it used for a field. This column stays, and only its gaps are filled.
+    # A field that is not a factor has a column if the runs recorded the value that they used. This column stays, but
+    # failed runs left gaps in it.
     fields = model_class.Scenario.model_fields
     recorded_fields = {field for field in fields if field in frame.columns and field not in factors}
     are_all_valid = None not in scenarios
-    if SHARE in factors and are_all_valid:
-        recorded_fields.discard("traitors")  # the scenarios compute the number of traitors from their share
+    if TRAITOR_SHARE in factors and are_all_valid:
+        # each scenario has computed the number of traitors from their share, so the recorded number is not needed
+        recorded_fields.discard("traitors")
     filled_columns = {field: _fill_failed_runs(frame[field], points) for field in recorded_fields}
     completed = frame.assign(**filled_columns)  # a copy, so the caller's frame stays as it is
 
     # All other fields come from the scenarios, with one level for each design point.
     levels_by_field = {}
-    for field, info in fields.items():
+    for field, declaration in fields.items():
         if field in recorded_fields:
             continue
         levels = [
-            _read_level(info, field, row, scenario)
+            _read_level(declaration, field, row, scenario)
             for row, scenario in zip(points.rows, scenarios, strict=True)
         ]
         if not _has_levels_already(frame, field, levels, points):  # pandas is slow at writing columns
@@ -80,14 +82,15 @@ def described(frame: pd.DataFrame) -> pd.DataFrame:
 
 def _fill_failed_runs(column: "pd.Series[Any]", points: DesignPoints) -> "pd.Series[Any]":
     """Replace each missing value by that of another run of the same design point."""
-    return column.where(column.notna(), column.groupby(points.point_of_run).transform("first"))
+    first_known_value = column.groupby(points.point_of_run).transform("first")
+    return column.mask(column.isna(), first_known_value)
 
 
-def _read_level(info: FieldInfo, field: str, row: Row, scenario: Scenario | None) -> Any:
+def _read_level(declaration: FieldInfo, field: str, row: Row, scenario: Scenario | None) -> Any:
     """Return the cell for a field at one design point. Without a valid scenario, use the row or the default."""
     if scenario is None:
-        return row.get(field, info.default)
-    return value_to_cell(info, field, getattr(scenario, field), row)
+        return row.get(field, declaration.default)
+    return value_to_cell(declaration, field, getattr(scenario, field), row)
 
 
 def _has_levels_already(frame: pd.DataFrame, field: str, levels: list[Any], points: DesignPoints) -> bool:
@@ -120,7 +123,10 @@ def _write_levels(
 
 
 def require_finished_runs(result: Result, needs: Iterable[str] = (), asker: str = "a figure") -> pd.DataFrame:
-    """Return the finished runs with all their settings. Raise InputError if there are none, or a column is missing."""
+    """Return the finished runs with all their settings.
+
+    Raises InputError if there are none, or if a column in `needs` is missing. The message says that `asker` needs it.
+    """
     runs = described(select_finished_runs(result.runs))
     require_rows_and_columns(runs, needs, asker)
     return runs
@@ -156,8 +162,8 @@ def join_run_settings(result: Result, frame: str, runs: pd.DataFrame | None = No
         The rows of ``result.runs`` to include. The default is all finished runs.
     """
     runs = described(select_finished_runs(result.runs) if runs is None else runs)
-    recorded: pd.DataFrame = getattr(result.only(runs["run"]), frame)
+    steps_or_parties: pd.DataFrame = getattr(result.only(runs["run"]), frame)
     settings_and_identifiers = list_origin_columns(runs.columns, find_model_class(runs))
-    duplicates = set(recorded.columns) - {"run"}
+    duplicates = set(steps_or_parties.columns) - {"run"}
     columns_to_join = [name for name in settings_and_identifiers if name not in duplicates]
-    return recorded.merge(runs[columns_to_join], on="run", how="left")
+    return steps_or_parties.merge(runs[columns_to_join], on="run", how="left")

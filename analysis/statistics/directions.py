@@ -1,4 +1,4 @@
-"""Directions: whether a result is higher or lower at each setting than at its baseline, and whether significantly so.
+"""Directions: whether an outcome is higher or lower at each setting than at its baseline, and whether significantly so.
 
 For example, do traitors lower the price? Each *treated* run, which has traitors, is compared with its *partner*, which
 has the same random numbers but no traitors. `compute_directions` then takes three steps:
@@ -9,7 +9,7 @@ has the same random numbers but no traitors. `compute_directions` then takes thr
 
 A significant change must pass a t test. In two cases, it must also pass an exact sign test:
 
-- The result is a yes or no, such as agreement, so that a change has only a sign.
+- The outcome is a yes or no, such as agreement, so that a change has only a sign.
 - All pairs change equally, such as three prices that each rise by 1. A few changes can be equal by chance.
 """
 
@@ -39,7 +39,7 @@ def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) ->
     """Return the pairs for `against`, or else for the control, or else for the first level of the first factor.
 
     `against` names a baseline, as in ``{"traitors": 0}``. Runs without a partner are left out.
-    The result is None if no two settings share their random numbers.
+    Return None if no two settings share their random numbers.
     """
     if against is not None:
         return pair_with_baseline(result, against).drop_unpaired()
@@ -60,7 +60,7 @@ def choose_baseline(result: Result, against: Mapping[str, Any] | None = None) ->
 
 
 def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) -> pd.DataFrame:
-    """Return the mean of a result at each setting, and its change from the baseline.
+    """Return the mean of an outcome at each setting, and its change from the baseline.
 
     Returns
     -------
@@ -69,18 +69,22 @@ def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) ->
         groups of columns.
 
         - `mean`, with `mean_upper`, `mean_low`, `mean_high` and `mean_unfinished` as in a summary.
-        - `counted`: the number of runs in the mean if some runs lack a value, and otherwise 0.
+        - `counted`: the number of runs in the mean, for a remark such as "[8 runs]" in a report. It is 0 if all runs
+          have a value, because no remark is needed then.
         - `change`, with the same four further columns as `mean`.
         - `least`, `most`: the bounds of the change. Unfinished durations make them infinite.
         - `way`: "higher", "lower", "same" or "open"; missing if no pair has values.
         - `is_clear`: whether the change is significant at 5 %.
     """
     runs = result.runs
-    setting_of_run = number_groups(runs, list_varied_factors(result) or ["model"])
+    factors = list_varied_factors(result) or ["model"]  # `model` is constant, so all runs form one setting
+    setting_of_run = number_groups(runs, factors)
     table = _summarise_outcome(runs, setting_of_run, "mean", outcome)
+    # in `lower`, an inconclusive run has its least possible value, so it is counted
     values_by_setting = outcome.compute_range().lower.groupby(setting_of_run)
-    value_counts = values_by_setting.count()
-    table["counted"] = value_counts.where(value_counts < values_by_setting.size(), 0)
+    runs_with_value = values_by_setting.count()
+    is_complete = runs_with_value == values_by_setting.size()
+    table["counted"] = runs_with_value.mask(is_complete, 0)
 
     if pairs is not None:
         setting_of_pair = setting_of_run.iloc[pairs.treated]
@@ -96,7 +100,7 @@ def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) ->
 def _summarise_outcome(
     runs: pd.DataFrame, setting_of_run: "pd.Series[int]", name: str, outcome: Outcome
 ) -> pd.DataFrame:
-    """Return the summary of one result. It has the same columns, however the runs ended."""
+    """Return the summary of one outcome. It has the same columns, however the runs ended."""
     # the column of the settings has an empty name, which cannot clash with a column of the runs
     table = summarise(runs.assign(**{"": setting_of_run}), [""], outcomes={name: outcome}).set_index("")
     table = table.reindex(columns=[name + end for end in ("", "_upper", "_low", "_high", "_unfinished")])
@@ -120,14 +124,16 @@ def _summarise_changes(
     setting_bounds = setting_bounds.mask(is_negligible, 0)
     directions = _name_directions(setting_bounds)
 
-    # 3. the test
+    # 3. the tests, for which the changes at a "lower" setting are mirrored into rises
     rises = _convert_to_rises(pair_bounds, setting_of_pair, directions)
     has_interval = summary["change_low"].notna()
-    t_test = _run_t_tests(rises, setting_of_pair, change.padding, has_interval)
-    needs_sign_test = _mark_constant_rises(rises, setting_of_pair) | outcome.is_share
-    sign_test = _run_sign_tests(rises, setting_of_pair)
-    sign_test = sign_test.where(needs_sign_test, 0)  # a p-value of 0 always passes
-    p_values = pd.Series(np.maximum(t_test, sign_test)).fillna(1)  # a change must pass both tests
+    t_p_values = _run_t_tests(rises, setting_of_pair, change.padding, has_interval)
+    sign_p_values = _run_sign_tests(rises, setting_of_pair)
+
+    # where a change must pass both tests, the larger p-value decides
+    needs_both_tests = _mark_constant_rises(rises, setting_of_pair) | outcome.is_share
+    sign_test_decides = needs_both_tests & (sign_p_values > t_p_values)
+    p_values = t_p_values.mask(sign_test_decides, sign_p_values)
     is_significant = _mark_significant(p_values, directions)
     return summary.join(setting_bounds.assign(way=directions, is_clear=is_significant))
 
@@ -193,11 +199,12 @@ def _run_t_tests(
 ) -> "pd.Series[float]":
     """Return the two-sided p-value of the t test at each setting.
 
-    `padding` has two extreme values that were added to the data of the confidence intervals, to allow for rare runs.
-    The test adds them too, so that it agrees with the interval.
+    A share can jump between 0 and 1 in rare pairs, which a few replicates may miss. Its confidence interval allows for
+    this with `padding`: two imaginary changes, -1 and 1, that join the sample. At the settings that have an interval,
+    the test adds them too, so that the two agree. Other outcomes have no padding.
     """
     moments = describe_samples(rises, setting_of_pair, padding=None)
-    if padding and allows_padding():
+    if padding and allows_padding():  # the user can turn padding off by asking for plain t intervals
         padded_moments = describe_samples(rises, setting_of_pair, padding)
         moments = padded_moments.where(has_interval, moments, axis=0)
     t = moments["mean"] / moments["sem"]
@@ -219,6 +226,7 @@ def _run_sign_tests(rises: "pd.Series[float]", setting_of_pair: "pd.Series[int]"
 
 def _mark_significant(p_values: "pd.Series[float]", directions: "pd.Series[Any]") -> "pd.Series[bool]":
     """Return for each setting with a change whether it is significant at 5 %, with Holm's correction."""
+    p_values = p_values.fillna(1)  # no test was possible, as with a single pair
     p_values = p_values.mask(directions == "open", 1)  # counts as a test, but is never significant
     p_values = p_values[directions.isin(["higher", "lower", "open"])]
 

@@ -44,14 +44,19 @@ def read_values_at_steps(
     starts = np.searchsorted(run_of_row, run_numbers, side="left")
     ends = np.searchsorted(run_of_row, run_numbers, side="right")
     has_values = is_ok(runs).to_numpy() & (ends > starts)
-    keeps_last_value = ~is_stopped(runs).to_numpy()
+    was_cut = is_stopped(runs).to_numpy()
 
-    for row in np.flatnonzero(has_values).tolist():
-        recorded_steps = step_of_row[starts[row] : ends[row]]
+    for run_position in np.flatnonzero(has_values).tolist():
+        rows = slice(starts[run_position], ends[run_position])
+        recorded_steps = step_of_row[rows]
+        recorded_values = values[rows]
+
         # the position of the last record at or before each wanted step; -1 if there is none
         latest = recorded_steps.searchsorted(wanted_steps, side="right") - 1
-        is_known = (latest >= 0) & ((wanted_steps <= recorded_steps[-1]) | keeps_last_value[row])
-        table[row, is_known] = values[starts[row] + latest[is_known]]
+        is_known = latest >= 0
+        if was_cut[run_position]:
+            is_known &= wanted_steps <= recorded_steps[-1]
+        table[run_position, is_known] = recorded_values[latest[is_known]]
     return pd.DataFrame(table, index=runs.index, columns=wanted_steps)
 
 
