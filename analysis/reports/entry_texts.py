@@ -49,7 +49,10 @@ def explain_entry(kind: str, name: str) -> Iterator[str]:
 
 
 def explain_own_class(name: str | type) -> Iterator[str]:
-    """Yield the lines that explain a class of the user, such as "mine.py:MyRule" or "mine.py:MyModel"."""
+    """Yield the lines that explain a class of the user, such as "mine.py:MyRule" or "mine.py:MyModel".
+
+    Naming a class here also approves it, so that results folders may import it later.
+    """
     from ...experiments.user_code.loading import imported, load_model
     from ...models.mesa_model import MesaModel, adapted
 
@@ -82,7 +85,7 @@ def _remember_as_trusted(address: str, user_class: object) -> None:
 
     # this call imports only classes in files, such as "mine.py:Rule"
     name_in_results = import_classes_and_rename_levels(address)
-    is_negmas_negotiator = is_guest(user_class)
+    is_negmas_negotiator = is_guest(user_class)  # NegMAS is another library for negotiations
     if is_negmas_negotiator:
         # Such a class can also be in a module, as in "package:Agent". A sweep would name it as the parameter `agent`
         # of its tactic, so it is imported as a level of that factor.

@@ -26,7 +26,7 @@ _INTRODUCTION = (
     "A repetition needs the recorded answers in the folder `answers`. A model can answer differently when it is "
     "asked again, even with the same seed. "
     # the parameter `role` is the user's own instruction, which a request places after the rules of the game
-    "A `role` follows the rules."
+    "A `role` comes after the rules."
 )
 _DEFAULT_SET = "first"  # the name of the built-in set that applies if a record names no set
 

@@ -46,7 +46,8 @@ class References:
         """
         key = self._choose_key(reference)
         self._text_by_key.setdefault(key, reference)
-        self._given_bibtex_by_key[key] = entry
+        if entry:
+            self._given_bibtex_by_key[key] = entry
         return list(self._text_by_key).index(key) + 1
 
     def _choose_key(self, reference: str) -> str:
@@ -70,7 +71,7 @@ class References:
         """Return the references in BibTeX."""
         entries = []
         for key, text in self._text_by_key.items():
-            known_entry = self._given_bibtex_by_key[key] or read_bibtex_entries().get(key)
+            known_entry = self._given_bibtex_by_key.get(key) or read_bibtex_entries().get(key)
             entries.append(known_entry or _build_entry(key, text))
         return "\n\n".join(entries)
 

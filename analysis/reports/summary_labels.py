@@ -119,9 +119,9 @@ def _choose_titles(table: pd.DataFrame, stored_names: SummaryNames, runs: pd.Dat
         # an outcome named "runs" is titled after its column "runs_mean", so that nobody takes it for the count
         wanted = find_result_title(column if name in count_columns else name, runs)
         title = _claim_title(wanted, "result", taken)
-        for ending in ("", *ENDS):  # with "price", also rename "price_low", "price_high" and so on
-            if column + ending in table.columns:
-                titles[column + ending] = title + ending
+        for suffix in ("", *ENDS):  # with "price", also rename "price_low", "price_high" and so on
+            if column + suffix in table.columns:
+                titles[column + suffix] = title + suffix
     return titles
 
 
@@ -133,6 +133,8 @@ def _claim_title(wanted: str, role: str, taken: set[str]) -> str:
     >>> taken = set()
     >>> [_claim_title(wanted, "result", taken) for wanted in ("Gini", "gini", "gini")]
     ['Gini', 'gini (result)', 'gini (result 2)']
+    >>> _claim_title("x_low", "result", taken)
+    'X low'
     """
     if wanted.endswith(ENDS):
         wanted = heading(wanted)  # otherwise, "x_low" would be taken for the lower end of the interval of "x"

@@ -2,6 +2,7 @@
 
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.result import Result
+from .frames import number_groups
 from .outcomes import list_numeric_outcomes, list_properties
 
 __all__ = ["describe_equal_replicates", "describe_single_replicate", "has_shared_seeds"]
@@ -47,7 +48,7 @@ def describe_equal_replicates(result: Result) -> str:
     columns = [*result.factors, *list_properties(result), *list_numeric_outcomes(result)]
     # equal replicates leave one row for each setting
     distinct_rows = runs[columns].astype(str).drop_duplicates()
-    setting_count = len(result.design)
+    setting_count = number_groups(runs, result.factors).nunique()  # an interrupted sweep lacks some settings
     has_replicates = len(runs) > setting_count
     replicates_differ = len(distinct_rows) > setting_count
     if not has_replicates or replicates_differ:

@@ -207,11 +207,13 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     if unfinished is not None:  # the column is a duration
         return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
 
-    # a column that the model declares as a fraction, such as the efficiency, stays one even if it has only 0 and 1
+    # A model can declare that a column, such as the efficiency, takes any value between 0 and 1. Such a fraction
+    # is not a yes or no, even if these runs happen to have only 0 and 1.
     is_fraction = has_declared_share(runs, name)
-    is_share = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_fraction)
-    bounds = (0, 1) if is_share else find_bounds(runs, name, find_declaration(runs, name))
-    outcome = Outcome(values, is_share=is_share, gaps={"missing": values.isna() & is_ok(runs)}, bounds=bounds)
+    is_yes_or_no = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_fraction)
+    bounds = (0, 1) if is_yes_or_no else find_bounds(runs, name, find_declaration(runs, name))
+    is_missing = values.isna() & is_ok(runs)
+    outcome = Outcome(values, is_share=is_yes_or_no, gaps={"missing": is_missing}, bounds=bounds)
     return outcome.pad_as_fraction() if is_fraction else outcome
 
 

@@ -71,6 +71,7 @@ def spread_levels(table: pd.DataFrame, column: str, value: str) -> pd.DataFrame:
         wide_row = table.groupby(other_settings, sort=False, dropna=False).ngroup()
     else:
         wide_row = pd.Series(0, index=table.index)
+        row_labels = row_labels.head(1)
 
     suffixes = [f"_{kind}" for kind in ("upper", *GAPS) if f"{value}_{kind}" in table.columns]
     details = [value + suffix for suffix in suffixes]

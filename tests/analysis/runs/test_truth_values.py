@@ -154,3 +154,10 @@ def test_an_idle_run_needs_no_model_seed() -> None:
     runs = pd.DataFrame(np.nan, [0, 1], ["model_seed", "price", "contracts", "lies", "seconds"])
     filled = fill_idle_runs(runs.assign(status=["ok", "failed"]), has_means=True)
     assert filled["contracts"].fillna(-1).tolist() == [0, -1]
+
+
+def test_missing_settings_do_not_make_replicates_seem_equal() -> None:
+    result = accord.sweep("averaging", network=["star(n=5)", "star(n=6)", "star(n=7)"], replicates=4, seed=1)
+    vars(result)["runs"] = result.runs.iloc[[0, 0, 1, 1]]  # one setting with two different outcomes
+    assert result.runs["network"].nunique() == 1
+    assert describe_equal_replicates(result) == ""

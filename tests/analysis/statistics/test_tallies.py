@@ -45,3 +45,10 @@ def test_the_time_of_voters_that_were_cut_is_a_lower_bound() -> None:
     assert table["time"].item() == pytest.approx(result.runs["steps"].mean())
     assert table["time_unfinished"].item() == cut
     assert table[["agreed", "agreed_upper"]].iloc[0].tolist() == pytest.approx([1 - cut / 10, 1])
+
+
+def test_the_levels_of_the_only_factor_spread_into_one_row() -> None:
+    table = pd.DataFrame({"traitors": [0, 1], "runs": 9, "agreed": [1, 0.4]})
+    assert spread_levels(table, "traitors", "agreed").to_dict("records") == [
+        {"traitors=0": 1, "traitors=1": 0.4}
+    ]
