@@ -133,8 +133,8 @@ def _claim_title(wanted: str, role: str, taken: set[str]) -> str:
     >>> taken = set()
     >>> [_claim_title(wanted, "result", taken) for wanted in ("Gini", "gini", "gini")]
     ['Gini', 'gini (result)', 'gini (result 2)']
-    >>> _claim_title("x_low", "result", taken)
-    'X low'
+    >>> _claim_title("price_low", "result", taken)
+    'Price low'
     """
     if wanted.endswith(ENDS):
         wanted = heading(wanted)  # otherwise, "x_low" would be taken for the lower end of the interval of "x"

@@ -18,4 +18,4 @@ def test_the_ends_of_a_range_can_come_from_different_conducts() -> None:
     ).assign(model="averaging", traitors=1, validity="held")
     ax = rule_tolerance(runs, ax=Figure().add_subplot())
     assert [text.get_text() for text in ax.get_yticklabels()] == ["W-MSR", "Median"]
-    assert [text.get_text() for text in ax.texts] == ["100", "0–50"]
+    assert [text.get_text() for text in ax.texts] == ["100", "0–50", "1 of 5 runs undecided"]
