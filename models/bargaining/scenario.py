@@ -46,6 +46,9 @@ from .tactics import choice as own_tactics
 
 __all__ = ["NegotiationScenario"]
 
+# Since Python 3.14, annotations are evaluated after the class body, in which the field `tactics` hides the catalogue.
+_TacticChoice = Annotated[Tactic, *tactics.choice]
+
 
 class NegotiationScenario(DealingScenario):
     """Parameters of `Negotiation`."""
@@ -61,11 +64,11 @@ class NegotiationScenario(DealingScenario):
     procedure: Annotated[Procedure, *procedures.choice] = procedures.option(
         "alternating-offers", "rules for offers and agreements"
     )
-    tactic: Annotated[Tactic, *tactics.choice] = tactics.option(
+    tactic: _TacticChoice = tactics.option(
         "time-dependent",
         "tactic of the first party of each session, or of all parties as attribute(name=...)",
     )
-    rivals: Annotated[Tactic, *tactics.choice] = tactics.option(
+    rivals: _TacticChoice = tactics.option(
         "time-dependent", "tactic of all parties of a session except the first"
     )
     tactics: Annotated[OwnTactics, *own_tactics] = tactics.option(

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from typing import ClassVar
 
 from ...core.parameters import Parameters, is_of_accord
+from ...core.signatures import read_annotations
 from ..networks.built import count_nodes_and_edges
 from ..scenario import Scenario
 from .scenario import PartyScenario
@@ -24,7 +25,7 @@ class FittedScenario(PartyScenario):
 
     def _size_network(self) -> None:
         super()._size_network()
-        has_own_default = not is_of_accord(type(self)) and self.fitted in type(self).__annotations__
+        has_own_default = not is_of_accord(type(self)) and self.fitted in read_annotations(type(self))
         if has_own_default or self.fitted in self.model_fields_set:
             return
         nodes = int(count_nodes_and_edges(self.network)[0])
