@@ -407,9 +407,8 @@ class Generals(MessageModel[GeneralsScenario]):
 
         self.__dict__["simulation"] = result
         self._steps += result.steps
-        self.clock = len(result.steps)
         self.over = True
-        self.running = False
+        self._end_run_at_step(len(result.steps))
 
     # Judgement ------------------------------------------------------------------------------------
 

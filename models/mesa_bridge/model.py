@@ -105,6 +105,10 @@ class MesaBridge(HabitChecks):
         self.__dict__.update(clock=clock, steps=clock, running=False)
         if MODELS_HAVE_EVENTS:
             self.time = float(clock)
+            # otherwise, the next call of `step` would make up for all steps that were skipped
+            next_step = self._event_list.pop_event()
+            next_step.time = self.time + 1
+            self._event_list.add_event(next_step)
 
     def _wrapped_step(self) -> None:
         """Make one step. Mesa calls this method for `step`, to count the steps before it makes them."""

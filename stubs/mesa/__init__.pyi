@@ -14,6 +14,14 @@ import pandas as pd
 
 from .agent import AgentSet
 
+class _Event:
+    time: float
+
+class _EventList:
+    def __len__(self) -> int: ...
+    def add_event(self, event: _Event) -> None: ...
+    def pop_event(self) -> _Event: ...
+
 class Model:
     running: bool
     steps: int
@@ -24,7 +32,7 @@ class Model:
     time: float
     _all_agents: AgentSet
     _agents_by_type: dict[type[Agent], AgentSet]
-    _event_list: Collection[object]
+    _event_list: _EventList
     def __init__(self, *args: Any, **kwargs: Any) -> None: ...
     @property
     def agents(self) -> AgentSet: ...

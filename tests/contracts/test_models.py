@@ -160,6 +160,17 @@ def test_a_replay_ends_as_recorded(model: type[AgreementModel], caplog: pytest.L
     assert caplog.messages == ["run 1 ended as recorded"]
 
 
+def test_mesa_counts_the_steps_that_a_run_skips(model, monkeypatch):
+    run = model(rng=1).run()
+    last = run.clock
+    assert (run.steps, getattr(run, "time", last)) == (last, last)  # Mesa 3.3 has no time
+
+    monkeypatch.setattr(model, "advance", lambda self: None)
+    run.running = True
+    run.step()
+    assert (run.clock, run.steps, getattr(run, "time", last + 1)) == (last + 1,) * 3
+
+
 def test_looking_changes_nothing(model: type[AgreementModel]) -> None:
     looked_at = model(rng=5, max_steps=30, record=["steps", "parties"])
     while looked_at.running:
