@@ -12,10 +12,18 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-__all__ = ["extends_framework", "find_installed_package", "is_local_file", "is_local_module", "is_user_code"]
+__all__ = [
+    "extends_framework",
+    "find_installed_package",
+    "is_local_file",
+    "is_local_module",
+    "is_own_definition",
+    "is_user_code",
+]
 
 _FRAMEWORKS = {"accord", "mesa", "negmas"}
 _RESERVED_PACKAGES = {"accord", *sys.stdlib_module_names}
+_MODULES_OF_PYTHON_BASES = {"builtins", "abc", "typing"}  # of `object`, `ABC` and `Generic`
 _STDLIB = sysconfig.get_path("stdlib")
 
 
@@ -36,6 +44,19 @@ def is_user_code(module_name: str) -> bool:
     variables = _get_variables(sys.modules.get(module_name))
     path = _find_path(variables) or _find_path(_get_variables(sys.modules.get(package)))
     return path is None or _is_user_package(package, path, (len(sys.modules), len(variables)))
+
+
+def is_own_definition(definition: object) -> bool:
+    """Return whether a base class or a method of an agent or model comes from the user, and not from its framework.
+
+    Any class that the user mixes in counts, even if it is installed, unless it belongs to Python itself.
+
+    >>> import mesa
+    >>> any(map(is_own_definition, mesa.Agent.__mro__)), is_own_definition(mesa.Agent.step)
+    (False, False)
+    """
+    module_name = str(definition.__module__)
+    return not _is_framework(module_name) and module_name not in _MODULES_OF_PYTHON_BASES
 
 
 def is_local_module(module: ModuleType) -> bool:

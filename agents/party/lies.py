@@ -6,7 +6,7 @@ from functools import lru_cache
 from inspect import isfunction
 
 from ...core.cautions import Caution, CautionKind
-from ...core.parameters import is_of_accord
+from ...core.code_owners import is_own_definition
 from ..messages.base import Faults
 from ..messages.machine import Effect, Message, Seat, Send, Value
 from .base import Party
@@ -71,5 +71,5 @@ class Lies:
 
 @lru_cache(maxsize=64)
 def _reads_vars(kind: type) -> bool:
-    own = [value for base in kind.__mro__ if not is_of_accord(base) for value in vars(base).values()]
+    own = [value for base in kind.__mro__ if is_own_definition(base) for value in vars(base).values()]
     return any({"vars", "__dict__"} & {*method.__code__.co_names} for method in filter(isfunction, own))

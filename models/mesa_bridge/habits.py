@@ -14,6 +14,7 @@ from mesa import Agent
 from ...agents.party.base import Party
 from ...agents.traitor import Traitor
 from ...core.cautions import CautionKind, issue_caution
+from ...core.code_owners import is_own_definition
 from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
 from ..scenario import Scenario
@@ -21,7 +22,6 @@ from .versions import agent_records
 
 __all__ = ["HabitChecks", "is_own", "unwatch"]
 
-_OF_MESA = Agent.__module__, mesa.Model.__module__
 _BEHAVIOURS = "tactic trader exchange matching controller algorithm behaviour lock recovery rule protocol"
 """The parameters that define what honest parties do. If a model has several of them, the first one matters most."""
 
@@ -143,7 +143,7 @@ class HabitChecks(mesa.Model):
 
 def is_own(method: Any) -> bool:
     """Return whether an attribute of a class is a method that the user wrote."""
-    return isfunction(method) and not is_of_accord(method) and method.__module__ not in _OF_MESA
+    return isfunction(method) and is_own_definition(method)
 
 
 def _first_call(agent: Agent, name: str, *arguments: Any, **keywords: Any) -> Any:
