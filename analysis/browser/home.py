@@ -11,6 +11,7 @@ from solara.alias import rv
 from ...models.catalogue import models
 from .address import Address
 from .drawing import Drawing
+from .error_messages import message_of
 from .playback import Playback
 from .scenes import FIRST, Scene, named, views_in
 from .selection import Selection
@@ -91,10 +92,14 @@ def Topic(topic: str, names: tuple[str, ...]) -> None:
 
 @solara.component
 def Card(scene: Scene) -> None:
-    """Show the picture and the title of a scene. A click opens the scene."""
-    option: Any = picture_of(scene.name)
+    """Show the picture and the title of a scene, or the reason why it fails. A click opens the scene."""
     with solara.Link(scene.path, classes=["accord-card"]):
-        Drawing(option=option, name=scene.title, height=_HEIGHT, is_small=True)
+        try:
+            option: Any = picture_of(scene.name)
+        except Exception as error:  # a missing package or a bug must not hide the other cards
+            solara.HTML(tag="span", unsafe_innerHTML=escape(f"This scene cannot run: {message_of(error)}"))
+        else:
+            Drawing(option=option, name=scene.title, height=_HEIGHT, is_small=True)
         solara.HTML(tag="b", unsafe_innerHTML=escape(scene.title))
 
 

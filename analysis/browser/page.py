@@ -8,9 +8,9 @@ import solara
 import solara.lab
 from solara.alias import rv
 
-from ...core.errors import InputError
 from ..styles.style import BLUE
 from .address import Address
+from .error_messages import message_of
 from .home import Home
 from .model_page import ModelPage
 from .rehearsal import wait_for_rehearsal
@@ -49,8 +49,8 @@ def Page() -> None:
         address, plays = (Address(""), False) if results else opened(search)
         kind = SITE.model(address.model) if address.model else None
         wrong = ""
-    except InputError as error:
-        address, plays, kind, wrong = Address(""), False, None, str(error)
+    except Exception as error:  # invalid input, or a scene that fails
+        address, plays, kind, wrong = Address(""), False, None, message_of(error)
     solara.Title(f"accord: {address.model}" if address.model else "accord")
     if wrong:
         solara.Error(f"This address cannot be opened: {wrong}")

@@ -1,5 +1,6 @@
 """The puzzle of a scene, and the reply to an attempt at it."""
 
+from contextlib import suppress
 from functools import cache
 from html import escape
 
@@ -29,8 +30,11 @@ def PuzzlePanel(scene: Scene, playback: Playback, has_ended: bool) -> None:
 
 def find_attempted_scene(playback: Playback) -> Scene | None:
     """Return the scene whose puzzle a run tries to solve, if there is one."""
-    scenes = scenes_of(playback.address.model)
-    return next((scene for scene in scenes if judge_attempt(scene, playback) is not None), None)
+    for scene in scenes_of(playback.address.model):
+        with suppress(Exception):  # a scene that fails shows its error on its own page
+            if judge_attempt(scene, playback) is not None:
+                return scene
+    return None
 
 
 def judge_attempt(scene: Scene, playback: Playback) -> str | None:

@@ -6,6 +6,7 @@ scene whenever its run is open, however the user got there.
 
 import tomllib
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
@@ -189,4 +190,8 @@ def side_of(address: Address) -> tuple[Scene, Side] | None:
     run = address.at(None)
     known = scenes_of(address.model)
     sides = [*((each, each.side) for each in known), *((each, each.counterpart) for each in known)]
-    return next(((scene, side) for scene, side in sides if side.address == run), None)
+    for scene, side in sides:
+        with suppress(Exception):  # a scene that fails shows its error on its own page
+            if side.address == run:
+                return scene, side
+    return None

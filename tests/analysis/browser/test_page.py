@@ -5,8 +5,10 @@ import ipyvuetify as vw
 import pytest
 import solara
 from accord.analysis.browser.address import Address
+from accord.analysis.browser.home import picture_of
 from accord.analysis.browser.page import Page, opened
-from accord.analysis.browser.scenes import named
+from accord.analysis.browser.puzzle import _open_scene
+from accord.analysis.browser.scenes import FIRST, Side, named
 from solara.routing import Router, router_context
 
 
@@ -76,3 +78,40 @@ def test_an_invalid_address_is_reported(rendered: Callable[..., Any], query: str
 def test_a_scene_replaces_no_given_setting(search: str, traitors: str | None, seed: int) -> None:
     address, _ = opened(search)
     assert (address.settings.get("traitors"), address.seed) == (traitors, seed)
+
+
+@pytest.fixture
+def failing_scene(monkeypatch):
+    """Let the first scene of price-ledger fail. It has a puzzle and a picture on the home page."""
+    scene = named("true-and-false-price")
+    assert scene.puzzle
+    build_address = Side.address.func
+
+    def fail_in_one_scene(side):
+        if side is scene.side:
+            raise RuntimeError("out of order")
+        return build_address(side)
+
+    monkeypatch.setattr(Side, "address", property(fail_in_one_scene))
+    picture_of.cache_clear()
+    _open_scene.cache_clear()
+    return scene
+
+
+def test_the_home_page_shows_an_error_in_place_of_one_picture(rendered, failing_scene):
+    widgets = rendered(At("/"))()
+    texts = [str(getattr(widget, "unsafe_innerHTML", "")) for widget in widgets]
+    assert sum("This scene cannot run: RuntimeError: out of order" in text for text in texts) == 1
+    assert sum(hasattr(widget, "is_small") for widget in widgets) == len(FIRST) - 1
+
+
+def test_the_page_of_a_failing_scene_shows_its_error(rendered, failing_scene):
+    (alert,) = (widget for widget in rendered(At(failing_scene.path))() if isinstance(widget, vw.Alert))
+    assert "RuntimeError: out of order" in str(alert.children)
+
+
+@pytest.mark.parametrize("query", ["scene=lying-hubs", "model=price-ledger&traitors=2"])
+def test_other_runs_open_although_a_scene_of_their_model_fails(rendered, failing_scene, query):
+    widgets = rendered(At(f"/?{query}&step=2"))()
+    sliders = {widget.attributes["aria-label"]: widget for widget in widgets if isinstance(widget, vw.Slider)}
+    assert sliders["step"].v_model == 2
