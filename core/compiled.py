@@ -26,6 +26,7 @@ from typing import Any, TypeVar, cast
 import numpy as np
 
 from .loop_cache import Loops, is_cached
+from .shell import format_install_command
 from .user_line import warn_at_user_line
 
 __all__ = [
@@ -81,7 +82,7 @@ def is_fast() -> bool:
         if QUIET not in os.environ:
             warn_at_user_line(
                 f"{BROKEN} ({type(error).__name__}: {error}); accord uses numpy instead, which is slower; repair "
-                "numba with: pip install --upgrade numba",
+                f"numba with: {format_install_command('--upgrade', 'numba')}",
                 RuntimeWarning,
             )
         return False

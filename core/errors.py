@@ -19,7 +19,7 @@ from pydantic import ValidationError
 from .fields import BOUNDS
 from .hints import find_similar_names, find_terms
 from .notebook_errors import render_refusal
-from .shell import format_shell_command
+from .shell import format_install_command, format_shell_command
 
 __all__ = [
     "EXTRAS",
@@ -130,7 +130,7 @@ class MissingPackageError(InputError):
     """The user needs an optional package that is not installed.
 
     >>> print(MissingPackageError("sweeps on a cluster need Dask", "cluster"))
-    sweeps on a cluster need Dask; install it with: pip install 'dask>=2025.1' 'distributed>=2025.1'
+    sweeps on a cluster need Dask; install it with: ... pip install 'dask>=2025.1' 'distributed>=2025.1'...
 
     Parameters
     ----------
@@ -141,7 +141,7 @@ class MissingPackageError(InputError):
     """
 
     def __init__(self, need: str, extra: str) -> None:
-        super().__init__(f"{need}; install it with: {format_shell_command('pip', 'install', *EXTRAS[extra])}")
+        super().__init__(f"{need}; install it with: {format_install_command(*EXTRAS[extra])}")
 
     def __reduce__(self) -> tuple[object, ...]:
         """Pickle as an `InputError` with the same message, so that a worker process can return it."""
@@ -214,7 +214,7 @@ def optional(package: str, need: str, extra: str) -> Iterator[None]:
     ...     raise AttributeError("module 'dask' has no attribute 'base'")
     Traceback (most recent call last):
     accord.core.errors.InputError: sweeps on a cluster need Dask, whose import fails (AttributeError: module 'dask'
-    has no attribute 'base'); repair it with: pip install --upgrade distributed
+    has no attribute 'base'); repair it with: ... pip install --upgrade distributed...
 
     Parameters
     ----------
@@ -241,8 +241,9 @@ def optional(package: str, need: str, extra: str) -> Iterator[None]:
 
 
 def _broken(package: str, need: str, error: Exception) -> InputError:
+    command = format_install_command("--upgrade", package)
     return InputError(
-        f"{need}, whose import fails ({type(error).__name__}: {error}); repair it with: pip install --upgrade {package}"
+        f"{need}, whose import fails ({type(error).__name__}: {error}); repair it with: {command}"
     )
 
 

@@ -4,8 +4,9 @@ import os
 import re
 import shlex
 import sys
+from importlib.util import find_spec
 
-__all__ = ["format_shell_command"]
+__all__ = ["format_install_command", "format_shell_command"]
 
 _PLAIN_ON_WINDOWS = re.compile(r"[\w+=:./\\-]+")  # PowerShell reads commas and a leading @ as syntax
 
@@ -23,6 +24,13 @@ def format_shell_command(*words: object) -> str:
     """
     quote = _for_windows if sys.platform == "win32" else shlex.quote
     return " ".join(quote(_text(word)) for word in words)
+
+
+def format_install_command(*arguments: str) -> str:
+    """Return the command that installs packages for the running Python, even if its environment is not activated."""
+    if find_spec("pip") is None:  # uv creates environments without pip
+        return format_shell_command("uv", "pip", "install", *arguments, "--python", sys.executable)
+    return format_shell_command(sys.executable, "-m", "pip", "install", *arguments)
 
 
 def _text(word: object) -> str:

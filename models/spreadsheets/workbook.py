@@ -18,6 +18,7 @@ from typing import Any, Final
 from zipfile import BadZipFile, ZipFile
 
 from ...core.errors import InputError, UnknownNameError, quote_value, shorten_text
+from ...core.shell import format_install_command
 from ..files import digest
 from ..files.unpacking import ZIP
 from .decimals import has_two_readings
@@ -110,7 +111,7 @@ def _answer(file: Path, sheet: str | None) -> dict[str, Any]:
         found = next((answer for answer in answers[::-1] if "name" in answer), [found, *answers][-1])
     if "missing" in found:
         raise InputError(
-            f"{file}: workbooks need a further package; install it with: pip install python-calamine"
+            f"{file}: workbooks need a further package; install it with: {format_install_command('python-calamine')}"
         )
     if "limit" in found.get("error", ""):  # newer versions of the library count the cells themselves
         raise InputError(f"{file}: a sheet has too many cells; delete distant cells, or {_ADVICE}")

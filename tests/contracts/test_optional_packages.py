@@ -14,7 +14,7 @@ from accord.analysis.browser.server import serve
 from accord.analysis.browser.site import Site
 from accord.analysis.questions.optimiser import Optimiser
 from accord.analysis.questions.sensitivity import sensitivity
-from accord.core.errors import EXTRAS, InputError
+from accord.core.errors import EXTRAS, InputError, MissingPackageError
 from accord.experiments.executors.cluster import connect_to_cluster
 from accord.models.dispatch.cases.ieee import IEEE
 
@@ -59,9 +59,17 @@ def test_a_missing_package_is_named_with_the_packages_of_its_extra(
 ) -> None:
     package, extra, call = use
     monkeypatch.setitem(sys.modules, package, None)
-    with pytest.raises(InputError, match=r"need.*; install it with: pip install ") as told:
+    with pytest.raises(InputError, match=r"need.*; install it with: ") as told:
         call()
-    assert shlex.split(str(told.value).rpartition("pip install ")[2]) == DECLARED[extra]
+    command = shlex.split(str(told.value).rpartition("with: ")[2])
+    assert command == [sys.executable, "-m", "pip", "install", *DECLARED[extra]]
+
+
+def test_an_environment_without_pip_gets_a_command_of_uv(monkeypatch):
+    monkeypatch.setitem(sys.modules, "pip", None)
+    monkeypatch.setattr(sys, "executable", "my work/python")
+    message = str(MissingPackageError("a search needs Optuna", "search"))
+    assert message.endswith("with: uv pip install 'optuna>=4' --python 'my work/python'")
 
 
 def test_the_advice_has_the_packages_and_bounds_of_the_project() -> None:

@@ -1,6 +1,7 @@
 """Compiled functions compute the same as plain Python, and say when they are compiled."""
 
 import os
+import shlex
 import subprocess
 import sys
 from types import SimpleNamespace
@@ -168,7 +169,7 @@ def test_runs_do_not_need_a_numba_that_works(folder, run_with_mesa) -> None:
     found = run_with_mesa(folder)
     assert found.stdout == f"{expected}\n"
     assert found.stderr.count("its import fails (ImportError: Numba needs NumPy 2.3 or less)") == 1
-    assert "repair numba with: pip install --upgrade numba" in found.stderr
+    assert f"repair numba with: {shlex.quote(sys.executable)} -m pip install --upgrade numba" in found.stderr
 
 
 @pytest.mark.parametrize("copied", [True, False])
