@@ -12,6 +12,7 @@ import numpy as np
 
 from ...models.agreement import AgreementModel
 from ...models.mesa_bridge import RecordedData
+from ...models.mesa_bridge.versions import set_steps_begun
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
 
@@ -57,7 +58,8 @@ class MesaPageModel(mesa.Model):
     def _show(self, model: AgreementModel) -> None:
         super().__init__(rng=0)
         self.accord_model = model
-        self.steps, self.running = model.clock, model.running
+        self.running = model.running
+        set_steps_begun(self, model.clock)
         self.grid: Any = None
         self.space: Any = None
         self._place()

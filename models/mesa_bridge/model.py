@@ -25,7 +25,7 @@ from ..seeds import Purpose, Seed
 from .default_grid import DefaultGrid, MissingGraph
 from .habits import HabitChecks, is_own, unwatch
 from .recorded_data import RecordedData
-from .versions import MODELS_HAVE_EVENTS, MODELS_HAVE_STEPS, count_steps_begun
+from .versions import MODELS_HAVE_EVENTS, MODELS_HAVE_STEPS, count_steps_begun, set_steps_begun
 
 __all__ = ["MesaBridge"]
 
@@ -102,13 +102,8 @@ class MesaBridge(HabitChecks):
 
     def _end_run_at_step(self, clock: int) -> None:
         """End a run whose steps a fast path has skipped."""
-        self.__dict__.update(clock=clock, steps=clock, running=False)
-        if MODELS_HAVE_EVENTS:
-            self.time = float(clock)
-            # otherwise, the next call of `step` would make up for all steps that were skipped
-            next_step = self._event_list.pop_event()
-            next_step.time = self.time + 1
-            self._event_list.add_event(next_step)
+        self.__dict__.update(clock=clock, running=False)
+        set_steps_begun(self, clock)
 
     def _wrapped_step(self) -> None:
         """Make one step. Mesa calls this method for `step`, to count the steps before it makes them."""

@@ -21,6 +21,7 @@ __all__ = [
     "count_steps_begun",
     "devs",
     "remove_agent_id_counter",
+    "set_steps_begun",
 ]
 
 _NEXT_ID = "_next_agent_id_of_accord"
@@ -54,6 +55,17 @@ def count_steps_begun(model: "mesa.Model | mesa._ModelOfAgent") -> int:
     if not MODELS_HAVE_STEPS and isinstance(model, mesa.Model):
         return int(model.time)
     return int(model.steps)
+
+
+def set_steps_begun(model: mesa.Model, steps: int) -> None:
+    """Let Mesa count steps that were made without it. The model's only event must be its next step."""
+    vars(model)["steps"] = steps
+    if MODELS_HAVE_TIME:
+        model.time = float(steps)
+    if MODELS_HAVE_EVENTS:  # otherwise, the next call of `step` would make all these steps again
+        next_step = model._event_list.pop_event()
+        next_step.time = model.time + 1
+        model._event_list.add_event(next_step)
 
 
 def remove_agent_id_counter(model: mesa.Model) -> None:

@@ -1,5 +1,6 @@
 """Mesa's own page shows a model of accord, with the code in the documentation."""
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -10,6 +11,10 @@ from .visitor import Visitor, serving, showing
 DOCS = Path(accord.__file__).resolve().parent / "docs"
 
 
+def wait_for_step(visitor, step):
+    visitor.page.get_by_text(re.compile(rf"(Step|Time): {step}\b")).wait_for()  # Mesa 3.5 shows the time
+
+
 def test_solara_viz_shows_steps_and_resets_a_model(browser: Any, tmp_path: Path) -> None:
     section = (DOCS / "solara.md").read_text()
     page = tmp_path / "page.py"
@@ -18,11 +23,11 @@ def test_solara_viz_shows_steps_and_resets_a_model(browser: Any, tmp_path: Path)
         visitor = Visitor(browser, address)
         visitor.goto("/")
         visitor.wait("() => document.querySelectorAll('.solara-content-main img').length > 1")
-        visitor.page.get_by_text("Step: 0").wait_for()
+        wait_for_step(visitor, 0)
         for step in (1, 2):
             visitor.page.get_by_role("button", name="Step").click()
-            visitor.page.get_by_text(f"Step: {step}").wait_for()
+            wait_for_step(visitor, step)
         visitor.page.get_by_role("button", name="Reset").click()
-        visitor.page.get_by_text("Step: 0").wait_for()
+        wait_for_step(visitor, 0)
         assert not visitor.page.get_by_text("Traceback").count()
         visitor.close()

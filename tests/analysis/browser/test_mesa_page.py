@@ -113,3 +113,11 @@ def test_mesa_steps_and_resets_a_model_without_a_wrapper(name: str) -> None:
     shown.close()
     assert (model.value.scenario.traitors, model.value.seed.number) == (1, 3)
     assert model.value.scenario  # it is false only to Mesa's page
+
+
+def test_the_page_continues_at_the_time_of_its_model():
+    model = Averaging(rng=1)
+    model.run_for(3)
+    shown = for_solara_viz(model)
+    shown.step()
+    assert (model.clock, shown.steps, getattr(shown, "time", 4)) == (4, 4, 4)  # Mesa 3.3 has no time
