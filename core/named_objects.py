@@ -18,6 +18,7 @@ from typing import Any
 import numpy as np
 
 from .code_owners import is_user_code
+from .signatures import read_members
 
 __all__ = ["list_reachable_objects", "named_in", "remembering"]
 
@@ -122,7 +123,9 @@ def _find_reachable_objects(roots: list[Any]) -> dict[int, Any]:
 
 def _attributes(kind: type) -> list[Any]:
     return [
-        value for name, value in vars(kind).items() if name[:2] != "__" or isinstance(value, FunctionType)
+        value
+        for name, value in read_members(kind).items()
+        if name[:2] != "__" or isinstance(value, FunctionType)
     ]
 
 

@@ -9,7 +9,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-__all__ = ["read_annotations", "read_signature"]
+__all__ = ["read_annotations", "read_members", "read_signature"]
 
 
 def read_signature(function: Callable[..., Any]) -> inspect.Signature:
@@ -34,3 +34,14 @@ def read_annotations(owner: Any) -> dict[str, Any]:
 
             return inspect.get_annotations(owner, format=Format.STRING)
         raise
+
+
+def read_members(owner: object) -> dict[str, Any]:
+    """Return the attributes of a class or module, without the function that Python generates to evaluate its hints.
+
+    This function looks like a method of the user, but its closure holds the whole class, and cannot be pickled.
+    """
+    members = dict(vars(owner))
+    for name in ("__annotate__", "__annotate_func__"):
+        members.pop(name, None)
+    return members

@@ -17,6 +17,7 @@ import numpy as np
 
 from ...core.code_owners import is_own_definition
 from ...core.errors import InputError, quote_value
+from ...core.signatures import read_members
 from ..bargaining.outcomes import Continuous
 from ..bargaining.view import View
 from .acting import Acting
@@ -167,7 +168,7 @@ def call(agent: object, hook: str, *values: Any, otherwise: Any = None) -> Any:
 
 def unnamed_methods(kind: type) -> set[str]:
     """Return the methods that the user has written, and that no other method of the user names."""
-    methods = {name: method for base in reversed(kind.__mro__) for name, method in vars(base).items()}
+    methods = {name: method for base in reversed(kind.__mro__) for name, method in read_members(base).items()}
     own = {name: code for name, code in methods.items() if isfunction(code) and is_own_definition(code)}
     return own.keys() - {used for name in own for used in _names(own[name].__code__) if used != name}
 

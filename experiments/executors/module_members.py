@@ -12,6 +12,7 @@ from typing import Any
 
 from ...core.code_owners import is_user_code
 from ...core.pickling import is_importable
+from ...core.signatures import read_members
 from ..user_code.level_contents import read_closure_variables
 from ..user_code.loaded_code import function_checksum
 from ..user_code.value_checksums import compute_value_checksum
@@ -100,7 +101,7 @@ def members_of(owner: Any, key: Key) -> Iterator[tuple[Key, Any]]:
         kinds = getattr(hooks, "__slots__", ())
         validators = [hook.func for kind in kinds for hook in getattr(hooks, kind).values()]
         yield (*key, DEFINITION), [owner.__bases__, defaults, validators]
-    for name, value in [*vars(owner).items()]:
+    for name, value in read_members(owner).items():
         is_internal = name == "_abc_impl" or (name.startswith("__") and name.endswith("__"))
         is_slot = isinstance(value, MemberDescriptorType | GetSetDescriptorType)
         if isinstance(value, FunctionType) or not (

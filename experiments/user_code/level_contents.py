@@ -18,9 +18,13 @@ import numpy as np
 
 from ...core.errors import InputError, shorten_text
 from ...core.recorded_paths import RecordingPickler, recorded_module
+from ...core.signatures import read_members
 
 __all__ = ["code_in", "compute_object_checksum", "read_closure_variables"]
 
+_PROTOCOL = (
+    4  # folders store the checksums, so these must not follow the default, which changed in Python 3.14
+)
 _PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
 
 
@@ -33,7 +37,7 @@ def compute_object_checksum(thing: Any) -> str:
     2
     """
     try:
-        _Stable(file := io.BytesIO()).dump(thing)
+        _Stable(file := io.BytesIO(), _PROTOCOL).dump(thing)
         content = file.getvalue()
     except Exception:  # objects can raise any error if they are pickled
         visitor = _Visitor()
@@ -48,7 +52,7 @@ def compute_object_checksum(thing: Any) -> str:
         content = visitor.file.getvalue()
     else:
         if b"accord." in content and any(recorded_module(each) != each.__module__ for each in code_in(thing)):
-            RecordingPickler(file := io.BytesIO()).dump(thing)
+            RecordingPickler(file := io.BytesIO(), _PROTOCOL).dump(thing)
             content = file.getvalue()
     return sha256(content).hexdigest()[:16]
 
@@ -79,7 +83,7 @@ class _Visitor(_Stable):
 
     def __init__(self, *, skips_numbers: bool = False) -> None:
         self.file = io.BytesIO()
-        super().__init__(self.file, protocol=4)
+        super().__init__(self.file, _PROTOCOL)
         self.code: list[type | FunctionType] = []
         self._skips_numbers = skips_numbers
 
@@ -116,7 +120,7 @@ def _has_name(thing: type | FunctionType) -> bool:
 def _parts(thing: type | FunctionType) -> list[Any]:
     """Return what distinguishes a class or a function from others with the same name."""
     if isinstance(thing, type):
-        members = {name: getattr(each, "__func__", each) for name, each in vars(thing).items()}
+        members = {name: getattr(each, "__func__", each) for name, each in read_members(thing).items()}
         kept = {
             name: each for name, each in members.items() if isinstance(each, (*_PLAIN, type, FunctionType))
         }

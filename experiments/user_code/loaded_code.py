@@ -7,6 +7,7 @@ variables do not count. Only checksums of the same minor version of Python are c
 import ast
 import dis
 import linecache
+import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import lru_cache
@@ -17,10 +18,20 @@ from warnings import catch_warnings
 
 from .user_modules import loaded_source
 
-__all__ = ["function_checksum", "instructions", "is_edited", "nested_code"]
+__all__ = ["CHECKSUM_TAG", "function_checksum", "instructions", "is_edited", "nested_code"]
 
 # these instructions depend on the layout, or on whether a module was compiled at once or in the cells of a notebook
 _SKIPPED = {"NOP", "EXTENDED_ARG", "PUSH_NULL"}
+_FUSED = {
+    "LOAD_FAST_LOAD_FAST": ("LOAD_FAST", "LOAD_FAST"),
+    "STORE_FAST_LOAD_FAST": ("STORE_FAST", "LOAD_FAST"),
+    "STORE_FAST_STORE_FAST": ("STORE_FAST", "STORE_FAST"),
+}
+
+CHECKSUM_TAG = sys.implementation.cache_tag
+"""Only checksums with the same tag are comparable."""
+if sys.version_info >= (3, 12):  # there, accord 0.7.0 also counted unused methods and fused instructions
+    CHECKSUM_TAG += "-2"
 
 
 def function_checksum(code: CodeType) -> str:
@@ -69,7 +80,18 @@ def nested_code(code: CodeType) -> list[CodeType]:
 @lru_cache(maxsize=4096)
 def instructions(code: CodeType) -> list[dis.Instruction]:
     """Return the instructions of a function that say what it does."""
-    return [step for step in dis.get_instructions(code) if step.opname not in _SKIPPED]
+    steps = [step for step in dis.get_instructions(code) if step.opname not in _SKIPPED]
+    return [part for step in steps for part in _split_instruction(step)]
+
+
+def _split_instruction(step: dis.Instruction) -> list[dis.Instruction]:
+    """Undo the optimisations of local variables. Since 3.13, Python fuses two accesses if they are on the same line."""
+    name = step.opname.replace("LOAD_FAST_BORROW", "LOAD_FAST")
+    if name not in _FUSED:
+        return [step._replace(opname=name)]
+    places = divmod(step.arg or 0, 16)  # each variable has four bits
+    parts = zip(_FUSED[name], places, step.argval, strict=True)
+    return [step._replace(opname=part, arg=place, argval=variable) for part, place, variable in parts]
 
 
 @lru_cache(maxsize=4096)

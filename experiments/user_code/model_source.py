@@ -176,7 +176,8 @@ def _find_spec(module: str, where: Sequence[str] | None) -> ModuleSpec | None:
     """Return the location of a module, without importing the packages that contain it."""
     try:
         return next(filter(None, (finder.find_spec(module, where) for finder in sys.meta_path)), None)
-    except KeyError:  # for a folder without __init__.py, Python expects the parent package in `sys.modules`
+    except (KeyError, ModuleNotFoundError):
+        # for a folder without __init__.py, Python expects the parent package in `sys.modules`
         folders = [Path(parent, module.rpartition(".")[2]) for parent in where or ()]
         spec = ModuleSpec(module, None, is_package=True)
         spec.submodule_search_locations = [str(folder) for folder in folders if folder.is_dir()]

@@ -25,6 +25,7 @@ from random import Random
 from types import FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType, SimpleNamespace
 from typing import Any
 
+import mesa
 import numpy as np
 
 from ...agents.bargaining.tactics.negmas import Negmas
@@ -38,7 +39,7 @@ from ...core.signatures import read_annotations
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
 from .level_contents import read_closure_variables
-from .loaded_code import function_checksum, instructions, is_edited, nested_code
+from .loaded_code import CHECKSUM_TAG, function_checksum, instructions, is_edited, nested_code
 from .origins import BYTECODE, INCOMPLETE, INPUT, LOADED, VALUE
 from .restoring import can_restore_contents, is_outlet, save_contents
 from .user_modules import OWN_PACKAGE
@@ -105,7 +106,7 @@ class ReadValues:
         whole = dict.fromkeys(
             ("model", "model_source"), compute_value_checksum(definitions) if definitions else None
         )
-        return whole | ({BYTECODE: sys.implementation.cache_tag} if definitions else {}) | self.checksums
+        return whole | ({BYTECODE: CHECKSUM_TAG} if definitions else {}) | self.checksums
 
     def changes(self, later: "ReadValues") -> set[str]:
         """Return the names of the values that have changed since."""
@@ -272,7 +273,7 @@ class ReadValues:
             members = {name: value for name, value in members.items() if name[0] != "_"}
             defaults = {name: member.value for name, member in kind.__members__.items()}
         # a library can call any method of its subclasses, but Mesa calls only its own and those that the user names
-        is_closed = all(_is_local(base) or base.__module__.startswith("mesa.") for base in kind.__mro__[:-1])
+        is_closed = all(_is_local(base) or _is_of_mesa(base) for base in kind.__mro__)
         counted = {*defaults}
         for name in sorted(members.keys() - defaults.keys()):
             is_new = not (name[:2] == "__" or any(hasattr(base, name) for base in kind.__bases__))
@@ -294,6 +295,8 @@ class ReadValues:
         self._found[f"{LOADED}{kind.__qualname__}"].add(compute_value_checksum([bases, counted]))
 
     def _attribute(self, name: str, owner: Any, attribute: str) -> None:
+        if isinstance(owner, ModuleType):
+            _resolve_lazy_import(vars(owner), attribute)
         value = getattr_static(owner, attribute)
         if methods := _methods_in(value) if isinstance(owner, type) else []:
             self._waiting += methods
@@ -333,6 +336,7 @@ class ReadValues:
             if kind == "LOAD_CONST":
                 self._text(INPUT, name)
             elif kind == "LOAD_GLOBAL" and name in variables and not _INTERNAL.fullmatch(name):
+                _resolve_lazy_import(variables, name)
                 self._assignments.append((name, partial(variables.__setitem__, name, variables[name])))
                 with self._record_error(name):
                     self._read(name, variables[name], names)
@@ -359,6 +363,16 @@ class ReadValues:
             self._value(name, value)
 
 
+def _resolve_lazy_import(variables: dict[str, Any], name: str) -> None:
+    """Replace the placeholder of a ``lazy import`` among some globals, as Python does when the name is first used."""
+    if sys.version_info >= (3, 15):
+        from types import LazyImportType
+
+        if type(variables[name]) is LazyImportType:
+            with suppress(Exception):  # the runs report a module that cannot be imported
+                variables[name] = variables[name].resolve()
+
+
 def _name_code(thing: Any) -> str:
     """Return the name of a class, a function or a module, or the type of an object that only poses as one."""
     with suppress(Exception):
@@ -382,6 +396,11 @@ def _is_local(thing: type | FunctionType | ModuleType) -> bool:
     """Return whether a class, a function or a module comes from a script, a notebook or a local file."""
     module = sys.modules.get(_find_module_name(thing))
     return module is None or is_local_module(module)  # a worker can have a class without its module
+
+
+def _is_of_mesa(kind: type) -> bool:
+    """Return whether a class is Mesa's, or a base of its agents and models, such as `Generic` in Mesa 3.5."""
+    return kind.__module__.startswith("mesa.") or kind in (*mesa.Agent.__mro__, *mesa.Model.__mro__)
 
 
 def _find_module_name(thing: type | FunctionType | ModuleType) -> str:

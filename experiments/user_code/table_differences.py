@@ -12,6 +12,9 @@ from ..folders.shard_tables import Tables
 
 __all__ = ["find_difference"]
 
+_MESA_TIMES = "time", "mesa_time"
+"""The names of the column with a model's time. Runs on Mesa 3.3 lack it, but have the same results."""
+
 
 class _CellPair(NamedTuple):
     """The values of one cell in a stored run and in its repeat."""
@@ -36,7 +39,8 @@ def find_difference(
             continue
         for name, run, before, now in _pair_cells_of_unequal_columns(old, new, ignored):
             is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
-            if not (is_new or _is_close(before, now)):
+            lacks_time = frame != "runs" and name in _MESA_TIMES and (before is None or now is None)
+            if not (is_new or lacks_time or _is_close(before, now)):
                 return run, f"in run {run}, {name} was {shorten_text(before)} and is now {shorten_text(now)}"
     return -1, ""
 

@@ -17,6 +17,7 @@ from ...core.cautions import CautionKind, issue_caution
 from ...core.code_owners import is_own_definition
 from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
+from ...core.signatures import read_members
 from ..scenario import Scenario
 from .versions import agent_records
 
@@ -94,7 +95,7 @@ class HabitChecks(mesa.Model):
     def _own_words(self) -> list[tuple[tuple[str, ...], list[str]]]:
         """The names and the texts in each method that the user has given the model, and in each function inside."""
         owners = self, *type(self).__mro__
-        codes = [each.__code__ for owner in owners for each in vars(owner).values() if is_own(each)]
+        codes = [each.__code__ for owner in owners for each in read_members(owner).values() if is_own(each)]
         for code in codes:
             codes += [each for each in code.co_consts if isinstance(each, CodeType)]
         return [(code.co_names, [each for each in code.co_consts if isinstance(each, str)]) for code in codes]

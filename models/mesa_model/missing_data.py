@@ -8,6 +8,7 @@ from typing import Any
 
 import mesa
 
+from ...core.signatures import read_members
 from .constructor import nodes
 
 __all__ = ["NO_TABLES", "missing_data"]
@@ -23,7 +24,7 @@ NO_TABLES = (
 def missing_data(kind: type[mesa.Model]) -> str:
     """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
     owners = takewhile(lambda each: each is not mesa.Model, kind.__mro__)
-    waiting = [each for owner in owners for each in vars(owner).values()]
+    waiting = [each for owner in owners for each in read_members(owner).values()]
     seen, collects = set(), False
     while waiting:
         function = inspect.unwrap(waiting.pop())

@@ -227,7 +227,13 @@ def test_workers_with_other_versions_are_refused(
 
 SCHEDULER = """
 import sys
-sys.modules["accord"] = None  # as if it was not installed
+
+class WithoutAccord:
+    def find_spec(self, name, path, target=None):
+        if name == "accord":
+            raise ModuleNotFoundError("No module named 'accord'", name=name)
+
+sys.meta_path.insert(0, WithoutAccord())
 from distributed.cli.dask_scheduler import main
 main(sys.argv[1:])
 """

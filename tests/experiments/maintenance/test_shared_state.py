@@ -40,6 +40,7 @@ def released(tmp_path_factory: Any) -> Path:
 
 
 @pytest.mark.filterwarnings("ignore:.*an earlier version of accord")
+@pytest.mark.filterwarnings("ignore:The use of the `seed` keyword:FutureWarning")  # by the archived model
 @pytest.mark.parametrize("name", SWEEPS)
 def test_a_released_folder_grows_unless_its_runs_were_wrong(
     released: Path, name: str, caplog: pytest.LogCaptureFixture

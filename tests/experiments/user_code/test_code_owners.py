@@ -106,7 +106,6 @@ def unpack_released_folders():
             Path(member.name).write_bytes(archive.extractfile(member).read())
 
 
-@pytest.mark.filterwarnings("ignore:.*time was None")  # Mesa 3.3 wrote the folder, and 3.5 adds this column
 def test_a_released_folder_with_fewer_checksums_continues(load_town):
     town, _ = load_town("site-packages", TOWN.replace("Firm(self).pay()", "add_tax(3)"))
     unpack_released_folders()

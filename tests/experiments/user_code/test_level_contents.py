@@ -230,3 +230,14 @@ def test_a_file_that_was_edited_after_its_import_warns(load: Any, tmp_path: Path
     (tmp_path / "savers.py").write_text(SAVERS.replace("RATE + more", "RATE - more"))
     with pytest.warns(accord.agents.SettingWarning, match=r"savers\.py has changed since Python loaded it"):
         sweep(Town, {"income": [savers.saved]})
+
+
+def test_a_local_class_with_type_hints_has_a_checksum_of_its_values():
+    def make_policy(value):
+        class Policy:
+            rate: float = value
+
+        return Policy
+
+    low, high, low_again = (compute_object_checksum(make_policy(rate)) for rate in (0.2, 0.7, 0.2))
+    assert low == low_again != high

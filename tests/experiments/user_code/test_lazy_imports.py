@@ -1,0 +1,32 @@
+"""A module that a model imports lazily counts like any other. Before Python 3.15, the imports are ordinary ones."""
+
+import subprocess
+import sys
+
+LAZY = "lazy " if sys.version_info >= (3, 15) else ""
+TOWN = f"""
+import mesa
+{LAZY}import rents
+
+class Town(mesa.Model):
+    def __init__(self, rng=None):
+        super().__init__(rng=rng)
+        self.paid = rents.RENT + rents.taxes.TAX
+        self.datacollector = mesa.DataCollector(dict(paid="paid"))
+        self.datacollector.collect(self)
+"""
+SCRIPT = """
+import accord, rents, taxes, town
+
+rents.RENT = 700
+taxes.TAX = 30
+print(accord.sweep(town.Town, max_steps=1, replicates=2, workers=2).runs["paid"].tolist())
+"""
+
+
+def test_workers_get_the_values_of_a_lazily_imported_module(tmp_path):
+    (tmp_path / "town.py").write_text(TOWN)
+    (tmp_path / "rents.py").write_text(f"{LAZY}import taxes\nRENT = 100")
+    (tmp_path / "taxes.py").write_text("TAX = 1")
+    finished = subprocess.run([sys.executable, "-c", SCRIPT], cwd=tmp_path, capture_output=True, text=True)
+    assert finished.stdout == "[730, 730]\n", finished.stderr
