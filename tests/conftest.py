@@ -15,6 +15,7 @@ from io import BytesIO
 import hypothesis
 import pytest
 from hypothesis.internal.conjecture import providers
+from hypothesis.internal.entropy import deterministic_PRNG
 
 from .tiers import has_only_quick_tests, has_quick_tests, is_economic
 from .waiting import PATIENCE
@@ -91,6 +92,9 @@ def _uses_hypothesis(item) -> bool:
 
 
 def pytest_collection_finish() -> None:
+    # Hypothesis registers its generator at the first use, and warns if a frozen object holds it.
+    with deterministic_PRNG():
+        pass
     gc.freeze()  # the collected tests are many objects, which the garbage collector need not visit again and again
     # Simulations create many small objects, most of which need no garbage collector. With the default threshold of 700,
     # it takes a tenth of the time of all tests.

@@ -8,6 +8,7 @@ from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
+from accord.core.signatures import read_annotations, read_members
 
 LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
 MODULES = ["accord", "accord.compat.moved"] + [
@@ -39,9 +40,9 @@ def test_public_methods_have_or_inherit_a_docstring() -> None:
     assert not [
         f"{kind.__module__}.{kind.__name__}.{name}"
         for kind in kinds
-        for name, method in vars(kind).items()
+        for name, method in read_members(kind).items()
         if not name.startswith("_")
-        and name not in vars(kind).get("__annotations__", {})  # a field
+        and name not in read_annotations(kind)  # a field
         and (inspect.isroutine(method) or isinstance(method, property))
         and not inspect.getdoc(getattr(kind, name))
     ]

@@ -9,6 +9,7 @@ from importlib import import_module
 
 import pytest
 from accord.core.parameters import Parameters
+from accord.core.signatures import read_annotations
 
 PACKAGES = [
     *(f"accord.agents.{subject}" for subject in ("market", "bargaining", "reputation")),
@@ -89,7 +90,7 @@ RELEASED = {
 def numbers_of(kind):
     """Return the default and the bounds of each parameter that a class declares, if it has a number or a bound."""
     found = []
-    for name in vars(kind).get("__annotations__", {}):
+    for name in read_annotations(kind):
         if field := kind.model_fields.get(name):
             bounds = [
                 f"{sign}{getattr(rule, key):g}"

@@ -9,8 +9,6 @@ from accord.models.dispatch.cases import cases
 from accord.models.stores.jepsen_reader import read_history
 from accord.models.stores.linearizability import linearizable
 
-from .outputs import outputs_of
-
 ROOT = Path(accord.__file__).resolve().parent
 
 
@@ -23,9 +21,9 @@ PAGES += [ROOT / layer / "README.md" for layer in ("agents", "models", "experime
 GENERATED = ("api", "catalogue", "columns", "commands", "results")
 
 
-def test_the_methods_of_the_market_tutorial_are_those_of_its_sweep(tmp_path, monkeypatch):
+def test_the_methods_of_the_market_tutorial_are_those_of_its_sweep(check_outputs, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    check_methods(outputs_of(ROOT / "docs/market-tutorial.md", tmp_path).names["result"])
+    check_methods(check_outputs("docs/market-tutorial.md").names["result"])
 
 
 def check_methods(result: accord.Result) -> None:

@@ -27,7 +27,7 @@ SHAPES = {
 
 class Known(mesa.Model):
     def __init__(self, shape="line", a=0.0, b=0, c=0, noise=0.0, seed=None):
-        super().__init__(seed=seed)
+        super().__init__(rng=seed)
         draws = [self.random.gauss(0, noise) for _ in range(64)]  # each setting takes another one
         self.y = SHAPES[shape](a, b, c) + draws[int(4 * a + 2 * b + c)]
         self.datacollector = mesa.DataCollector({"y": "y"})
@@ -135,7 +135,7 @@ def test_errors_of_convergence_are_no_change() -> None:
 
 class Counting(mesa.Model):
     def __init__(self, runs=1, seed=None):
-        super().__init__(seed=seed)
+        super().__init__(rng=seed)
         self.failed, self.cut = 2.0 * runs, 3.0 * runs
         self.datacollector = mesa.DataCollector({"failed": "failed", "cut": "cut"})
 

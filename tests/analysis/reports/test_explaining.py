@@ -1,10 +1,12 @@
 """What `accord list` and `accord show` tell, in Python."""
 
+from inspect import signature
 from pathlib import Path
 
 import accord
 import pytest
 from accord.core.errors import InputError
+from mesa.examples import BoltzmannWealth
 
 
 def test_texts_are_shown_with_their_lines() -> None:
@@ -17,7 +19,8 @@ def test_texts_are_shown_with_their_lines() -> None:
 
 def test_a_mesa_model_shows_its_parameters_and_reporters() -> None:
     text = accord.show("mesa.examples:BoltzmannWealth")
-    assert "  n: int | float, default 100" in text
+    hint = "int" if "scenario" in signature(BoltzmannWealth).parameters else "int | float"
+    assert f"  n: {hint}, default 100" in text  # only the scenario of Mesa 3.5 declares a type
     assert "Model reporters (columns of the frames runs and steps)\n  Gini" in text
     assert "Agent reporters (columns of the frame parties)\n  Wealth" in text
 
@@ -28,7 +31,7 @@ def test_a_mesa_model_without_defaults_shows_its_parameters(
     monkeypatch.chdir(tmp_path)
     Path("mine.py").write_text(
         "import mesa\n\nclass Mine(mesa.Model):\n    def __init__(self, size, seed=None):\n"
-        "        super().__init__(seed=seed)\n"
+        "        super().__init__(rng=seed)\n"
     )
     text = accord.show("mine.py:Mine")
     assert "  size:" in text

@@ -13,7 +13,7 @@ BASELINES = {"against": {"traitors": 0}, "versus": {"network": "ring"}}
 
 class Town(mesa.Model):
     def __init__(self, size=1, network="ring", traitors=0, seed=None):
-        super().__init__(seed=seed)
+        super().__init__(rng=seed)
         self.datacollector = mesa.DataCollector({"y": "y"})
         self.y = 0.5
 

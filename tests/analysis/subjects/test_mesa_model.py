@@ -8,6 +8,5 @@ def test_agents_have_places_and_traits() -> None:
     placed = agents_in(model)
     assert len(placed) == len(model.agents)
     assert {*traits(model, [agent for agent, _ in placed])} <= {0, 1}
-    assert (
-        len({*traits(BoltzmannWealth(n=5), BoltzmannWealth(n=5).agents)}) == 1
-    )  # all begin with the same wealth
+    economy = BoltzmannWealth()
+    assert len({*traits(economy, economy.agents)}) == 1  # all begin with the same wealth

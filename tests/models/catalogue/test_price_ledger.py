@@ -20,7 +20,7 @@ def test_the_agents_are_negotiators_servers_and_traitors():
     assert [len(model.agents.select(agent_type=kind)) for kind in (Negotiator, Server, Traitor)] == [6, 32, 4]
     assert model.prices == deals(model)["price"].tolist()
     assert len(set(model.prices)) == 3
-    witness = model.agents.select(lambda agent: agent.node in model.witness_nodes, agent_type=Server)[0]
+    witness, *_ = model.agents.select(lambda agent: agent.node in model.witness_nodes, agent_type=Server)
     assert witness.ledger == tuple(model.prices)
     assert witness.opinion == model.prices[0]
     assert len(model.witness_nodes) == 13
