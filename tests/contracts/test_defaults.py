@@ -109,7 +109,8 @@ def declared():
         import_module(found.name)
         for package in PACKAGES
         for found in pkgutil.walk_packages(import_module(package).__path__, f"{package}.")
-        if not found.name.endswith("guest_session")  # it needs NegMAS, and declares no parameters
+        # these need NegMAS or numba, and declare no parameters
+        if not found.name.endswith(("guest_session", "market.loops"))
     ]
     return {
         f"{module.__name__.split('.')[2]}.{name}": numbers

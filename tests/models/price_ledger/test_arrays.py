@@ -1,6 +1,7 @@
 """The fast path gives exactly the records of the agents, and is used only where it applies."""
 
 import pickle
+from importlib.util import find_spec
 
 import accord
 import networkx as nx
@@ -40,10 +41,13 @@ CONDUCTS = [
 ]
 VARIANTS = {"quorum": ("size", [1, 2, 3]), "trimmed-averaging": ("f", [0, 1, 2])}
 
+needs_numba = pytest.mark.skipif(find_spec("numba") is None, reason="numba is not installed")
+
 
 @pytest.fixture(autouse=True, scope="module")
 def compiled_loops():
-    assert is_fast()  # once numba is imported, even the smallest run uses it
+    if find_spec("numba"):
+        assert is_fast()  # once numba is imported, even the smallest run uses it
 
 
 def compare_paths(seed=1, **parameters):
@@ -66,6 +70,7 @@ def has_used_arrays(model):
 @pytest.mark.parametrize("mechanism", COMPILED)
 @settings(max_examples=120, deadline=None)
 @given(random=st.randoms(use_true_random=True))
+@needs_numba
 def test_both_paths_agree_on_random_graphs(mechanism, random):
     size = random.randint(3, 16)
     graph = nx.gnp_random_graph(size, random.choice([0.1, 0.25, 0.6]), random, directed=random.random() < 0.5)
@@ -96,6 +101,7 @@ def test_both_paths_agree_on_random_graphs(mechanism, random):
 @pytest.mark.parametrize(
     ("traitors", "conduct"), [(20, "equivocating"), (63, "misreport"), (66, "misreport")]
 )
+@needs_numba
 def test_votes_span_several_words(traitors, conduct):
     parameters = {
         "network": "random-regular(n=150, d=4)",
@@ -109,6 +115,7 @@ def test_votes_span_several_words(traitors, conduct):
 
 
 @pytest.mark.parametrize("mechanism", COMPILED)
+@needs_numba
 def test_news_travels_the_longest_path(mechanism):
     assert has_used_arrays(
         compare_paths(mechanism=mechanism, network="path(n=9)", witnesses=[0], max_steps=30)
@@ -124,6 +131,7 @@ def test_a_forwarded_lie_tests_the_learners_once_it_arrives(max_steps, is_tested
     assert model.verdict["validity"].vacuous != is_tested
 
 
+@needs_numba
 def test_a_lie_succeeds_if_its_evidence_is_accepted(monkeypatch):
     monkeypatch.setattr(Merkle, "leaf", lambda self, deal, price: repr(price))
     monkeypatch.setattr(Keys, "verify", lambda *_: True)
@@ -167,6 +175,7 @@ def test_a_subclass_and_changed_agents_are_not_skipped():
     assert len(model.run().prices) == 2
 
 
+@needs_numba
 def test_agents_are_created_on_demand_and_show_the_finished_run():
     model = PriceLedger(mechanism="merkle", rng=1).run()
     assert model.recorded() == pickle.loads(pickle.dumps(model)).recorded()
@@ -187,6 +196,7 @@ def test_the_runs_of_a_replicate_share_their_network():
     assert one != other
 
 
+@needs_numba
 def test_the_agents_can_continue_a_run_that_was_cut():
     fast, slow = (PriceLedger(mechanism="averaging", traitors=3, max_steps=5, rng=1) for _ in range(2))
     slow.step()
@@ -198,6 +208,7 @@ def test_the_agents_can_continue_a_run_that_was_cut():
     assert fast.rounds.entries == slow.rounds.entries
 
 
+@needs_numba
 def test_a_hub_trims_thousands_of_opinions():
     parameters = {"network": "star(n=2100)", "witnesses": [5, 9], "pairs": 1, "max_steps": 3}
     assert has_used_arrays(compare_paths(mechanism="trimmed-averaging(f=70)", **parameters))
