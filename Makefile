@@ -4,7 +4,8 @@
 # make test   run the quick tier of the tests (at most five minutes); SEED=7 tries another order and other examples
 # make test-all  run all tests, including the browser, the site, the studies and the optional packages
 # make test-rest  run the tests that make test leaves out
-# make test-oldest, make test-newest  run the contract tests with the oldest and the newest versions of the dependencies
+# make test-wheel  install the wheel as a user does, and try it without extras and in the browser
+# make test-oldest  run the contract tests with Python 3.11 and the oldest versions of the dependencies
 # make lint   check style and types
 # make docs   build the manual as a site; open build/site/index.html
 # make generate  write the reference pages and models/typed.pyi again from the code
@@ -12,12 +13,12 @@
 # make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that make test catches
 # make clean  remove the environment and build files
 
+IS_NEW_ENOUGH = -c 'import sys; sys.exit(sys.version_info < (3, 11))'
 # By default, use the first interpreter that is new enough. To choose another one: make test PYTHON=python3.12
-PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
-	$$each -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo $$each && break; done)
-# The newest versions of Mesa need Python 3.12. To choose the interpreter: make test-newest NEWER=python3.13
-NEWER ?= $(shell for python in python3.12 python3.13 python3.14 "$${PYENV_ROOT:-$$HOME/.pyenv}"/versions/3.1[2-9]*/bin/python; do \
-	"$$python" -c 'import sys; sys.exit(sys.version_info < (3, 12))' 2>/dev/null && echo "$$python" && break; done)
+PYTHON ?= $(shell for each in python3 python3.15 python3.14 python3.13 python3.12 python3.11; do \
+	$$each $(IS_NEW_ENOUGH) 2>/dev/null && echo $$each && break; done)
+# The interpreter of make test-oldest and make lint. Given a version number, uv finds or downloads one.
+OLDEST ?= 3.11
 VENV ?= .venv
 STUDY ?= traitors
 OUT ?= results/$(STUDY)
@@ -28,10 +29,12 @@ ARGS ?=
 export PIP_DISABLE_PIP_VERSION_CHECK = 1
 unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because the tests start many processes
 # pip would take minutes to compile all modules of the dependencies, so COMPILE does this only for the main ones
-COMPILE = $(VENV)/bin/python -c 'import mesa, numba, pyarrow.parquet, pydantic.main, scipy.stats, seaborn, typer'
+COMPILE = $(VENV)/bin/python -c 'import mesa, pyarrow.parquet, pydantic.main, scipy.stats, seaborn, typer'
 INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint constraints.txt --editable
 
-.PHONY: run watch test quick test-all test-rest test-oldest test-newest tools lint docs generate bench mutations clean
+# A failed `python -m venv` leaves an interpreter without pip, which the next call must not take for an environment.
+.DELETE_ON_ERROR:
+.PHONY: run watch test quick test-all test-rest test-wheel test-oldest tools lint docs generate bench mutations clean check-python
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(ARGS)
@@ -47,7 +50,7 @@ endif
 watch: $(VENV)/with-browser
 	$(VENV)/bin/accord watch $(ARGS)
 
-TESTING = test test-all test-rest test-oldest test-newest mutations
+TESTING = test test-all test-rest test-wheel test-oldest mutations
 # The tests keep all cores busy, so further threads for matrices would only wait for each other.
 $(TESTING): export OPENBLAS_NUM_THREADS = 1
 # glibc keeps freed memory (64 and 256 MB), instead of asking the kernel again for each array or figure.
@@ -74,22 +77,31 @@ test-all test-rest: test-%: $(VENV)/with-test-all docs
 # Protocols, rules and theory hardly use other packages, so their tests are not repeated with other versions.
 CONTRACTS = tests/contracts/test_models.py tests/contracts/test_mesa_habits.py tests/models/test_agreement.py \
 	tests/models/test_mesa_bridge.py tests/models/mesa_model tests/experiments/test_sweeps.py
+# These reach the remaining code that differs for Mesa 3.3, or for an installation without numba.
+FALLBACKS = tests/agents/party/test_lies.py tests/analysis/browser/test_mesa_page.py tests/analysis/runs/test_reporters.py \
+	tests/compat/test_grid.py tests/contracts/test_defaults.py tests/contracts/test_present_links.py \
+	tests/models/price_ledger/test_arrays.py tests/models/test_batch_run.py
 
 test-oldest: $(VENV)-oldest/ready
-	$(VENV)-oldest/bin/python $(PYTEST) -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(ARGS)
+	$(VENV)-oldest/bin/python $(PYTEST) -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(FALLBACKS) $(ARGS)
 
-test-newest: $(VENV)-newest/ready
-	$(VENV)-newest/bin/python $(PYTEST) -p no:cacheprovider $(CONTRACTS) tests/models/networks \
-		$(patsubst %,tests/agents/party/test_%.py,acting machine stage) tests/models/opinions/test_stepped.py \
-		tests/docs/test_readme.py tests/docs/test_tutorial.py $(ARGS)
+test-wheel: $(VENV)/with-uv
+	$(UV) venv --clear --python $(VENV)/bin/python $(VENV)-wheel
+	$(UV) build --python $(VENV)-wheel --out-dir $(VENV)-wheel
+	$(UV) pip install --python $(VENV)-wheel $(VENV)-wheel/*.whl
+	$(VENV)-wheel/bin/python -I tests/installed/without_extras.py
+	$(UV) pip install --python $(VENV)-wheel "$$(echo $(VENV)-wheel/*.whl)[browser]"
+	$(VENV)-wheel/bin/python -I tests/installed/scenes.py
+	$(UV) pip install --python $(VENV) --constraint constraints.txt playwright
+	$(VENV)/bin/python -m tests.installed.pages $(VENV)-wheel/bin/python
 
 # Install everything for CI, one part after another, because two installations of accord disturb each other.
-tools: $(VENV)/with-test-all $(VENV)-oldest/ready $(VENV)-newest/ready
+tools: $(VENV)/with-test-all $(VENV)-oldest/ready $(VENV)-lint/ready
 
-lint: $(VENV)/with-lint .types/accord
-	$(VENV)/bin/ruff check .
-	$(VENV)/bin/ruff format --check .
-	$(VENV)/bin/mypy
+lint: $(VENV)-lint/ready .types/accord
+	$(VENV)-lint/bin/ruff check .
+	$(VENV)-lint/bin/ruff format --check .
+	$(VENV)-lint/bin/mypy
 
 # Each build starts anew, because the navigation of all pages depends on docs/README.md.
 docs: $(VENV)/with-docs
@@ -106,10 +118,21 @@ mutations: $(VENV)/with-mutations
 	$(VENV)/bin/python -m benchmarks.mutations $(ARGS)
 
 clean:
-	rm -rf $(VENV) $(VENV)-oldest $(VENV)-newest .types build *.egg-info
+	rm -rf $(VENV) $(VENV)-oldest $(VENV)-lint $(VENV)-wheel .venv-ci* .types build *.egg-info
 
-$(VENV)/bin/python:
-	@test -n "$(PYTHON)" || { echo "accord needs Python 3.11 or newer; name one with make PYTHON=..." >&2; exit 1; }
+PRINT_VERSION = -c 'import sys; print("%d.%d" % sys.version_info[:2])'
+check-python:
+ifneq ($(origin PYTHON),file) # the user has chosen it
+	@test -e $(VENV)/bin/python || exit 0; \
+	wanted=$$($(PYTHON) $(PRINT_VERSION)) && found=$$($(VENV)/bin/python $(PRINT_VERSION)) || exit 1; \
+	test $$wanted = $$found || { echo "PYTHON=$(PYTHON) is Python $$wanted, but $(VENV) has Python $$found;" \
+		"add VENV=.venv-$$wanted, or delete $(VENV) first" >&2; exit 1; }
+endif
+
+# The links of a failed attempt must go, because venv would keep them even if they lead to another interpreter.
+$(VENV)/bin/python: | check-python
+	@$(or $(PYTHON),false) $(IS_NEW_ENOUGH) || { echo "accord needs Python 3.11 or newer; name one with make PYTHON=..." >&2; exit 1; }
+	@rm -f $@ $@3 $@3.*
 	$(PYTHON) -m venv $(VENV)
 
 $(VENV)/with-run: $(VENV)/bin/python pyproject.toml constraints.txt
@@ -129,23 +152,27 @@ $(VENV)/with-test: $(VENV)/bin/python pyproject.toml constraints.txt
 
 # The optional packages are many, and uv installs them in a fifth of the time. But it does not read pip's configuration.
 UV = $(VENV)/bin/uv --quiet
-$(VENV)/with-test-all: $(VENV)/bin/python pyproject.toml constraints.txt
+$(VENV)/with-uv: $(VENV)/bin/python pyproject.toml constraints.txt
 	$(VENV)/bin/python -m pip install --quiet --constraint constraints.txt uv
+	touch $@
+
+$(VENV)/with-test-all: $(VENV)/with-uv
 	$(UV) pip install --python $(VENV) --constraint constraints.txt --editable '.[test-all,lint]' || $(INSTALL) '.[test-all,lint]'
-	touch $@ $(addprefix $(VENV)/with-,run browser docs lint test)
+	touch $@ $(addprefix $(VENV)/with-,run browser docs test)
 
 RUNNERS = pytest pytest-randomly pytest-xdist hypothesis openpyxl psutil
 
-$(VENV)-oldest/ready: $(VENV)/with-test-all
-	$(UV) venv --clear --python $(VENV)/bin/python $(@D)
+$(VENV)-oldest/ready: $(VENV)/with-uv
+	$(UV) venv --clear --python $(OLDEST) $(@D)
 	$(UV) pip install --python $(@D) --resolution lowest-direct --editable .
+	$(UV) pip install --python $(@D) --editable '.[browser]'
 	$(UV) pip install --python $(@D) --constraint constraints.txt $(RUNNERS)
 	touch $@
 
-$(VENV)-newest/ready: $(VENV)/with-test-all
-	@test -n "$(NEWER)" || { echo "this needs Python 3.12 or newer; name one with make NEWER=..." >&2; exit 1; }
-	$(UV) venv --clear --python "$(NEWER)" $(@D)
-	$(UV) pip install --python $(@D) --constraint constraints.txt --editable . $(RUNNERS)
+# mypy checks the code for Python 3.11, so it needs the versions of numpy and SciPy that support this Python.
+$(VENV)-lint/ready: $(VENV)/with-uv
+	$(UV) venv --clear --python $(OLDEST) $(@D)
+	$(UV) pip install --python $(@D) --constraint constraints.txt --editable '.[lint]'
 	touch $@
 
 # a link that lets mypy treat the repository root as the package accord

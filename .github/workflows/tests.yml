@@ -10,20 +10,24 @@ permissions:
 
 jobs:
   check:
-    name: make ${{ matrix.target }}
+    name: make ${{ matrix.target }} on Python ${{ matrix.python }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, test]
+        include:
+          - { target: lint, python: "3.11" }
+          - { target: test, python: "3.11" }
+          - { target: test, python: "3.15" }
+          - { target: test-wheel, python: "3.15" }
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.11" # constraints.txt has the versions for this Python
+          python-version: ${{ matrix.python }}
           cache: pip
           cache-dependency-path: constraints.txt
       - run: make ${{ matrix.target }} PYTHON=python

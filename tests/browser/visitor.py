@@ -84,7 +84,7 @@ def showing(page: str) -> tuple[str, str]:
 
 
 @contextmanager
-def serving(command: Sequence[str] = WATCH) -> Iterator[tuple[str, int]]:
+def serving(command: Sequence[str] = WATCH, python: str = sys.executable) -> Iterator[tuple[str, int]]:
     """Run a server, and yield its address and its process id.
 
     Raises
@@ -96,7 +96,7 @@ def serving(command: Sequence[str] = WATCH) -> Iterator[tuple[str, int]]:
         output = Path(folder) / "output.txt"
         with output.open("w") as out:
             server = subprocess.Popen(
-                [sys.executable, *command],
+                [python, *command],
                 stdout=out,
                 stderr=subprocess.STDOUT,
                 env=os.environ | {"PYTHONUNBUFFERED": "1"},

@@ -1,0 +1,50 @@
+"""The Makefile creates its environment with the interpreter that the user has chosen, or says why it cannot."""
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+MAKE = shutil.which("make")
+MAKEFILE = Path(__file__).resolve().parents[1] / "Makefile"
+
+pytestmark = pytest.mark.skipif(MAKE is None, reason="needs make")
+
+
+def make_environment(folder, *variables):
+    command = [MAKE, "--file", MAKEFILE, ".venv/bin/python", *variables]
+    # the variables of a surrounding make must not reach this one
+    return subprocess.run(command, cwd=folder, env={"PATH": os.defpath}, capture_output=True, text=True)
+
+
+def write_program(path, commands):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f"#!/bin/sh\n{commands}\n")
+    path.chmod(0o755)
+
+
+def test_a_failed_attempt_leaves_no_interpreter(tmp_path):
+    # like Debian's Python without python3-venv
+    write_program(tmp_path / "bare", f'test $1 = -c && exit; "{sys.executable}" "$@" --without-pip; exit 1')
+    assert make_environment(tmp_path, "PYTHON=./bare").returncode
+    assert (tmp_path / ".venv/pyvenv.cfg").exists()
+    assert not (tmp_path / ".venv/bin/python").exists()
+
+
+def test_an_old_interpreter_is_refused(tmp_path):
+    assert "needs Python 3.11 or newer" in make_environment(tmp_path, "PYTHON=false").stderr
+
+
+def test_an_environment_must_have_the_version_of_the_chosen_interpreter(tmp_path):
+    write_program(tmp_path / ".venv/bin/python", "echo 3.12")
+    write_program(tmp_path / "same", "echo 3.12")
+    write_program(tmp_path / "other", "echo 3.14")
+
+    refused = make_environment(tmp_path, "PYTHON=./other")
+    assert refused.returncode
+    assert "is Python 3.14, but .venv has Python 3.12; add VENV=.venv-3.14" in refused.stderr
+    assert make_environment(tmp_path, "PYTHON=./same").returncode == 0
+    assert make_environment(tmp_path).returncode == 0
