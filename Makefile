@@ -122,6 +122,8 @@ clean:
 
 PRINT_VERSION = -c 'import sys; print("%d.%d" % sys.version_info[:2])'
 check-python:
+	@test ! -e $(VENV)/bin/python || $(VENV)/bin/python -c 'import pip' 2>/dev/null || \
+		{ echo "$(VENV) has no pip; delete this folder, and run make again" >&2; exit 1; }
 ifneq ($(origin PYTHON),file) # the user has chosen it
 	@test -e $(VENV)/bin/python || exit 0; \
 	wanted=$$($(PYTHON) $(PRINT_VERSION)) && found=$$($(VENV)/bin/python $(PRINT_VERSION)) || exit 1; \
@@ -157,7 +159,7 @@ $(VENV)/with-uv: $(VENV)/bin/python pyproject.toml constraints.txt
 	touch $@
 
 $(VENV)/with-test-all: $(VENV)/with-uv
-	$(UV) pip install --python $(VENV) --constraint constraints.txt --editable '.[test-all,lint]' || $(INSTALL) '.[test-all,lint]'
+	$(UV) pip install --python $(VENV) --constraint constraints.txt --editable '.[test-all]' || $(INSTALL) '.[test-all]'
 	touch $@ $(addprefix $(VENV)/with-,run browser docs test)
 
 RUNNERS = pytest pytest-randomly pytest-xdist hypothesis openpyxl psutil

@@ -48,3 +48,8 @@ def test_an_environment_must_have_the_version_of_the_chosen_interpreter(tmp_path
     assert "is Python 3.14, but .venv has Python 3.12; add VENV=.venv-3.14" in refused.stderr
     assert make_environment(tmp_path, "PYTHON=./same").returncode == 0
     assert make_environment(tmp_path).returncode == 0
+
+
+def test_an_environment_without_pip_gets_advice(tmp_path):
+    subprocess.run([sys.executable, "-m", "venv", "--without-pip", tmp_path / ".venv"], check=True)
+    assert ".venv has no pip; delete this folder" in make_environment(tmp_path).stderr
