@@ -23,7 +23,7 @@ __all__ = [
 
 _FRAMEWORKS = {"accord", "mesa", "negmas"}
 _RESERVED_PACKAGES = {"accord", *sys.stdlib_module_names}
-_MODULES_OF_PYTHON_BASES = {"builtins", "abc", "typing"}  # of `object`, `ABC` and `Generic`
+_PACKAGES_OF_BASES = {"accord", "mesa", "builtins", "abc", "typing"}  # with `object`, `ABC` and `Generic`
 _STDLIB = sysconfig.get_path("stdlib")
 
 
@@ -49,14 +49,19 @@ def is_user_code(module_name: str) -> bool:
 def is_own_definition(definition: object) -> bool:
     """Return whether a base class or a method of an agent or model comes from the user, and not from its framework.
 
-    Any class that the user mixes in counts, even if it is installed, unless it belongs to Python itself.
+    Any class that the user mixes in counts, even if it is installed or is one of Mesa's examples.
 
     >>> import mesa
     >>> any(map(is_own_definition, mesa.Agent.__mro__)), is_own_definition(mesa.Agent.step)
     (False, False)
+    >>> from mesa.examples import Schelling
+    >>> is_own_definition(Schelling.step)
+    True
     """
     module_name = str(definition.__module__)
-    return not _is_framework(module_name) and module_name not in _MODULES_OF_PYTHON_BASES
+    if module_name.startswith("mesa.examples."):
+        return True
+    return module_name.partition(".")[0] not in _PACKAGES_OF_BASES
 
 
 def is_local_module(module: ModuleType) -> bool:

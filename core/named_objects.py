@@ -18,6 +18,7 @@ from typing import Any
 import numpy as np
 
 from .code_owners import is_user_code
+from .lazy_globals import resolve_global
 from .signatures import read_members
 
 __all__ = ["list_reachable_objects", "named_in", "remembering"]
@@ -118,7 +119,8 @@ def _find_reachable_objects(roots: list[Any]) -> dict[int, Any]:
                 values += [] if thing in constructors else [thing.__defaults__, thing.__kwdefaults__]
             else:  # a decorator of a library can hold the user's code
                 values.append(vars(thing).get("__wrapped__"))
-        values += [vars(module)[name] for module in modules for name in sorted(names & vars(module).keys())]
+        for variables in map(vars, modules):
+            values += [resolve_global(variables, name) for name in sorted(names & variables.keys())]
 
 
 def _attributes(kind: type) -> list[Any]:
@@ -138,7 +140,7 @@ def _variables(function: FunctionType, uses: Collection[tuple[str, str]]) -> lis
     ]
     return [
         *(
-            function.__globals__.get(name)
+            resolve_global(function.__globals__, name)
             for operation, name in uses
             if operation in ("LOAD_GLOBAL", "LOAD_NAME")
         ),

@@ -5,12 +5,14 @@ from collections.abc import Collection
 from contextlib import suppress
 from functools import cache, cached_property, lru_cache
 from io import BytesIO
+from operator import getitem
 from types import FunctionType
 from typing import Any, ForwardRef
 
 import cloudpickle
 
 from .copies import GLOBAL_GENERATORS
+from .lazy_globals import is_lazy_import
 from .signatures import read_annotations
 
 __all__ = ["CACHED", "Pickler", "is_importable"]
@@ -49,6 +51,8 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             return _wrap_in_cache, (value.__wrapped__, value.cache_parameters())
         if type(value) is cached_property:  # in Python 3.11, it has a lock
             return cached_property, (value.func,), {"attrname": value.attrname}
+        if is_lazy_import(value):  # the worker gets the imported object in its place
+            return getitem, ([value.resolve()], 0)
         if type(value) is ForwardRef:  # as in the field of a dataclass; it can hold all globals of its module
             return ForwardRef, (value.__forward_arg__,)
         if type(value) is FunctionType and getattr(value, "__annotate__", None):

@@ -39,7 +39,7 @@ def read_annotations(owner: Any) -> dict[str, Any]:
 def read_members(owner: object) -> dict[str, Any]:
     """Return the attributes of a class or module, without the function that Python generates to evaluate its hints.
 
-    This function looks like a method of the user, but its closure holds the whole class, and cannot be pickled.
+    The generated function looks like a method, but its closure holds the whole class, and cannot be pickled.
     """
     members = dict(vars(owner))
     for name in ("__annotate__", "__annotate_func__"):

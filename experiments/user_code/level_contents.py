@@ -22,9 +22,8 @@ from ...core.signatures import read_members
 
 __all__ = ["code_in", "compute_object_checksum", "read_closure_variables"]
 
-_PROTOCOL = (
-    4  # folders store the checksums, so these must not follow the default, which changed in Python 3.14
-)
+# Folders store the checksums, so these must not follow the default protocol, which changed in Python 3.14.
+_PROTOCOL = 4
 _PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
 
 

@@ -80,7 +80,12 @@ def nested_code(code: CodeType) -> list[CodeType]:
 @lru_cache(maxsize=4096)
 def instructions(code: CodeType) -> list[dis.Instruction]:
     """Return the instructions of a function that say what it does."""
-    steps = [step for step in dis.get_instructions(code) if step.opname not in _SKIPPED]
+    steps: list[dis.Instruction] = []
+    for step in dis.get_instructions(code):
+        if (step.opname, step.argval) == ("STORE_NAME", "__firstlineno__"):
+            steps.pop()  # since Python 3.13, the body of a class loads and stores its line number
+        elif step.opname not in _SKIPPED:
+            steps.append(step)
     return [part for step in steps for part in _split_instruction(step)]
 
 

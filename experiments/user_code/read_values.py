@@ -33,6 +33,7 @@ from ...agents.party.dealing import HOOKS
 from ...core.by_party import walk_named_parts
 from ...core.catalogue import GUESTS, OWN
 from ...core.code_owners import extends_framework, is_local_file, is_local_module, is_user_code
+from ...core.lazy_globals import resolve_global
 from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...core.permissions import is_existing_permitted_file
 from ...core.signatures import read_annotations
@@ -296,7 +297,7 @@ class ReadValues:
 
     def _attribute(self, name: str, owner: Any, attribute: str) -> None:
         if isinstance(owner, ModuleType):
-            _resolve_lazy_import(vars(owner), attribute)
+            resolve_global(vars(owner), attribute)
         value = getattr_static(owner, attribute)
         if methods := _methods_in(value) if isinstance(owner, type) else []:
             self._waiting += methods
@@ -333,10 +334,10 @@ class ReadValues:
             with self._record_error(label):
                 self._read(label, own[name], names)
         for kind, name in sorted(uses):
-            if kind == "LOAD_CONST":
+            if kind in ("LOAD_CONST", "RETURN_CONST"):  # only Python 3.12 and 3.13 have the second
                 self._text(INPUT, name)
             elif kind == "LOAD_GLOBAL" and name in variables and not _INTERNAL.fullmatch(name):
-                _resolve_lazy_import(variables, name)
+                resolve_global(variables, name)
                 self._assignments.append((name, partial(variables.__setitem__, name, variables[name])))
                 with self._record_error(name):
                     self._read(name, variables[name], names)
@@ -361,16 +362,6 @@ class ReadValues:
             self._found[f"{LOADED}{name}"].add(function_checksum(value.__code__))
         else:
             self._value(name, value)
-
-
-def _resolve_lazy_import(variables: dict[str, Any], name: str) -> None:
-    """Replace the placeholder of a ``lazy import`` among some globals, as Python does when the name is first used."""
-    if sys.version_info >= (3, 15):
-        from types import LazyImportType
-
-        if type(variables[name]) is LazyImportType:
-            with suppress(Exception):  # the runs report a module that cannot be imported
-                variables[name] = variables[name].resolve()
 
 
 def _name_code(thing: Any) -> str:

@@ -30,3 +30,28 @@ def test_workers_get_the_values_of_a_lazily_imported_module(tmp_path):
     (tmp_path / "taxes.py").write_text("TAX = 1")
     finished = subprocess.run([sys.executable, "-c", SCRIPT], cwd=tmp_path, capture_output=True, text=True)
     assert finished.stdout == "[730, 730]\n", finished.stderr
+
+
+SHOP = f"""
+import accord, mesa, policies
+{LAZY}import decimal
+{LAZY}from policies import LOW
+
+class Shop(mesa.Model):
+    def __init__(self, policy=None, rng=None):
+        super().__init__(rng=rng)
+        self.datacollector = mesa.DataCollector(dict(low=lambda model: policy is LOW))
+        self.datacollector.collect(self)
+
+    def unused(self):
+        return decimal.Decimal(1)
+
+print(accord.sweep(Shop, policy=[policies.LOW], max_steps=1, replicates=2, workers=2).runs["low"].tolist())
+"""
+
+
+def test_a_script_with_lazy_imports_reaches_workers_and_shares_its_named_level(tmp_path):
+    (tmp_path / "shop.py").write_text(SHOP)
+    (tmp_path / "policies.py").write_text("class Policy: pass\nLOW = Policy()")
+    finished = subprocess.run([sys.executable, "shop.py"], cwd=tmp_path, capture_output=True, text=True)
+    assert finished.stdout == "[True, True]\n", finished.stderr

@@ -258,3 +258,18 @@ def test_the_worker_of_a_repeat_asks_no_server(notebook: Notebook, caplog: pytes
     Path("asks").mkdir()
     swept(module, time_limit=30)
     assert "a repeated run asks no server" in caplog.text
+
+
+def test_a_function_with_a_class_keeps_its_checksum_on_another_line():
+    source = "def build():\n    class Firm:\n        rate = 1"
+    texts = source, f"# a comment\n{source}", source.replace("1", "2")
+    first, moved, edited = (function_checksum(compile(text, "", "exec")) for text in texts)
+    assert first == moved != edited
+
+
+def test_a_file_counts_if_a_function_only_returns_its_name(notebook):
+    Path("prices.csv").write_text("3")
+    module = notebook(
+        "return amount", 'return self.path() and amount\n    def path(self): return "prices.csv"'
+    )
+    assert "input the file prices.csv" in swept(module).manifest["identity"]["code"]
