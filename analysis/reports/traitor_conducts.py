@@ -44,14 +44,14 @@ def describe_conducts(runs: pd.DataFrame) -> list[str]:
         kinds = scenario.traitors_by_kind()
         if kinds:  # empty if all parties are honest
             traitors_by_scenario.append(kinds)
-    if not traitors_by_scenario:
-        return []
 
     # a scenario that needs a user's class cannot be built again, so its conduct comes from the frame
     traitors_by_scenario += [
         [Traitors(noun="traitor", conduct=conduct, parameter="conduct")]
         for conduct in _list_conducts_without_scenario(distinct_runs)
     ]
+    if not traitors_by_scenario:
+        return []
 
     given_parameters = {_get_parameter(factor) for factor in factors}
     clauses = _describe_kinds_of_traitors(traitors_by_scenario, given_parameters)
@@ -78,7 +78,7 @@ def _get_parameter(factor: str) -> str:
 
 def _list_conducts_without_scenario(runs: pd.DataFrame) -> list[str]:
     """Return the conducts of the runs whose scenarios cannot be built again, because they need a user's class."""
-    if not {"conduct", "traitors"} <= set(runs.columns):
+    if "traitors" not in runs.columns:
         return []
     runs = select_finished_runs(runs[runs["traitors"] > 0])
     factors = list_settings(find_model_class(runs), runs.columns)
@@ -86,11 +86,14 @@ def _list_conducts_without_scenario(runs: pd.DataFrame) -> list[str]:
     # the cells become objects again, or UNKNOWN if accord does not know their class
     parameter_columns = [read_field_values(runs, parameter) for parameter in parameters]
 
+    cells = runs["conduct"].tolist() if "conduct" in runs.columns else read_field_values(runs, "conduct")
+    has_varied_parameters = any(factor.startswith("conduct.") for factor in factors)
+
     conducts = []
-    for conduct, *values_of_run in zip(runs["conduct"], *parameter_columns, strict=True):
+    for conduct, *values_of_run in zip(cells, *parameter_columns, strict=True):
         needs_user_class = any(value is UNKNOWN for value in values_of_run)
-        if needs_user_class:
-            conducts.append(str(conduct))
+        if needs_user_class and conduct is not UNKNOWN:
+            conducts.append(_strip_parameters(str(conduct)) if has_varied_parameters else str(conduct))
     return conducts
 
 

@@ -120,3 +120,21 @@ def test_a_users_traitor_is_named_beside_the_other_conducts() -> None:
     result = swept("averaging", {"traitors": 1, "conduct": ["silent", Doubler]})
     assert describe_conducts(result.runs) == ["Conduct of the traitors: `silent`, `doubler`."]
     assert describe_conducts(result.runs.assign(traitors=0)) == []
+
+
+@pytest.mark.parametrize(
+    ("factors", "words"),
+    [
+        ({"traitors": [0, 2]}, "`stubborn` (the default)"),
+        ({"traitor_share": 0.2}, "`stubborn` (the default)"),
+        ({"traitors": 1, "conduct": "extreme"}, "`extreme`"),
+        ({"traitors": 1, "conduct.value": [0.2, 0.9]}, "`stubborn`"),
+    ],
+)
+def test_the_conduct_is_named_beside_a_users_honest_class(factors, words):
+    class Follower(accord.Negotiator):
+        def step(self):
+            self.opinion = max(self.heard.values())
+
+    result = swept("averaging", {"rule": Follower, "max_steps": 2, **factors})
+    assert describe_conducts(result.runs) == [f"Conduct of the traitors: {words}."]
