@@ -17,7 +17,7 @@ import pytest
 from hypothesis.internal.conjecture import providers
 from hypothesis.internal.entropy import deterministic_PRNG
 
-from .tiers import has_only_quick_tests, has_quick_tests, is_economic
+from .tiers import TESTS, has_only_quick_tests, has_quick_tests, is_economic
 from .waiting import PATIENCE
 
 # The first path that matches a test gives its group.
@@ -47,6 +47,17 @@ hypothesis.settings.load_profile("accord")
 # Hypothesis also draws constants from the modules that happen to be imported, so that a seed alone would not repeat its
 # examples. It has no public setting for this.
 providers._get_local_constants = lambda: providers._local_constants
+
+
+class PlainRoot:
+    """Keeps pytest from importing the repository as a package, which fails if its name is like accord-main."""
+
+    def pytest_collect_directory(self, path, parent):
+        return pytest.Dir.from_parent(parent, path=path) if path == TESTS.parent else None
+
+
+def pytest_configure(config):
+    config.pluginmanager.register(PlainRoot())  # the hooks of this file do not apply to the folder above it
 
 
 def pytest_addoption(parser):
