@@ -103,6 +103,8 @@ class Scenario(Parameters):
     """Whether the arcs of a directed network are one-way links. With None, the note on the network does not say."""
     has_witnesses: ClassVar[bool] = False
     """Whether the model accepts ``placement="witnesses"``."""
+    has_sender: ClassVar[bool] = False
+    """Whether party 0 can send a broadcast. The placement `spare-witnesses` then keeps it honest."""
     has_buyers_and_sellers: ClassVar[bool] = False
     """Whether the model offers the placements `buyer` and `seller`."""
     of_traitors: ClassVar[tuple[str, ...]] = (
@@ -441,7 +443,7 @@ class Scenario(Parameters):
         if parameter == "network" and not cls.has_dynamic_links:
             unusable |= _DYNAMIC_NETWORKS
         if parameter.endswith("placement") and not cls.has_witnesses:
-            unusable |= {"witnesses", "spare-witnesses"}
+            unusable |= {"witnesses"} if cls.has_sender else {"witnesses", "spare-witnesses"}
         if parameter.endswith("placement") and not (parameter == "placement" and cls.has_buyers_and_sellers):
             unusable |= {"buyer", "seller"}
 

@@ -56,6 +56,7 @@ class GeneralsScenario(MessageScenario):
     problems: ClassVar[frozenset[Problem]] = frozenset(
         {Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT}
     )
+    has_sender: ClassVar[bool] = True
     liars: ClassVar[int] = 0
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")
 

@@ -48,6 +48,7 @@ class TreatyScenario(MessageScenario, FittedScenario):
     """Parameters of `Treaty`."""
 
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.BROADCAST})
+    has_sender: ClassVar[bool] = True
     liars: ClassVar[int] = 0
 
     protocol: Annotated[Protocol, *protocols.choice] = protocols.option(

@@ -135,10 +135,10 @@ def _not_alone(conduct: Conduct, scenario: MessageScenario) -> str:
     """Return why the only conduct of the traitors cannot act at their nodes or at its time; empty if it can act."""
     protocol = scenario.protocol
     is_broadcast = protocol.problem is Problem.BROADCAST
-    if type(conduct) in _TWINS and is_broadcast and 0 not in (_nodes(scenario) or [0]):
+    if type(conduct) in _TWINS and is_broadcast and _has_honest_sender(scenario):
         return (
             "it changes only a party's input, only party 0 has an input, and this party is honest with "
-            f"placement={scenario.placement}; use conduct=corrupting, or placement=first"
+            f"placement={scenario.placement}; use conduct=corrupting"
         )
     if type(conduct) is Stubborn:
         # in a treaty, every input is 0, which stands for the proposer's draft
@@ -153,6 +153,14 @@ def _not_alone(conduct: Conduct, scenario: MessageScenario) -> str:
             f"conduct={other}"
         )
     return ""
+
+
+def _has_honest_sender(scenario: MessageScenario) -> bool:
+    """Return whether the placement leaves party 0 honest in every run."""
+    if scenario.placement.spares_sender:
+        return True
+    nodes = _nodes(scenario)
+    return nodes is not None and 0 not in nodes
 
 
 def _nodes(scenario: MessageScenario) -> list[int] | None:

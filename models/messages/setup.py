@@ -56,7 +56,8 @@ class MessageSetup:
         check(scenario, network, inputs)
 
         rng = seed.stream(Purpose.PLACEMENT) if scenario.traitors else UNUSED
-        candidates = scenario.placement.candidates(network, scenario.traitors, rng)
+        placement = scenario.placement.with_sender(0) if scenario.has_sender else scenario.placement
+        candidates = placement.candidates(network, scenario.traitors, rng)
         placements = tuple([tuple(sorted(nodes)) for nodes in candidates.tolist()])
         return cls(scenario, seed, network, inputs, placements)
 

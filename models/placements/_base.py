@@ -40,6 +40,15 @@ class Placement(Parameters, ABC):
         """Return this placement for a run that has these witnesses. Most placements ignore them."""
         return self
 
+    def with_sender(self, node: int) -> "Placement":
+        """Return this placement for a broadcast that has this sender. Most placements ignore it."""
+        return self
+
+    @property
+    def spares_sender(self) -> bool:
+        """Whether the sender of a broadcast is honest on every network."""
+        return False
+
     def fixed(self, network: Network, traitors: int) -> list[int] | None:
         """Return the nodes that the traitors have in every run on a network; None if they can differ between runs."""
         if not self.is_fixed:

@@ -1,7 +1,8 @@
 """Place the traitors on the last nodes.
 
 **Rule.** The traitors get the nodes with the highest ids. Parties with special roles, such as senders and kings,
-usually have low ids and are therefore honest.
+usually have low ids and are therefore honest. On a ring or a wheel, the traitors are then side by side, which can hide
+the effect of the topology; `spare-witnesses` keeps a sender honest without this bias.
 **Names.** Faulty followers.
 """
 
@@ -20,6 +21,10 @@ class Last(Placement):
     """The nodes with the highest ids."""
 
     is_fixed: ClassVar[bool] = True
+
+    @property
+    def spares_sender(self) -> bool:
+        return True
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one placement."""

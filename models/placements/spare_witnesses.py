@@ -1,9 +1,11 @@
-"""Keep the witnesses honest, and place the traitors among the other servers.
+"""Keep the witnesses or the sender honest, and place the traitors among the other parties.
 
 **Rule.** The placement `of` chooses the nodes. For each witness that it chooses, it takes its next node instead. With
 ``of=worst``, every candidate spares the witnesses, as with ``worst(of=spare-witnesses)``. Use this placement to compare
-runs with the theorems of reliable broadcast that assume an honest source. Only the model `price-ledger` has witnesses.
-**Names.** Honest sources, honest dealer, faulty relays.
+runs with the theorems of reliable broadcast that assume an honest source. In `generals` and `treaty`, the only witness
+is party 0, which sends a broadcast. It is spared under every protocol, so that all protocols face the same traitors.
+Of the other models, only `price-ledger` has witnesses.
+**Names.** Honest sources, honest sender, honest dealer, faulty relays.
 
 Examples
 --------
@@ -43,6 +45,13 @@ class SpareWitnesses(Placement):
         placement._witnesses = tuple(nodes)
         return placement
 
+    def with_sender(self, node: int) -> Placement:
+        return self.with_witnesses([node])
+
+    @property
+    def spares_sender(self) -> bool:
+        return True
+
     @property
     def tried(self) -> int:
         return self.of.tried
@@ -53,7 +62,8 @@ class SpareWitnesses(Placement):
             return np.empty((1, 0), dtype=np.intp)
         if self._witnesses is None:
             raise InputError(
-                f"placement={self}: only the model price-ledger has witnesses; use placement={self.of}"
+                f"placement={self}: only the model price-ledger has witnesses, and only generals and treaty have a "
+                f"sender; use placement={self.of}"
             )
         others = network.n - len(self._witnesses)
         if traitors > others:

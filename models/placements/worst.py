@@ -44,6 +44,13 @@ class Worst(Placement):
             placement._last_candidate = Witnesses().with_witnesses(nodes)
         return placement
 
+    def with_sender(self, node: int) -> Self:
+        return self.model_copy(update={"of": self.of.with_sender(node)})
+
+    @property
+    def spares_sender(self) -> bool:
+        return self.of.spares_sender
+
     @property
     def tried(self) -> int:
         return self.draws * self.of.tried

@@ -1,8 +1,9 @@
 """Any placement can keep the witnesses honest."""
 
 import pytest
+from accord.agents import NoEffectWarning
 from accord.core.errors import InputError
-from accord.models import Averaging, PriceLedger
+from accord.models import Averaging, Generals, PriceLedger, Treaty
 
 
 @pytest.mark.parametrize(
@@ -43,3 +44,21 @@ def test_impossible_settings_are_refused_before_a_run():
         PriceLedger.Scenario(witnesses=[4], traitors=1, placement="spare-witnesses(of=given(nodes=[4]))")
     with pytest.raises(InputError, match="only the model price-ledger"):
         Averaging.Scenario(traitors=1, placement="spare-witnesses")
+
+
+@pytest.mark.parametrize("model", [Generals, Treaty])
+def test_the_next_node_replaces_the_sender(model):
+    assert "spare-witnesses" in model.Scenario.choices("placement")
+    assert model(traitors=1, placement="spare-witnesses(of=first)", rng=1).traitors.tolist() == [1]
+
+
+@pytest.mark.parametrize(
+    "placement",
+    ["spare-witnesses", "spare-witnesses(of=worst(draws=2))", "worst(draws=2, of=spare-witnesses)"],
+)
+def test_equivocators_cannot_act_if_the_sender_is_spared(placement):
+    with pytest.warns(NoEffectWarning, match="use conduct=corrupting$"):
+        models = [
+            Generals(traitors=2, conduct="equivocating", placement=placement, rng=seed) for seed in range(8)
+        ]
+    assert {node for model in models for node in model.traitors} == {1, 2, 3}
