@@ -65,7 +65,9 @@ def of_result(result: Result) -> str:
     body = _write_paragraphs(map(format_caution, result.cautions)) + _write_traceback(result)
     if "ok" in result.counts:
         texts, notes = build_short_summary(result)
-        setting = _write_paragraphs(line.replace("`", "") for line in describe_circumstances(result))
+        setting = _write_paragraphs(
+            line.replace("`", "") for line in describe_circumstances(result, brief=True)
+        )
         body = texts.to_html(index=False, border=0) + _write_paragraphs([notes]) + body + setting
     elif len(result.failed):
         body = f"<p><b>No run was successful.</b></p>{body}"

@@ -10,7 +10,7 @@ from ..experiments.folders.file_names import FRAMES
 from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
 from ..models.records import choose_unused_column_names
-from .runs.headlines import find_headlines
+from .runs.headlines import find_frame_headlines
 from .runs.level_names import name_levels
 from .statistics.carried_steps import carry_steps
 from .sweep_plots.factor_labels import factor_labels
@@ -79,7 +79,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     )
     renamed = _RENAMED.get(result.model, {})
     factors = factors.rename(columns=renamed)
-    first = [f"{name}_held" if f"{name}_held" in runs else name for name in find_headlines(whole).names]
+    first = [f"{name}_held" if f"{name}_held" in runs else name for name in find_frame_headlines(whole).names]
 
     if table == "runs":
         runs = add_trade_names(runs)

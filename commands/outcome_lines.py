@@ -96,7 +96,7 @@ def show_summary(result: "Result") -> None:
             "\n".join([texts.to_string(index=False), *wrap(notes, _WIDTH, break_on_hyphens=False)]),
         )
         _show_cautions(result.cautions)
-        _show_paragraphs("setting", describe_circumstances(result))
+        _show_paragraphs("setting", describe_circumstances(result, brief=True))
 
 
 def _show_cautions(cautions: Sequence[str]) -> None:

@@ -331,6 +331,14 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         return cls.headlines
 
     @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Return the headline that plots draw and summaries print first; None for the first of `headlines_of`.
+
+        `runs` is the frame of the runs that did not fail. The choice does not change the order of any frame's columns.
+        """
+        return None
+
+    @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
         """Return the cautions about the outcomes of a sweep; usually none.
 

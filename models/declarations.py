@@ -176,11 +176,14 @@ class Assumptions(Generic[S]):
         stands for the number of parties.
     counts_final_links
         Whether the column `edges` counts the links at the end of a run, because agents can change them.
+    neutral_values
+        The values that switch some of the choices off. Reports state them, but printed summaries do not.
     """
 
     choices: tuple[str, ...] = ()
     default_sources: Mapping[str, tuple[str, ...]] = dataclasses.field(default_factory=dict)
     counts_final_links: bool = False
+    neutral_values: Mapping[str, object] = dataclasses.field(default_factory=dict)
 
     def list_choices(self) -> list[str]:
         """Return the declared choices, and the placement of traitors, which matters in every model."""
@@ -200,9 +203,20 @@ class Assumptions(Generic[S]):
         """Return the value of a choice as a report shows it."""
         return getattr(scenario, name)
 
+    def format_threshold(self, name: str, scenario: S) -> str:
+        """Return a chosen defence with the parameter that decides where it breaks; empty if it has none.
+
+        An example is "quorum(size=2)". It is stated even if the sweep compares this defence with others.
+        """
+        return ""
+
     def explain_choice(self, name: str, setting: str, scenarios: Sequence[S]) -> str:
         """Return the words for a choice on which the scenarios agree. `setting` is "name=value" in Markdown."""
         return setting
+
+    def explain_background(self, name: str, scenarios: Sequence[S]) -> str:
+        """Return the theory behind a choice, which reports add in brackets; usually empty."""
+        return ""
 
     def count_tolerated_faults(self, scenario: S) -> int | None:
         """Return the number that the parameter `f` stands for; None if the model does not compute one."""

@@ -22,6 +22,8 @@ __all__ = [
     "choose_unused_column_names",
     "find_price_column",
     "format_party_names",
+    "has_traitors",
+    "list_entry_names",
     "parse_details",
     "rows_to_step_columns",
 ]
@@ -214,3 +216,15 @@ def format_party_names(nodes: Iterable[int], labels: Sequence[str] | Mapping[int
         return " ".join(map(str, nodes))
     names = [labels[node] for node in nodes]
     return " ".join(name if _PLAIN.fullmatch(name) else quote(name) for name in names)
+
+
+def has_traitors(runs: Any) -> bool:
+    """Return whether some run in a frame of runs has traitors."""
+    return "traitor_nodes" in runs.columns and any(runs["traitor_nodes"].dropna())
+
+
+def list_entry_names(runs: Any, factor: str) -> set[str]:
+    """Return the levels of a factor without their parameters, as "ring" for "ring(n=5)"; none if it was not set."""
+    if factor not in runs.columns:
+        return set()
+    return {str(level).partition("(")[0] for level in runs[factor].unique()}

@@ -5,7 +5,7 @@ declares in `reported_assumptions` which parameters are worth stating. The table
 the user set, so the values come from rebuilt scenarios, which hold all parameters of the model.
 """
 
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Mapping
 from typing import Any, NamedTuple
 
 import pandas as pd
@@ -46,14 +46,17 @@ class _Points(NamedTuple):
     """The parameters that name a user's class that is not loaded. The scenario has defaults in their place."""
 
 
-def describe_assumptions(runs: pd.DataFrame) -> list[str]:
-    """Return a sentence on the main unvaried choices, and one on the parameters whose defaults change with a factor."""
+def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
+    """Return a sentence on the main unvaried choices, and one on the parameters whose defaults change with a factor.
+
+    The `brief` form has no neutral values and no theory.
+    """
     model = find_model_class(runs)
     if model is None or runs.empty:
         return []
 
     points = _rebuild_points(model, runs)
-    choices = _list_assumed_choices(model, points)
+    choices = _list_assumed_choices(model, points, brief)
     sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
     sentences += describe_dependent_defaults(
         points.scenarios, points.levels, points.unknown, model.reported_assumptions
@@ -98,7 +101,7 @@ def _rebuild_scenario(model: type[AgreementModel], row: dict[Any, Any]) -> tuple
     return read_valid_scenario(model, known), unknown
 
 
-def _list_assumed_choices(model: type[AgreementModel], points: _Points) -> list[str]:
+def _list_assumed_choices(model: type[AgreementModel], points: _Points, brief: bool) -> list[str]:
     """Return a text for each choice that the model declares, unless it is varied or unknown."""
     varied = {factor.partition(".")[0] for factor in points.levels.columns}  # "rule.f" varies "rule"
     unknown = {name for names in points.unknown.values() for name in names}
@@ -106,12 +109,16 @@ def _list_assumed_choices(model: type[AgreementModel], points: _Points) -> list[
 
     declared = model.reported_assumptions
     names = [name for name in declared.list_choices() if name in model.Scenario.model_fields]
-    unvaried = [name for name in names if name not in left_out]
-    choices = list(_describe_choices(declared, unvaried, points))
+    choices: list[str] = []
+    for name in names:
+        if name in left_out:
+            choices += _describe_thresholds(declared, name, points)
+        else:
+            choices += _describe_choice(declared, name, points, brief)
 
     # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
     if "placement" in left_out:
-        choices += _describe_choices(declared, ["placement"], _select_worst_placements(points))
+        choices += _describe_choice(declared, "placement", _select_worst_placements(points), brief)
     return choices
 
 
@@ -125,17 +132,37 @@ def _select_worst_placements(points: _Points) -> _Points:
     return points._replace(scenarios=scenarios)
 
 
-def _describe_choices(declared: Assumptions[Any], names: Sequence[str], points: _Points) -> Iterator[str]:
-    """Yield a text such as "`rule=linear`" for each parameter that has the same value wherever it has an effect."""
-    for name in names:
-        affected = [
-            scenario
-            for point, scenario in points.scenarios.items()
-            if declared.can_affect_runs(name, scenario, points.unknown[point])
-        ]
-        texts = {_format_setting(name, declared.read_value(name, scenario)) for scenario in affected}
-        if len(texts) == 1:
-            yield declared.explain_choice(name, texts.pop(), affected)
+def _describe_thresholds(declared: Assumptions[Any], name: str, points: _Points) -> list[str]:
+    """Return a text such as "`quorum(size=2)`" for each compared defence whose threshold the sweep does not vary."""
+    texts_by_defence: dict[type, set[str]] = {}
+    for point, scenario in points.scenarios.items():
+        text = declared.format_threshold(name, scenario)
+        if text and name not in points.unknown[point]:
+            texts_by_defence.setdefault(type(getattr(scenario, name)), set()).add(text)
+    return [format_code(texts.pop()) for texts in texts_by_defence.values() if len(texts) == 1]
+
+
+def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, brief: bool) -> list[str]:
+    """Return a text such as "`rule=linear`" if a parameter has the same value wherever it has an effect."""
+    affected = [
+        scenario
+        for point, scenario in points.scenarios.items()
+        if declared.can_affect_runs(name, scenario, points.unknown[point])
+    ]
+    values = [
+        declared.format_threshold(name, scenario) or declared.read_value(name, scenario)
+        for scenario in affected
+    ]
+    settings = {_format_setting(name, value) for value in values}
+    if len(settings) != 1:
+        return []
+
+    text = declared.explain_choice(name, settings.pop(), affected)
+    if brief:
+        is_neutral = name in declared.neutral_values and values[0] == declared.neutral_values[name]
+        return [] if is_neutral else [text]
+    background = declared.explain_background(name, affected)
+    return [f"{text} ({background})" if background else text]
 
 
 def _format_setting(name: str, value: object) -> str:

@@ -17,8 +17,10 @@ from .traitor_conducts import describe_conducts
 __all__ = ["describe_choices", "describe_circumstances", "describe_conducts", "describe_networks"]
 
 
-def describe_circumstances(result: Result) -> list[str]:
+def describe_circumstances(result: Result, *, brief: bool = False) -> list[str]:
     """Return lines on the sizes of compared networks, on runs outside proven bounds, and on the modelling choices.
+
+    The `brief` form is for printed summaries, and leaves the details to reports.
 
     >>> from accord import sweep
     >>> for line in describe_circumstances(sweep("averaging", {"network": ["ring(n=6)", "petersen"], "traitors": 1})):
@@ -27,9 +29,9 @@ def describe_circumstances(result: Result) -> list[str]:
     Conduct of the traitors: `stubborn` (the default). Assumptions: `rule=linear`, `placement=random`.
     """
     return [
-        *describe_networks(result),
+        *describe_networks(result, brief=brief),
         *_describe_runs_outside_bounds(result.runs),
-        *describe_choices(result.runs),
+        *describe_choices(result.runs, brief=brief),
     ]
 
 
@@ -53,7 +55,7 @@ def _describe_runs_outside_bounds(runs: pd.DataFrame) -> list[str]:
     ]
 
 
-def describe_choices(runs: pd.DataFrame) -> list[str]:
+def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
     """Return the line with the conduct of any traitors and the assumptions; empty if there is nothing to state."""
-    sentences = [*describe_conducts(runs), *describe_assumptions(runs)]
+    sentences = [*describe_conducts(runs), *describe_assumptions(runs, brief=brief)]
     return [" ".join(sentences)] if sentences else []

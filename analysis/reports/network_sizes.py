@@ -31,8 +31,11 @@ __all__ = ["describe_networks"]
 _MAX_REBUILT_NETWORKS = 20  # largest number of networks that are built again to find one range of sizes
 
 
-def describe_networks(result: Result) -> list[str]:
-    """Return the line with the numbers of nodes and links. Very many networks are combined, with ranges of sizes."""
+def describe_networks(result: Result, *, brief: bool = False) -> list[str]:
+    """Return the line with the numbers of nodes and links. Very many networks are combined, with ranges of sizes.
+
+    The `brief` form also combines more than two networks if they have equally many nodes.
+    """
     runs = select_finished_runs(result.runs.reset_index(drop=True))
     factors = [factor for factor in list_varied_factors(result) if factor.partition(".")[0] == "network"]
     if not factors or runs.empty:
@@ -40,6 +43,9 @@ def describe_networks(result: Result) -> list[str]:
 
     # Each combination of the listed factors gets a clause. Without listed factors, all runs form one group.
     listed_factors = _choose_listed_factors(result, runs, factors)
+    have_equal_nodes = "nodes" in runs.columns and runs["nodes"].nunique() == 1
+    if brief and have_equal_nodes and number_groups(runs, factors).nunique() > 2:
+        listed_factors = []
     size_by_name = {}  # such as {"`petersen`": "10 nodes and 15 links"}; an unknown size is ""
     for _, network_runs in runs.groupby(number_groups(runs, listed_factors)):
         name = _name_network(result, listed_factors, row=network_runs.index[0])

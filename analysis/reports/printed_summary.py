@@ -1,4 +1,4 @@
-"""The summary of a sweep for Python and notebooks: a DataFrame that prints explanatory notes below its rows.
+"""The summary of a sweep for Python and notebooks: a DataFrame that prints itself briefly, with notes below its rows.
 
 The table has the means at each setting. With ``against={"traitors": 0}``, it has the differences to the runs without
 traitors. `versus` compares these differences between the levels of a second factor.
@@ -6,8 +6,9 @@ traitors. `versus` compares these differences between the levels of a second fac
 
 from collections.abc import Mapping, Sequence
 from html import escape
+from math import inf
 from textwrap import fill
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
@@ -16,13 +17,16 @@ from ...core.errors import InputError
 from ...core.notebook_errors import mark_as_refusal
 from ...core.printing import escape_unprintable_text
 from ...experiments.frames.interval_choice import use_interval
+from ...experiments.frames.summary_names import summary_names
 from ...experiments.result import Result
 from ..plain_frames import build_summary_frame, describe_plain_factor
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
+from ..statistics.cells import align_columns
 from ..statistics.excerpts import describe_excerpt, select_excerpt
 from ..statistics.of_result import list_column_names, summarise_result
+from ..statistics.pairs import list_varied_factors
 from .circumstances import describe_circumstances
 from .summary_labels import (
     apply_labels,
@@ -31,17 +35,28 @@ from .summary_labels import (
     find_changed_labels,
     find_factor_columns,
 )
+from .summary_layout import SummaryLayout
 
 __all__ = ["build_printed_summary"]
 
-_WIDTH = 110  # characters in a line below the table
+_WIDTH = 100  # characters in a line
 _MAX_EXPLAINED_LABELS = 3
 _NO_DISPLAY_LIMITS = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
 
 
+class _Original(NamedTuple):
+    """A summary as it was returned: its layout, its columns, and a hash of each row."""
+
+    layout: SummaryLayout
+    columns: list[str]
+    rows: set[int]
+
+
 @escape_unprintable_text
 class _Summary(pd.DataFrame):
-    """A DataFrame that prints notes below its rows, and does not shorten its columns or levels.
+    """A DataFrame that prints notes below its rows, and one column for each result.
+
+    Once a user changes its values or columns, pandas prints the rows, because the intervals may no longer apply.
 
     It reads these keys of `attrs`, which pandas keeps when users select rows:
 
@@ -53,6 +68,9 @@ class _Summary(pd.DataFrame):
     - "factors" and "is_sample": what `select_excerpt` needs to choose the printed rows of a long table
     - "plain_factors": how `to_pandas` converts the column of each factor
     """
+
+    _metadata = ["_original"]  # noqa: RUF012 (pandas copies these attributes to derived frames)
+    _original: _Original | None = None
 
     @property
     def _constructor(self) -> type["_Summary"]:
@@ -79,23 +97,49 @@ class _Summary(pd.DataFrame):
             return super().__getattr__(name)
 
     def __repr__(self) -> str:
-        rows, lines = self._choose_rows_and_notes()
-        with pd.option_context(*_NO_DISPLAY_LIMITS):
-            return "\n".join([repr(rows), *map(self._wrap_line, lines)])
+        rows, excerpt = self._choose_rows()
+        if layout := self._find_valid_layout():
+            blocks, legend = layout.build_blocks(rows, max(_WIDTH, pd.get_option("display.width") or 0))
+            table = "\n\n".join("\n".join(align_columns(block.items())) for block in blocks)
+        else:
+            with pd.option_context(*_NO_DISPLAY_LIMITS):
+                table, legend = repr(rows), []
 
-    def _wrap_line(self, line: str) -> str:
-        """Wrap a caution or a circumstance. Other notes stay in one line."""
-        if line in self.attrs.get("cautions", ()) or line in self.attrs.get("circumstances", ()):
-            return fill(line, _WIDTH, break_long_words=False, break_on_hyphens=False)
-        return line
+        lines = self._list_notes([excerpt, *legend])
+        if cautions := self.attrs.get("cautions"):
+            lines += ["", *cautions]
+        return "\n".join([table, *map(_wrap_line, lines)])
 
     def _repr_html_(self) -> Any:
-        rows, lines = self._choose_rows_and_notes()
+        if not pd.get_option("display.notebook_repr_html"):
+            return None
+        rows, excerpt = self._choose_rows()
         with pd.option_context(*_NO_DISPLAY_LIMITS):
-            html = rows._repr_html_()  # type: ignore[operator]
-        if not html:  # pandas has an option that turns HTML off
-            return html
-        return html + "".join(f"<p>{escape(line)}</p>" for line in lines)
+            if layout := self._find_valid_layout():
+                (block,), legend = layout.build_blocks(rows, width=inf)
+                table = pd.DataFrame(block).to_html(index=False, border=0)
+            else:
+                table, legend = rows._repr_html_(), []  # type: ignore[operator]
+
+        notes = [f"<p>{escape(line)}</p>" for line in self._list_notes([excerpt, *legend])]
+        cautions = [f"<p><b>{escape(line)}</b></p>" for line in self.attrs.get("cautions", ())]
+        return "".join([table, *notes, *cautions])
+
+    def _find_valid_layout(self) -> SummaryLayout | None:
+        """Return the layout, if the user has at most selected or sorted the rows."""
+        original = self._original
+        if original is None or self.empty or list(self.columns) != original.columns:
+            return None
+        has_numbered_rows = pd.api.types.is_integer_dtype(self.index) and self.index.name is None
+        return original.layout if has_numbered_rows and _hash_rows(self) <= original.rows else None
+
+    def _list_notes(self, legend: Sequence[str]) -> list[str]:
+        """Return the paragraphs below the rows. The first begins with the `legend`, which explains the table."""
+        explanation = " ".join(filter(None, [*legend, self.attrs.get("note")]))
+        # the circumstances describe the whole sweep, and not a selection of its rows
+        is_whole = len(self) == self.attrs.get("settings")
+        circumstances = self.attrs.get("circumstances", ()) if is_whole else ()
+        return [line for line in (explanation, *circumstances, *self._explain_labels()) if line]
 
     def _explain_labels(self) -> list[str]:
         """Return a line for each column whose stored levels differ from their printed labels."""
@@ -103,35 +147,32 @@ class _Summary(pd.DataFrame):
         for column, labels in self.attrs.get("labels", {}).items():
             cells = self.loc[:, self.columns == column]  # users may have dropped or repeated the column
             present = {str(level) for level in cells.to_numpy().ravel()}
-            changed = [f"{level!r} for {labels[level]}" for level in labels if level in present]
+            changed = [f"{labels[level]} as {level!r}" for level in labels if level in present]
             if changed:
                 more = ", and so on" if len(changed) > _MAX_EXPLAINED_LABELS else ""
                 examples = ", ".join(changed[:_MAX_EXPLAINED_LABELS])
-                lines.append(f"The column {column} contains {examples}{more}.")
+                lines.append(f"To filter by {column}, write {examples}{more}.")
         return lines
 
-    def _choose_rows_and_notes(self) -> tuple[pd.DataFrame, list[str]]:
-        """Return the rows that are printed, and the lines below them."""
+    def _choose_rows(self) -> tuple[pd.DataFrame, str]:
+        """Return the rows that are printed, and a sentence about them if some are left out."""
         table = apply_labels(pd.DataFrame(self), self.attrs.get("labels", {}))
         max_rows = pd.get_option("display.max_rows") or len(table)
 
         # a long table prints an excerpt with a row for each level; to choose it, all factors must be columns
         flat_table = _flatten_table(table)
         flat_table.attrs = self.attrs
-        positions = select_excerpt(flat_table, max_rows).index
+        rows = table.iloc[select_excerpt(flat_table, max_rows).index]
+        rows.attrs = {**self.attrs, "is_excerpt": True}
+        return rows, describe_excerpt(flat_table, max_rows)
 
-        # the circumstances describe the whole sweep, and not a selection of its rows
-        is_whole = len(table) == self.attrs.get("settings")
-        circumstances = self.attrs.get("circumstances", ()) if is_whole else ()
-        cautions = self.attrs.get("cautions", ())
-        lines = [
-            describe_excerpt(flat_table, max_rows),
-            *cautions,
-            *circumstances,
-            self.attrs.get("note"),
-            *self._explain_labels(),
-        ]
-        return table.iloc[positions], [line for line in lines if line]
+
+def _hash_rows(table: pd.DataFrame) -> set[int]:
+    return set(pd.util.hash_pandas_object(pd.DataFrame(table), index=False, categorize=False))
+
+
+def _wrap_line(line: str) -> str:
+    return fill(line, _WIDTH, break_long_words=False, break_on_hyphens=False)
 
 
 def _flatten_table(table: pd.DataFrame) -> pd.DataFrame:
@@ -163,6 +204,12 @@ def build_printed_summary(
     summary = _Summary(table)
     summary.attrs = dict(table.attrs)
     summary.attrs.update(_build_attrs(result, table, summarised_columns).items())
+
+    names = summary_names(list_varied_factors(result) or ["model"], summarised_columns)
+    factors = list(find_factor_columns(result, summarised_columns).values())
+    results = [names.results[name] for name in summarised_columns]
+    layout = SummaryLayout(factors, results, is_requested=bool(stored_names))
+    summary._original = _Original(layout, list(table.columns), _hash_rows(table))
     return summary
 
 
@@ -171,7 +218,7 @@ def _build_attrs(result: Result, table: pd.DataFrame, summarised_columns: Sequen
     attrs: dict[str, Any] = {}
     if labels := find_changed_labels(result, table, summarised_columns):
         attrs["labels"] = labels
-    circumstances = describe_circumstances(result.without_absolute_paths())
+    circumstances = describe_circumstances(result.without_absolute_paths(), brief=True)
     attrs["circumstances"] = [line.replace("`", "") for line in circumstances]
     attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     attrs["settings"] = len(table)

@@ -11,7 +11,7 @@ import pandas as pd
 from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
-from ..runs.headlines import find_headlines
+from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.replicates import describe_single_replicate
 from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
@@ -27,7 +27,8 @@ _MAX_RESULTS = 4
 def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     """Return the table with its cells as strings, and the notes to print below it."""
     headlines = find_headlines(result)
-    names = _choose_results(headlines.names)
+    chosen = _choose_results(find_frame_headlines(result).names)
+    names = list(dict.fromkeys([headlines.names[0], *chosen]))
     table = label_summary(result, summarise_result(result, names), names)
 
     cells_by_column = format_cells(table, equal_decimals=True)  # also chooses the rows of a long table
@@ -47,14 +48,14 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
 
 
 def _choose_results(names: tuple[str, ...]) -> Sequence[str]:
-    """Return the headlines that get a column: the first four, or more for auctions and some negotiations."""
+    """Return the headlines that get a column: the first four, or more for auctions, ledgers and some negotiations."""
     # a negotiation can begin with the utilities of both sides, which are shown in addition to the usual results
     utilities = ("utility", "rival_utility")
     if names[:2] == utilities:
         return (*utilities, *_choose_results(names[2:]))
 
-    is_auction = names[-2:] == ("revenue", "buyer_surplus")
-    if is_auction:  # the results of its two sides come last, and must not be cut off
+    # the two sides of an auction, or the two properties of a ledger, come last and must not be cut off
+    if {"revenue", "buyer_surplus"} <= set(names) or names[-2:] == ("safe", "live"):
         return names
 
     is_negotiation = "realised_efficiency" in names[:_MAX_RESULTS] and "total_gain" in names

@@ -4,6 +4,9 @@ Plots, summaries, reports, notebooks and the browser all take them from here.
 
 For example, a market declares its efficiency first. A headline is a stored column, or a *quantity* that is computed
 from several columns. If the runs lack it, the next headline takes its place.
+
+The *lead* is the headline that answers the question of a particular sweep, such as the revenue of an auction. Readers
+see it first, but it keeps its place among the columns of a DataFrame.
 """
 
 from typing import NamedTuple
@@ -11,11 +14,13 @@ from typing import NamedTuple
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
+from ...models.agreement import AgreementModel
+from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
 from .reporter_names import is_user_column
 
-__all__ = ["Headlines", "find_headlines"]
+__all__ = ["Headlines", "find_frame_headlines", "find_headlines"]
 
 
 class Headlines(NamedTuple):
@@ -34,13 +39,36 @@ class Headlines(NamedTuple):
 
 
 def find_headlines(result: Result) -> Headlines:
-    """Return the headline outcomes of a sweep. Without a declaration, these are the model's columns with numbers.
-
-    An outcome is left out if no run has a value, such as the gain of traitors in a sweep without any.
+    """Return the headline outcomes of a sweep, beginning with the lead.
 
     >>> from accord import sweep
     >>> find_headlines(sweep("market", {"periods": 1})).names
     ('efficiency', 'honest_gain', 'price')
+    """
+    names, note = find_frame_headlines(result)
+    lead = _find_lead(result)
+    return Headlines(tuple(sorted(names, key=lambda name: name != lead)), note)
+
+
+def _find_lead(result: Result) -> str | None:
+    model_class = find_known_model(result.model)
+    if model_class is None or _has_replaced_headlines(model_class):
+        return None
+    runs = select_finished_runs(result.runs)
+    return None if runs.empty else model_class.choose_lead(runs)
+
+
+def _has_replaced_headlines(model_class: type[AgreementModel]) -> bool:
+    """Return whether a subclass declares other headlines than those for which its `choose_lead` was written."""
+    owner = next(base for base in model_class.__mro__ if "choose_lead" in vars(base))
+    return model_class.headlines != getattr(owner, "headlines", model_class.headlines)
+
+
+def find_frame_headlines(result: Result) -> Headlines:
+    """Return the headline outcomes in the order of a frame's columns.
+
+    Without a declaration, these are the model's columns with numbers. An outcome is left out if no run has a value,
+    such as the gain of traitors in a sweep without any.
     """
     declared = _list_declared_names(result)
     lacking = [name for name in declared if not _is_available(result, name)]

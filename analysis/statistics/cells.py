@@ -13,7 +13,7 @@ Columns besides `x`      Cell                 Meaning
 """
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -23,7 +23,7 @@ from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import headings, number, span
 from .excerpts import describe_excerpt, select_excerpt
 
-__all__ = ["drop_empty_columns", "find_symbols", "format_cells", "format_plain_table"]
+__all__ = ["align_columns", "drop_empty_columns", "find_symbols", "format_cells", "format_plain_table"]
 
 
 class _Cell(NamedTuple):
@@ -42,16 +42,20 @@ def format_plain_table(table: pd.DataFrame) -> str:
     """
     table = drop_empty_columns(table)
     texts_by_column = format_cells(table)
-    aligned_columns = []
-    for title, texts in zip(headings(texts_by_column), texts_by_column.values(), strict=True):
-        column = [title, *texts]
-        width = max(map(len, column))
-        aligned_columns.append([text.ljust(width) for text in column])
-
-    lines = ["  ".join(row).rstrip() for row in zip(*aligned_columns, strict=True)]
+    lines = align_columns(zip(headings(texts_by_column), texts_by_column.values(), strict=True))
     if note := describe_excerpt(table):
         lines.append(note)
     return "\n".join(lines)
+
+
+def align_columns(columns: Iterable[tuple[str, list[str]]]) -> list[str]:
+    """Return the lines of a table, from the title and the texts of each column."""
+    aligned_columns = []
+    for title, texts in columns:
+        column = [title, *texts]
+        width = max(map(len, column))
+        aligned_columns.append([text.ljust(width) for text in column])
+    return ["  ".join(row).rstrip() for row in zip(*aligned_columns, strict=True)]
 
 
 def drop_empty_columns(table: pd.DataFrame) -> pd.DataFrame:
@@ -79,10 +83,13 @@ def _find_results_with_gap_notes(table: pd.DataFrame) -> set[str]:
     return {str(column).rpartition("_")[0] for column in table.columns if str(column).endswith(reasons)}
 
 
-def format_cells(table: pd.DataFrame, *, equal_decimals: bool = False) -> dict[Any, list[str]]:
+def format_cells(
+    table: pd.DataFrame, *, equal_decimals: bool = False, intervals: bool = True
+) -> dict[Any, list[str]]:
     """Return the texts of each column that has values. Ranges, intervals and gaps are in the column of their value.
 
-    With `equal_decimals`, all numbers of a column with intervals have equally many decimals.
+    With `equal_decimals`, all numbers of a column with intervals have equally many decimals. Without `intervals`, the
+    cells have only the values and their gaps.
 
     >>> table = pd.DataFrame({"x": [0.5, 12], "x_low": [0.25, 9], "x_high": [0.75, 15], "x_unfinished": [0, 3]})
     >>> format_cells(table, equal_decimals=True)
@@ -90,7 +97,7 @@ def format_cells(table: pd.DataFrame, *, equal_decimals: bool = False) -> dict[A
     >>> format_cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
     {'x': ['0–0.7 (14 inconclusive)', '1']}
     """
-    columns = _build_cells(table, equal_decimals)
+    columns = _build_cells(table, equal_decimals, intervals)
     return {name: [cell.text for cell in column] for name, column in columns.items()}
 
 
@@ -115,7 +122,7 @@ def find_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> set[st
     return symbols
 
 
-def _build_cells(table: pd.DataFrame, equal_decimals: bool) -> dict[Any, list[_Cell]]:
+def _build_cells(table: pd.DataFrame, equal_decimals: bool, intervals: bool = True) -> dict[Any, list[_Cell]]:
     # columns such as `x_low` and `x_missing` get no cells of their own
     detail_columns = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}
     value_columns = [column for column in table.columns if column not in detail_columns]
@@ -127,7 +134,7 @@ def _build_cells(table: pd.DataFrame, equal_decimals: bool) -> dict[Any, list[_C
     for column in value_columns:
         has_interval = f"{column}_low" in table.columns
         format_number = _choose_number_format(shown, column) if equal_decimals and has_interval else number
-        column_cells = [_format_cell(row, column, format_number, is_change) for row in rows]
+        column_cells = [_format_cell(row, column, format_number, is_change, intervals) for row in rows]
         has_text = any(cell.text for cell in column_cells)
         if has_text or not rows:  # a table without rows keeps all its headings
             cells_by_column[column] = column_cells
@@ -172,7 +179,7 @@ def _count_decimals(value: float, digits: int) -> int:
 
 
 def _format_cell(
-    row: dict[Any, Any], column: Any, format_number: Callable[[Any], str], is_change: bool
+    row: dict[Any, Any], column: Any, format_number: Callable[[Any], str], is_change: bool, intervals: bool
 ) -> _Cell:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = format_number(row[column])
@@ -190,7 +197,7 @@ def _format_cell(
     is_lower_bound = bool(value) and counts["unfinished"] > 0 and not is_change
     if is_lower_bound:
         value = f"≥ {value}"
-    elif value and low and high:
+    elif intervals and value and low and high:
         notes.insert(0, f"{low} to {high}")
     text = f"{value} ({'; '.join(notes)})".strip() if notes else value
     return _Cell(text, is_lower_bound, is_range)

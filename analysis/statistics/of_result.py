@@ -22,7 +22,7 @@ from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
 from ..runs.frames import as_floats, number_groups, require_rows_and_columns
-from ..runs.headlines import find_headlines
+from ..runs.headlines import find_frame_headlines
 from ..runs.replicates import describe_single_replicate
 from ..runs.reporters import add_reporter_advice, add_reporter_means
 from ..runs.setting_columns import find_model_class
@@ -78,7 +78,7 @@ def summarise_result(
         names = requested
         headline_note = ""
     else:
-        names, headline_note = find_headlines(result)
+        names, headline_note = find_frame_headlines(result)
     outcomes = _read_outcomes(result, runs, names)
 
     # if an interval is widened ("padded") to allow for rare extreme runs, `padding.note` says so

@@ -3,9 +3,9 @@
 import re
 from typing import Any
 
-from ..records import find_price_column
+from ..records import find_price_column, list_entry_names
 
-__all__ = ["choose_headlines"]
+__all__ = ["choose_headlines", "choose_lead"]
 
 
 def choose_headlines(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...]:
@@ -26,6 +26,17 @@ def choose_headlines(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...]:
     if issue is None and _varies_reservation(runs):
         names = ["utility", "rival_utility", *names]
     return tuple(names)
+
+
+def choose_lead(runs: Any) -> str | None:
+    """Return the gain of the first side if both play the equilibrium: they agree at once, and only the split varies.
+
+    If the reservation values vary, this gain would fall as the party's position improves, so it does not lead.
+    """
+    is_equilibrium = list_entry_names(runs, "tactic") == list_entry_names(runs, "rivals") == {"equilibrium"}
+    if not is_equilibrium or _varies_reservation(runs):
+        return None
+    return "first_role_gain" if "roles" in runs.columns else "first_party_gain"
 
 
 def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...]:

@@ -47,7 +47,7 @@ from ..openings import Opening, openings
 from ..opinions.batch import Batch
 from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.equal_weights import EqualWeights
-from ..opinions.headlines import HEADLINES, choose_headlines
+from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, build_fixed_network_and_weights, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
@@ -451,6 +451,11 @@ class Averaging(AgreementModel[AveragingScenario]):
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
         """Return the headlines. Agreement and validity would hide that traitors dictate the result."""
         return choose_headlines(cls.headlines, runs)
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with the speed if agreement is not in question."""
+        return choose_lead(runs)
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties."""

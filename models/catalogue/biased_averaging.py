@@ -23,7 +23,7 @@ from ...agents.regulation.controllers import Controller, State, controllers
 from ...core.errors import InputError
 from ...core.fields import Number
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..limits import PLACED, Sizes
 from ..networks.built import build_undirected_network
 from ..networks.laplacian import laplacian
@@ -156,6 +156,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
 
     Scenario = BiasedAveragingScenario
     headlines = ("final_disagreement", "mean_error")
+    reported_assumptions = Assumptions(choices=("controller", "kind"))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
     theory: ClassVar[Collection[str]] = (Theory.INTEGRAL_ACTION,)
     properties: ClassVar[tuple[Property, ...]] = (

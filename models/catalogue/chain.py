@@ -178,7 +178,7 @@ class Chain(AgreementModel[ChainScenario]):
     Scenario = ChainScenario
     party_nouns = ("miner", "miners")
     headlines = ("stale", "revenue", "double_spent")
-    reported_assumptions = Assumptions(default_sources={"share": ("n",)})
+    reported_assumptions = Assumptions(choices=("network", "attack"), default_sources={"share": ("n",)})
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.MINING,)
     quantity = ("blocks in the longest chain", "blocks")
@@ -388,6 +388,12 @@ class Chain(AgreementModel[ChainScenario]):
         ]
 
     # Columns ------------------------------------------------------------------------------------
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with the success of a double spend, if a miner attempts one."""
+        is_attempted = "attack" in runs.columns and runs["attack"].eq("double-spend").any()
+        return "double_spent" if is_attempted else None
 
     def outcome(self) -> dict[str, Any]:
         kept, branch = self._longest()

@@ -188,7 +188,9 @@ class Coalition(AgreementModel[CoalitionScenario]):
     Scenario = CoalitionScenario
     party_nouns = ("country", "countries")
     headlines = ("members", "gap_closed")
-    reported_assumptions = Assumptions(default_sources={"countries": ("size",)})
+    reported_assumptions = Assumptions(
+        choices=("start", "indifferent"), default_sources={"countries": ("size",)}
+    )
     has: ClassVar[Collection[str]] = (Feature.OPINIONS,)
     quantity = ("members of the treaty", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -21,7 +21,7 @@ from pydantic import Field
 from ...agents.deadlock import Recovery, recoveries
 from ...agents.party.base import Party
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
 from ..records import Column, rows_to_step_columns
 from ..scenario import Scenario
@@ -72,6 +72,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
     Scenario = DeadlockScenario
     party_nouns = ("process", "processes")
     headlines = ("termination", "recovery_time", "restarts")
+    reported_assumptions = Assumptions(choices=("recovery",))
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.DEADLOCK,)
     quantity = ("finished processes", "1")

@@ -29,6 +29,7 @@ from ...agents.messages.relay import Relay
 from ...agents.stores.command import Command
 from ...agents.stores.owner import Owner, as_block
 from ..declarations import Theory
+from ..messages.assumptions import MessageAssumptions
 from ..records import Column
 from ..stores.audit import Audit
 from ..stores.base import StoreModel
@@ -80,6 +81,7 @@ class Disks(StoreModel[DisksScenario]):
     Scenario = DisksScenario
     party_nouns = ("server", "servers")
     headlines = ("served_share", "deceived", "all_answered", "latency_median")
+    reported_assumptions = MessageAssumptions(choices=("protocol",))
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS, Theory.HASHES)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

@@ -43,7 +43,7 @@ from ..dispatch.supply import Supply
 from ..dispatch.units import Units
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
-from ..records import Column
+from ..records import Column, has_traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 
@@ -95,7 +95,9 @@ class Dispatch(DealingModel[DispatchScenario]):
     Scenario = DispatchScenario
     party_nouns = ("unit", "units")
     headlines = ("excess_cost", "mismatch", "price")
-    reported_assumptions = Assumptions(default_sources={"feedback": ("network", "weights", "case")})
+    reported_assumptions = Assumptions(
+        choices=("rule", "payment"), default_sources={"feedback": ("network", "weights", "case")}
+    )
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.ROBUSTNESS,)
     quantity = ("prices", "money/MWh")
@@ -371,6 +373,12 @@ class Dispatch(DealingModel[DispatchScenario]):
         return judge(self._account())
 
     # Columns ------------------------------------------------------------------------------------
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with a shortage that traitors cause, because it lowers the cost and would look like a saving."""
+        is_short = runs["balance"].ne("held") & runs["mismatch"].lt(0)
+        return "mismatch" if has_traitors(runs[is_short]) else None
 
     def outcome(self) -> dict[str, Any]:
         cost = self.units.cost(self.delivered)

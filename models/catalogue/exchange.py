@@ -27,7 +27,7 @@ from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import deal_outcomes
 from ..deals.inequality import gini, top_share
-from ..declarations import Theory
+from ..declarations import Assumptions, Theory
 from ..exchange import batch
 from ..exchange.audit import Audit
 from ..exchange.encounters import Encounters, Terms
@@ -89,6 +89,7 @@ class Exchange(DealingModel[ExchangeScenario]):
 
     Scenario = ExchangeScenario
     headlines = ("gini", "honest_gain", "traitor_gain")
+    reported_assumptions = Assumptions(choices=("exchange",))
     theory: ClassVar[Collection[str]] = (Theory.MONEY,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

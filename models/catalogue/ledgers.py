@@ -42,7 +42,7 @@ from ..chains.cuts import worst_cut
 from ..chains.lags import distances
 from ..chains.ledger_attacks import CONFIRMATIONS, LedgerAttacks
 from ..chains.votes import PROTOCOLS, Votes
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..networks.built import build_undirected_network, count_nodes_and_edges
 from ..networks.topologies import Topology, topologies
 from ..records import Column, rows_to_step_columns
@@ -147,6 +147,7 @@ class Ledgers(AgreementModel[LedgersScenario]):
 
     Scenario = LedgersScenario
     headlines = ("throughput", "latency", "attack_success")
+    reported_assumptions = Assumptions(choices=("ledger",))
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SCALING,)
     quantity = ("known blocks", "blocks")
@@ -345,6 +346,19 @@ class Ledgers(AgreementModel[LedgersScenario]):
         return self._attacks.judge_properties(self.clock)
 
     # Columns ------------------------------------------------------------------------------------
+
+    @classmethod
+    def headlines_of(cls, runs: Any) -> tuple[str, ...]:
+        """Return the headlines, followed by `safe` and `live` if there are liars."""
+        if "traitors" in runs.columns and runs["traitors"].any():
+            return tuple(dict.fromkeys([*cls.headlines, "safe", "live"]))
+        return cls.headlines
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with the property that liars break more often, because the throughput ignores their attacks."""
+        failures = runs[["safe", "live"]].eq(False).sum()
+        return str(failures.idxmax()) if failures.any() else None
 
     def outcome(self) -> dict[str, Any]:
         scenario = self.scenario

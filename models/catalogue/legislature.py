@@ -29,7 +29,7 @@ from ..bargaining.legislature.scenario import LegislatureScenario
 from ..deals.deal import Deal, Ending
 from ..deals.frame import build_deal_columns
 from ..deals.inequality import gini
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
 from ..records import Column, Detail
 from ..seeds import Purpose
@@ -73,6 +73,7 @@ class Legislature(AgreementModel[LegislatureScenario]):
     Scenario = LegislatureScenario
     party_nouns = ("member", "members")
     headlines = ("proposer_share", "passed", "round")
+    reported_assumptions = Assumptions(choices=("quota", "recognition"))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.COALITIONS,)
     quantity = ("shares", "dollars")

@@ -25,7 +25,7 @@ from pydantic import Field
 from ...agents.locks import Lock, Phase, State, Thread, locks
 from ...agents.party.base import Party
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..locks.memory import Memory
 from ..networks.everybody import Everybody
 from ..records import Column, rows_to_step_columns
@@ -75,6 +75,7 @@ class Locks(AgreementModel[LocksScenario]):
     Scenario = LocksScenario
     party_nouns = ("thread", "threads")
     headlines = ("exclusive", "mean_wait", "longest_wait")
+    reported_assumptions = Assumptions(choices=("lock",))
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.LOCKS,)
     quantity = ("visits to the critical section", "1")

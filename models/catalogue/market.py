@@ -37,7 +37,7 @@ from ..market.acting import ActingSession
 from ..market.assumptions import MarketAssumptions
 from ..market.community import Community
 from ..market.frame import DEAL_OUTCOMES, OFFER_OUTCOMES, build_offer_columns, build_transaction_columns
-from ..market.headlines import choose_headlines
+from ..market.headlines import choose_headlines, choose_lead
 from ..market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ..market.judge import PROPERTIES, Account, check_deals, judge, select_honoured_deals
 from ..market.periods import Periods
@@ -446,6 +446,11 @@ class Market(DealingModel[MarketScenario]):
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
         """Return the headlines, which differ for markets with theft and for one-sided auctions."""
         return choose_headlines(cls.headlines, runs)
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with the revenue in one-sided auctions."""
+        return choose_lead(runs)
 
     # Many runs ----------------------------------------------------------------------------------
 

@@ -30,6 +30,7 @@ from ..deals.base import DealingModel, DealingScenario
 from ..deals.deal import Catch, Deal
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..deals.quotes import Lies
+from ..declarations import Assumptions
 from ..matching.deals import Deals
 from ..matching.judge import PROPERTIES, Account, judge
 from ..matching.links import Links
@@ -127,6 +128,7 @@ class Matching(DealingModel[MatchingScenario]):
 
     Scenario = MatchingScenario
     headlines = ("honest_gain", "traitor_gain", "deals")
+    reported_assumptions = Assumptions(choices=("matching",))
     quantity = ("shares that the parties ask for", "value")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

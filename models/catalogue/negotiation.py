@@ -42,7 +42,7 @@ from ..bargaining.asking import let_agent_play_seat
 from ..bargaining.assumptions import NegotiationAssumptions
 from ..bargaining.deadlock_cautions import list_deadlock_cautions
 from ..bargaining.deal_quality import solve_bargain
-from ..bargaining.headlines import choose_headlines
+from ..bargaining.headlines import choose_headlines, choose_lead
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import build_offer_columns, describe_outcome
 from ..bargaining.rounds import Rounds
@@ -90,7 +90,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
     Scenario = NegotiationScenario  # the parameters
     headlines = ("realised_efficiency", "deal_share", "honest_gain", "traitor_gain")
     reported_assumptions = NegotiationAssumptions(
-        choices=("procedure", "tactic", "rivals", "domain", "deadline", "break_off")
+        choices=("procedure", "tactic", "rivals", "domain", "deadline", "break_off"),
+        neutral_values={"break_off": 0},
     )
     theory = (Theory.BARGAINING,)
     quantity = ("utilities that the parties ask for", "utility")
@@ -357,3 +358,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
         """Return the headlines that suit the settings of the runs."""
         return choose_headlines(runs, cls.headlines)
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with the split if all parties play the equilibrium."""
+        return choose_lead(runs)

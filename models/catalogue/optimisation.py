@@ -27,7 +27,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..limits import HEARD, PRODUCTS, Sizes
 from ..networks.built import build_undirected_network, check_enough_honest_parties, count_nodes_and_edges
 from ..networks.network import Network
@@ -256,6 +256,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
 
     Scenario = OptimisationScenario
     headlines = ("distance", "steps")
+    reported_assumptions = Assumptions(choices=("algorithm", "rule"))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
     theory: ClassVar[Collection[str]] = (Theory.OPTIMISATION,)
     quantity = ("estimates", "1")

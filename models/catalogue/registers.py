@@ -18,6 +18,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.stores.registers.base import Consistency
 from ...agents.stores.registers.register import Version
+from ..messages.assumptions import MessageAssumptions
 from ..records import Column
 from ..stores.base import StoreModel
 from ..stores.registers.consistency import CHECKS, wrong_reads
@@ -75,6 +76,7 @@ class Registers(StoreModel[RegistersScenario]):
     Scenario = RegistersScenario
     party_nouns = ("server", "servers")
     headlines = ("served_share", "any_wrong", "all_answered", "latency_median")
+    reported_assumptions = MessageAssumptions(choices=("protocol",))
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,

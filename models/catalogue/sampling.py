@@ -30,7 +30,7 @@ from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_enough_honest_parties
 from ..records import Column, rows_to_step_columns
@@ -127,6 +127,7 @@ class Sampling(AgreementModel[SamplingScenario]):
     Scenario = SamplingScenario
     party_nouns = ("voter", "voters")
     headlines = ("decided", "agreement", "decision_time")
+    reported_assumptions = Assumptions(choices=("rule",))
     has: ClassVar[tuple[str, ...]] = (Feature.OPINIONS,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SAMPLING,)
     properties: ClassVar[tuple[Property, ...]] = (

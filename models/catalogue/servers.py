@@ -58,7 +58,10 @@ class Servers(StoreModel[ServersScenario]):
     Scenario = ServersScenario
     party_nouns = ("server", "servers")
     headlines = ("served_share", "consistent", "all_answered", "latency_median")
-    reported_assumptions = MessageAssumptions(choices=("protocol", "network", "channel", "warmup", "service"))
+    reported_assumptions = MessageAssumptions(
+        choices=("protocol", "network", "channel", "warmup", "service"),
+        neutral_values={"warmup": 0, "service": 0},
+    )
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,

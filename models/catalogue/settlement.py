@@ -86,7 +86,7 @@ class Settlement(DealingModel[SettlementScenario]):
     Scenario = SettlementScenario
     headlines = ("efficiency", "honest_gain", "price", "stolen")
     reported_assumptions = Assumptions(
-        choices=("placement", "server_placement"),
+        choices=("rule", "quorum", "proofs", "protocol", "placement", "server_placement"),
         default_sources={"faulty_servers": ("traitors", "servers", "n"), "rule.f": ("n",)},
     )
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS, Feature.DEALS)

@@ -23,7 +23,7 @@ from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_enough_honest_parties
 from ..records import Column, rows_to_step_columns
@@ -96,6 +96,7 @@ class Shards(AgreementModel[ShardsScenario]):
     Scenario = ShardsScenario
     party_nouns = ("node", "nodes")
     headlines = ("any_unsafe", "throughput")
+    reported_assumptions = Assumptions(choices=("nodes", "shards"))
     has: ClassVar[tuple[str, ...]] = (Feature.OPINIONS,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SHARDS,)
     quantity = ("", "1")  # the numbers are only names

@@ -25,12 +25,12 @@ from ...agents.swarm.behaviours import Behaviour, Scene, behaviours
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_enough_honest_parties
 from ..opinions.reductions import disagreement
 from ..parties.hooks import conduct_calls, ignored_hooks
-from ..records import Column, rows_to_step_columns
+from ..records import Column, list_entry_names, rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..swarm.judge import PROPERTIES, Account, judge
@@ -132,6 +132,7 @@ class Swarm(AgreementModel[SwarmScenario]):
     Scenario = SwarmScenario
     party_nouns = ("robot", "robots")
     headlines = ("order", "final_disagreement", "groups")
+    reported_assumptions = Assumptions(choices=("behaviour",))
     has: ClassVar[Collection[str]] = (Feature.OPINIONS, Feature.MOTION)
     theory: ClassVar[Collection[str]] = (Theory.FLOCKS,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
@@ -332,6 +333,12 @@ class Swarm(AgreementModel[SwarmScenario]):
         )
 
     # Columns ------------------------------------------------------------------------------------
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with the distance from the goal if robots should come to rest, because their order is no success."""
+        behaviours = list_entry_names(runs, "behaviour")
+        return "final_disagreement" if behaviours & {"formation", "rendezvous"} else None
 
     def outcome(self) -> dict[str, Any]:
         sizes = np.bincount(self._honest_groups())

@@ -29,6 +29,7 @@ from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..declarations import Feature, Theory
 from ..limits import UTILITIES, Sizes
+from ..messages.assumptions import MessageAssumptions
 from ..messages.base import CONNECTIVITY, MessageModel
 from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.simulation import Decision
@@ -117,6 +118,7 @@ class Treaty(MessageModel[TreatyScenario]):
 
     Scenario = TreatyScenario
     headlines = ("one_deal", "agreement", "honest_gain")
+    reported_assumptions = MessageAssumptions(choices=("protocol",))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.MESSAGES, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS, Theory.RATIFICATION)
     quantity = ("ratified drafts", "1")

@@ -26,7 +26,7 @@ from pydantic import Field, model_validator
 from ...agents.party.base import Party
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..declarations import Feature, Theory
+from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
 from ..records import Column
 from ..scenario import Scenario
@@ -98,6 +98,7 @@ class TwoGenerals(AgreementModel[TwoGeneralsScenario]):
     Scenario = TwoGeneralsScenario
     party_nouns = ("general", "generals")
     headlines = ("attacks_alone", "both_attack", "messages")
+    reported_assumptions = Assumptions(choices=("strategy",))
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.COORDINATION,)
     quantity = ("decisions to attack", "1")

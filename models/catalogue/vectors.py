@@ -21,12 +21,12 @@ from ...agents.opinions.rules import Coordinates, Rule, rules
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..deals.quotes import average_quotes
-from ..declarations import Feature
+from ..declarations import Assumptions, Feature
 from ..limits import PLACED, Sizes
 from ..networks.network import Network
 from ..openings.attribute import Attribute
 from ..opinions.batch import Batch
-from ..opinions.headlines import HEADLINES, choose_headlines
+from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
@@ -101,6 +101,7 @@ class Vectors(AgreementModel[VectorsScenario]):
 
     Scenario = VectorsScenario
     headlines = HEADLINES
+    reported_assumptions = Assumptions(choices=("rule",))
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
@@ -222,6 +223,11 @@ class Vectors(AgreementModel[VectorsScenario]):
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
         """Return the headlines. Agreement and validity would hide that traitors dictate the result."""
         return choose_headlines(cls.headlines, runs)
+
+    @classmethod
+    def choose_lead(cls, runs: Any) -> str | None:
+        """Lead with the speed if agreement is not in question."""
+        return choose_lead(runs)
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties. A property holds if it holds in each coordinate."""

@@ -32,13 +32,14 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         return super().read_value(name, scenario)
 
     def explain_choice(self, name: str, setting: str, scenarios: Sequence[MessageScenario]) -> str:
-        """Explain a relay, with the routes that it needs if traitors could change messages unnoticed."""
-        if name != "relay":
-            return setting
-        relay = "a `relay` where links are missing"
-        if any(may_lie(scenario) for scenario in scenarios):
-            return f"{relay} (Byzantine protocols without signatures need 2f + 1 disjoint routes, even against crashes)"
-        return relay
+        """Return a setting, and say where a relay is used."""
+        return "a `relay` where links are missing" if name == "relay" else setting
+
+    def explain_background(self, name: str, scenarios: Sequence[MessageScenario]) -> str:
+        """Name the routes that a relay needs if traitors could change messages unnoticed."""
+        if name == "relay" and any(may_lie(scenario) for scenario in scenarios):
+            return "Byzantine protocols without signatures need 2f + 1 disjoint routes, even against crashes"
+        return ""
 
     def count_tolerated_faults(self, scenario: MessageScenario) -> int:
         """Return the number of faults for which the protocol is set up."""

@@ -2,7 +2,9 @@
 
 from typing import Any
 
-__all__ = ["HEADLINES", "choose_headlines"]
+from ..records import has_traitors, list_entry_names
+
+__all__ = ["HEADLINES", "choose_headlines", "choose_lead"]
 
 HEADLINES = ("tolerated", "steps", "final_error")
 
@@ -17,17 +19,17 @@ def choose_headlines(declared: tuple[str, ...], runs: Any) -> tuple[str, ...]:
     """
     if declared != HEADLINES:
         return declared
-    if _has_traitors(runs) and not _has_only_selecting_rules(runs):
+    if has_traitors(runs) and not _has_only_selecting_rules(runs):
         return ("final_error", "tolerated", "steps")
     return ("tolerated", "steps")
 
 
-def _has_traitors(runs: Any) -> bool:
-    return "traitor_nodes" in runs.columns and any(runs["traitor_nodes"].dropna())
+def choose_lead(runs: Any) -> str | None:
+    """Return `steps` if there are no traitors, and all runs agreed on a valid opinion."""
+    have_all_agreed = runs["agreement"].eq("held").all() and runs["validity"].eq("held").all()
+    return "steps" if have_all_agreed and not has_traitors(runs) else None
 
 
 def _has_only_selecting_rules(runs: Any) -> bool:
-    if "rule" not in runs.columns:
-        return False
-    names = {str(rule).partition("(")[0] for rule in runs["rule"].unique()}
-    return names <= _SELECTING_RULES
+    names = list_entry_names(runs, "rule")
+    return bool(names) and names <= _SELECTING_RULES

@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from ...agents.conducts.silent import Silent
 from ...agents.mechanisms.quorum import Quorum
 from ...agents.mechanisms.signed_median import SignedMedian
+from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ..declarations import Assumptions
 from ..dissemination.cautions import can_delay_or_lose
 from ..dissemination.task import tells_lies
@@ -26,14 +27,16 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
             return do_traitors_speak and tells_lies(conduct) and can_delay_or_lose(scenario.channel)
         return super().can_affect_runs(name, scenario, unknown)
 
-    def read_value(self, name: str, scenario: PriceLedgerScenario) -> object:
-        """Return the value of a choice. A mechanism shows its decisive parameter even if this is the default."""
-        value = super().read_value(name, scenario)
+    def format_threshold(self, name: str, scenario: PriceLedgerScenario) -> str:
+        """Return a mechanism with its decisive parameter, even if this is the default."""
+        value = getattr(scenario, name)
         if type(value) is Quorum:
             return f"quorum(size={value.size})"
+        if type(value) is TrimmedAveraging:
+            return f"trimmed-averaging(f={value.f})"
         if type(value) is SignedMedian and value.size is None:
             return f"signed-median(trim={value.trim})"
-        return value
+        return ""
 
     def explain_choice(self, name: str, setting: str, scenarios: Sequence[PriceLedgerScenario]) -> str:
         """Return a setting, with its meaning where the name does not show it."""

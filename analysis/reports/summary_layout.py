@@ -1,0 +1,101 @@
+"""The layout of a printed summary: one line for each setting, and one column for each result.
+
+The cells are those of the command line, but the titles are the names that a user can type. If the table is too wide,
+only the first result keeps its interval, and then the last results are only named. Results that the user asked for
+keep their intervals, and continue in further blocks. Levels are never shortened.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+import pandas as pd
+
+from ...core.errors import escape_control_characters
+from ...experiments.frames.summary_names import ENDS
+from ..labels import number, plural
+from ..statistics.cells import align_columns, format_cells
+from .first_screen import describe_symbols
+
+__all__ = ["SummaryLayout"]
+
+Block = dict[str, list[str]]
+"""The texts of some columns, by title."""
+
+
+@dataclass(frozen=True)
+class SummaryLayout:
+    """The columns of a summary's factors and results, in the printed order, and whether the user named the results."""
+
+    factors: Sequence[str]
+    results: Sequence[str]
+    is_requested: bool
+
+    def build_blocks(self, rows: pd.DataFrame, width: float) -> tuple[list[Block], list[str]]:
+        """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""
+        settings = {factor: [_format_level(level) for level in rows[factor]] for factor in self.factors}
+        counts = self._format_counts(rows)
+        cells = _format_results(rows, self.results)
+        if not self.is_requested and _measure_width(settings | counts | cells) > width:
+            cells |= _format_results(rows, self.results[1:], intervals=False)
+
+        lead, *others = self.results
+        blocks = [settings | counts | {lead: cells[lead]}]
+        for name in others:
+            if _measure_width(blocks[-1] | {name: cells[name]}) > width:
+                blocks.append(dict(settings))
+            blocks[-1][name] = cells[name]
+        if not self.is_requested:
+            blocks = blocks[:1]
+
+        shown = [name for name in self.results if any(name in block for block in blocks)]
+        hidden = [name for name in self.results if name not in shown]
+        symbols = describe_symbols(_select_results(rows, shown), equal_decimals=True)
+        return blocks, [_describe_means(rows, shown), *symbols, _name_hidden_results(rows, hidden)]
+
+    def _format_counts(self, rows: pd.DataFrame) -> Block:
+        """Return the columns from `runs` to the first result, such as `cut`. Leave out those that say nothing."""
+        counts = rows.loc[:, "runs":].drop(columns=_select_results(rows, self.results).columns)
+        if not counts["failed"].any():
+            del counts["failed"]
+            if counts["runs"].nunique() == 1:  # the sentence on the means has this number
+                del counts["runs"]
+        return {name: [number(count) for count in counts[name]] for name in counts.columns}
+
+
+def _format_level(level: object) -> str:
+    """Return a level as a user would type it, without the rounding error of a number such as 0.1 + 0.2."""
+    if level is None or level is pd.NA or level != level:
+        return ""
+    return f"{level:.12g}" if isinstance(level, float) else escape_control_characters(str(level))
+
+
+def _select_results(rows: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
+    """Return the columns of some results, with their intervals and gaps."""
+    return rows.filter([name + end for name in names for end in ("", *ENDS)])
+
+
+def _format_results(rows: pd.DataFrame, names: Sequence[str], *, intervals: bool = True) -> Block:
+    cells = format_cells(_select_results(rows, names), equal_decimals=True, intervals=intervals)
+    return {name: cells.get(name, ["no value"] * len(rows)) for name in names}
+
+
+def _measure_width(block: Block) -> int:
+    return max(map(len, align_columns(block.items())))
+
+
+def _describe_means(rows: pd.DataFrame, names: Sequence[str]) -> str:
+    runs = rows["runs"]
+    if runs.max() <= 1:  # another note explains a single replicate
+        return ""
+    means = f"Means of {plural(int(runs.max()), 'run')}" if runs.nunique() == 1 else "Means"
+    has_intervals = any(rows[f"{name}_low"].notna().any() for name in names)
+    return f"{means}, with 95 % intervals." if has_intervals else f"{means}; equal runs give no interval."
+
+
+def _name_hidden_results(rows: pd.DataFrame, names: Sequence[str]) -> str:
+    """Name the results that have no room, with the numbers of runs that did not test them."""
+    texts = []
+    for name in names:
+        untested = int(rows.filter([f"{name}_untested"]).to_numpy().sum())
+        texts.append(f"{name} ({untested} untested)" if untested else name)
+    return f"Not shown: {', '.join(texts)}." if texts else ""
