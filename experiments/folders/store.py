@@ -8,7 +8,7 @@ readers ignore the journal with the same number. No run is therefore counted twi
 
 import errno
 from collections.abc import Collection, Iterator, Mapping
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from itertools import count
 from logging import getLogger
@@ -49,9 +49,8 @@ from .claiming import claim_folder
 from .code_changes import check_user_code_unchanged, warn_of_carried_state
 from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
-from .locking import LOCK_FILES, Lock
+from .locking import Lock
 from .manifest import get_original_defaults, get_stored_files, restore_manifest, write_manifest
-from .other_programs import is_left_over
 from .sessions import list_sessions_with_their_runs, now
 from .shards import read_run_numbers_and_statuses, write_shards
 from .stored_cautions import serialise_plan_cautions
@@ -105,119 +104,38 @@ class Store:
         self._early_values: ReadValues | None = None  # the values after the first packet
         self._features: tuple[int, frozenset[str]] | None = None  # with the run that has shown them
         self.cautions: list[Caution] = []
-        has_differed = False
+        self.counts: dict[str, int] = {}
+        self._has_differed = False  # whether a repeat of a stored run has given another result
+
         with self._writing():
             folder.mkdir(parents=True, exist_ok=True)
             self._lock = Lock(folder)
-        opening = ExitStack()
         try:
-            with self._writing():
-                is_new = all(each.name in LOCK_FILES or is_left_over(each.name) for each in folder.iterdir())
-                if not is_new:
-                    complete(folder)
-                    restore_manifest(folder)
-                self._values = opening.enter_context(plan.search_code_once())
-                if (folder / MANIFEST).exists():
-                    check_same_corrections(folder, plan, retry, overwrite)
-                    repeat = check_user_code_unchanged(folder, plan, retry, time_limit, overwrite=overwrite)
-                    self._changed = repeat.changed
-                    self._lasting = repeat.lasting
-                    self._is_noted |= repeat.is_withheld or bool(repeat.has_run and repeat.lasting)
-                    has_differed = bool(repeat.difference)
-                is_mended = (folder / MANIFEST).exists() and grow(folder, plan)
-            self._manifest = claim_folder(folder, plan)
-            self._lasting |= find_unrestorable_values(self._manifest, plan)
-            if str(folder) not in plan.history.opened:
-                self._log_search_errors()
-                for file in sorted(self._values.edited):
-                    warn_at_user_line(
-                        f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs "
-                        "from this file and its copy in the results; use importlib.reload on this module and then on "
-                        "those that import from it, or restart Python",
-                        SettingWarning,
-                    )
-            if (
-                str(folder) in plan.history.opened
-            ):  # a sweep with several rounds repeats runs only in the first
-                has_differed = any(
-                    session.get("repeat_differed") for session in self._manifest["sessions"][-1:]
-                )
-            plan.history.opened.add(str(folder))
-            self.plan = replace(plan, constants=get_original_defaults(self._manifest))
-            if study is not None:
-                # earlier versions refuse a study with further keys
-                self._manifest["study"] = {name: study[name] for name in study if name not in _BESIDE_STUDY}
-                self._manifest |= {f"study_{name}": study.get(name) for name in _BESIDE_STUDY}
-            if plan.origin.wording:
-                self._manifest["wording"] = dict(plan.origin.wording)
-            # a resumed plan no longer knows which of its values the user has typed
-            if "cautions" not in self._manifest:
-                self._manifest["cautions"] = serialise_plan_cautions(plan)
-            if isinstance(plan.part, Part):
-                self._manifest["part"] = str(plan.part)
-            self._manifest.pop("needed", None)
-            if isinstance(plan.part, Needed):
-                self._manifest["needed"] = plan.part.replicates
-            if plan.until is not None:
-                self._manifest["until"] = asdict(plan.until)
-            self.done = np.zeros(self._layout.total, dtype=bool)
-            self.counts: dict[str, int] = {}
-            runs = np.zeros(0, dtype=np.int64)
-            if not is_new:
+            self._recover_folder()
+            with plan.search_code_once() as values:
+                self._values = values
+                has_manifest = (folder / MANIFEST).exists()
                 with self._writing():
-                    if not is_mended:
-                        mend(folder, self._manifest, self._layout)
-                    forget_runs(folder, retry, self._layout)
-                    self._pack_answers()  # without the damaged ones, whose runs are among the forgotten
-                runs, statuses = read_run_numbers_and_statuses(folder, self._layout)
-                self._count(runs, statuses)
-            if not len(runs):
-                self._manifest["corrections"] = list(CORRECTIONS)
-            if not self.done[self._layout.wanted].all():  # otherwise, all values have the recorded meanings
-                for frame, columns in self._layout.described.items():
-                    self._manifest["plan"]["columns"][frame].update(columns)
-            self._session: dict[str, Any] = {
-                "started": now("microseconds"),
-                "finished": None,
-                "found": int(self.done.sum()),
-                **({"repeat_differed": True} if has_differed else {}),
-                **get_command_and_platform(),
-                "git": git(),
-                "versions": read_package_versions(),
-                "code": {**self._manifest["identity"]["code"], "accord": fingerprint_accord_code()},
-            }
-            self._manifest["sessions"] = [*list_sessions_with_their_runs(self._manifest, runs), self._session]
-            source = ModelSource.of(self._layout.model, loaded=True) if ":" in self._layout.model else None
-            if source is not None:
-                self._manifest["source"] = source.checksums
-                source.remember()
-            parts = collect_part_origins(self._manifest["identity"]["factors"], folder)
-            if parts:
-                self._manifest["parts"] = parts
-            classes = collect_given_classes(plan.model, plan.design.levels)
-            if classes or "classes" in self._manifest:
-                self._manifest["classes"] = [given.to_json(folder) for given, _ in classes]
+                    if has_manifest:
+                        self._check_stored_runs(plan, retry, overwrite=overwrite)
+                    has_grown = has_manifest and grow(folder, plan)
+
+                self._manifest = claim_folder(folder, plan)
+                self.plan = replace(plan, constants=get_original_defaults(self._manifest))
+                self._note_unchecked_code(plan)
+                self._record_plan(plan, study)
+
+                self.done = np.zeros(self._layout.total, dtype=bool)
+                if has_manifest:
+                    self._drop_runs_to_repeat(retry, is_mended=has_grown)
+                self._start_session()
+                self._record_meanings()
+                self._write_manifest_and_copies()
             with self._writing():
-                write_manifest(self.folder, self._manifest)
                 self._open_journal()
-                self.files = get_stored_files(folder, self._manifest)
-                self._layout = replace(
-                    self._layout, names=self.files.name_levels_without_absolute_paths(self._layout.design)
-                )
-                self.files.store(contents(self.files.without_copy))
-                if source is not None:
-                    source.store(folder)
-                store_parts(parts, folder)
-                for _, code in classes:
-                    code.store(folder)
-                    code.remember()
         except BaseException:
-            if hasattr(self, "_journal"):
-                self._journal.close()
             self._lock.release()
             raise
-        finally:
-            opening.close()
 
     def append(self, packet: Packet) -> None:
         """Write finished runs to the journal. After this call, a kill does not lose them."""
@@ -313,6 +231,122 @@ class Store:
         with suppress(StorageError):  # the first StorageError already describes the problem
             self.close()
 
+    def _recover_folder(self) -> None:
+        """Complete an interrupted replacement of shards, and restore a lost or damaged manifest."""
+        with self._writing():
+            complete(self.folder)
+            restore_manifest(self.folder)
+
+    def _check_stored_runs(self, plan: Plan, retry: Collection[str], *, overwrite: bool) -> None:
+        """Refuse a folder whose runs come from other code, and keep what repeats of these runs have shown."""
+        check_same_corrections(self.folder, plan, retry, overwrite)
+        repeat = check_user_code_unchanged(self.folder, plan, retry, self._time_limit, overwrite=overwrite)
+        self._changed = repeat.changed
+        self._lasting = repeat.lasting
+        self._is_noted |= repeat.is_withheld or bool(repeat.has_run and repeat.lasting)
+        self._has_differed = bool(repeat.difference)
+
+    def _note_unchecked_code(self, plan: Plan) -> None:
+        """Note which of the user's code accord cannot check or restore, and warn once in each sweep."""
+        self._lasting |= find_unrestorable_values(self._manifest, plan)
+        if str(self.folder) in plan.history.opened:
+            # a sweep with several rounds repeats runs only in the first
+            latest = self._manifest["sessions"][-1:]
+            self._has_differed = any(session.get("repeat_differed") for session in latest)
+            return
+
+        self._log_search_errors()
+        for file in sorted(self._values.edited):
+            warn_at_user_line(
+                f"{file} has changed since Python loaded it, so the runs use the loaded code, which differs "
+                "from this file and its copy in the results; use importlib.reload on this module and then on "
+                "those that import from it, or restart Python",
+                SettingWarning,
+            )
+        plan.history.opened.add(str(self.folder))
+
+    def _record_plan(self, plan: Plan, study: Mapping[str, Any] | None) -> None:
+        """Add the study to the manifest, and those parts of the plan that affect no run."""
+        if study is not None:
+            # earlier versions refuse a study with further keys
+            self._manifest["study"] = {name: study[name] for name in study if name not in _BESIDE_STUDY}
+            self._manifest |= {f"study_{name}": study.get(name) for name in _BESIDE_STUDY}
+        if plan.origin.wording:
+            self._manifest["wording"] = dict(plan.origin.wording)
+        # a resumed plan no longer knows which of its values the user has typed
+        if "cautions" not in self._manifest:
+            self._manifest["cautions"] = serialise_plan_cautions(plan)
+
+        if isinstance(plan.part, Part):
+            self._manifest["part"] = str(plan.part)
+        self._manifest.pop("needed", None)
+        if isinstance(plan.part, Needed):
+            self._manifest["needed"] = plan.part.replicates
+        if plan.until is not None:
+            self._manifest["until"] = asdict(plan.until)
+
+    def _drop_runs_to_repeat(self, retry: Collection[str], *, is_mended: bool) -> None:
+        """Remove the damaged runs from the folder, and those with a status in `retry`."""
+        with self._writing():
+            if not is_mended:
+                mend(self.folder, self._manifest, self._layout)
+            forget_runs(self.folder, retry, self._layout)
+            self._pack_answers()  # without the damaged ones, whose runs are among the forgotten
+
+    def _start_session(self) -> None:
+        """Count the runs of earlier sessions, and add this session to the manifest."""
+        runs, statuses = read_run_numbers_and_statuses(self.folder, self._layout)
+        self._count(runs, statuses)
+        self._session: dict[str, Any] = {
+            "started": now("microseconds"),
+            "finished": None,
+            "found": int(self.done.sum()),
+            **({"repeat_differed": True} if self._has_differed else {}),
+            **get_command_and_platform(),
+            "git": git(),
+            "versions": read_package_versions(),
+            "code": {**self._manifest["identity"]["code"], "accord": fingerprint_accord_code()},
+        }
+        self._manifest["sessions"] = [*list_sessions_with_their_runs(self._manifest, runs), self._session]
+
+    def _record_meanings(self) -> None:
+        """Record this version's corrections if it computes all runs, and its columns if it computes any."""
+        if not self.done.any():
+            self._manifest["corrections"] = list(CORRECTIONS)
+        if not self.done[self._layout.wanted].all():
+            for frame, columns in self._layout.described.items():
+                self._manifest["plan"]["columns"][frame].update(columns)
+
+    def _write_manifest_and_copies(self) -> None:
+        """Write the manifest with the origins of the user's code, and then copies of the user's files and code."""
+        sources = []
+        if ":" in self._layout.model:
+            source = ModelSource.of(self._layout.model, loaded=True)
+            self._manifest["source"] = source.checksums
+            sources.append(source)
+        parts = collect_part_origins(self._manifest["identity"]["factors"], self.folder)
+        if parts:
+            self._manifest["parts"] = parts
+        classes = collect_given_classes(self.plan.model, self.plan.design.levels)
+        if classes or "classes" in self._manifest:
+            self._manifest["classes"] = [given.to_json(self.folder) for given, _ in classes]
+        sources += [source for _, source in classes]
+
+        for source in sources:
+            source.remember()
+        with self._writing():
+            write_manifest(self.folder, self._manifest)
+            self._copy_input_files()
+            store_parts(parts, self.folder)
+            for source in sources:
+                source.store(self.folder)
+
+    def _copy_input_files(self) -> None:
+        self.files = get_stored_files(self.folder, self._manifest)
+        names = self.files.name_levels_without_absolute_paths(self._layout.design)
+        self._layout = replace(self._layout, names=names)
+        self.files.store(contents(self.files.without_copy))
+
     def _log_unknown_features(self, action: str) -> None:
         getLogger(__name__).warning(
             "accord cannot find the features of %s, which some measures need, because its setup would %s "
@@ -356,7 +390,7 @@ class Store:
         found: Any = self._session["found"]
         has_new_runs = self.done.sum() > max(found, 1)
         # if the stored runs differed from the start, another repeat would wrongly blame the user's values
-        can_compare = has_new_runs and not self._session.get("repeat_differed")
+        can_compare = has_new_runs and not self._has_differed
         if is_finished and (self._changed or self._lasting) and can_compare:
             with self._writing():
                 write_manifest(self.folder, self._manifest)  # it tells the repeats which files the runs write
@@ -382,12 +416,13 @@ class Store:
         files = shard_files(self.folder)
         finished = {number for number, names in files.items() if shard_file("runs", number) in names}
         waiting = {number for number, names in files.items() if journal_file(number) in names}
+        for number in waiting & finished:
+            (self.folder / journal_file(number)).unlink()
+
         free = next(number for number in count() if number not in finished)
         self._number = min(waiting - finished, default=free)
         self._journal = Journal(self.folder / journal_file(self._number))
         self._waiting = 0
-        for number in waiting & finished:
-            (self.folder / journal_file(number)).unlink()
 
     def _roll(self) -> None:
         write_shards(self.folder, self._number, self._layout)
