@@ -14,7 +14,7 @@ The points of all designs except the grid become paired levels. Results have the
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import partial
 from types import UnionType
 from typing import Annotated, Any, Union, get_args, get_origin
@@ -58,6 +58,22 @@ _EXAMPLES = {
 _MAX_ENTRIES_OF_LEVEL = 10_000  # largest length of a list that could be a single level
 
 
+@dataclass(frozen=True)
+class _Space:
+    """The arguments of a sweep that describe its points."""
+
+    factors: Mapping[str, Any]
+    nested: Mapping[str, Mapping[str, Any]]
+    where: str | None
+    control: Mapping[str, Any]
+    reach: Reach
+
+    @property
+    def common_factors(self) -> dict[str, Any]:
+        """The factors that apply to all points."""
+        return {name: levels for name, levels in self.factors.items() if name not in self.reach.factors}
+
+
 def build_plan(
     model: object,
     factors: Mapping[str, Any] | Design,
@@ -79,154 +95,195 @@ def build_plan(
     An invalid argument raises InputError before any run starts. With `sizes_in_levels`, `network.n` becomes a part of
     the levels of `network`, as in folders from the time when it did not reach a grid.
     """
+    _check_dicts(control, nested)
+    listed_seeds = read_listed_seeds(seed, replicates)
+    method = _read_design_name(design, points, nested)
+    plan_seed = 0 if listed_seeds else seed
+    plan_points = partial(
+        Plan.of, model, replicates=len(listed_seeds) or replicates, seed=plan_seed, record=record
+    )
+
+    if not isinstance(factors, Mapping):
+        plan = plan_points(_prepare_finished_design(factors, method, nested), where=where, control=control)
+        return _complete_plan(plan, Reach(), until, most, listed_seeds)
+
+    space = _prepare_space(model, factors, nested or {}, where, control or {})
+    if method == "grid" and any("." in str(factor) for factor in factors):
+        space = _import_classes(space)
+        space = replace(space, reach=_find_factors_to_nest(load_model(model), space, sizes_in_levels))
+
+    listed_points = _list_points(model, space, method, design, points, plan_seed)
+    try:
+        if listed_points is None:
+            plan = plan_points(space.factors, where=where, control=space.control)
+        else:
+            plan = plan_points(listed_points)
+    except InputError as error:
+        raise _add_bracket_hint_to_error(error, model, space.common_factors) from None
+
+    if method == "grid" and SIZE in space.common_factors:
+        former = partial(
+            build_plan, model, space.factors, replicates, listed_seeds or seed,
+            where=where, control=space.control, nested=space.nested, sizes_in_levels=True,
+        )  # fmt: skip
+        plan = replace(plan, history=replace(plan.history, build_former=former))
+    return _complete_plan(plan, space.reach, until, most, listed_seeds)
+
+
+def _check_dicts(control: Mapping[str, Any] | None, nested: Mapping[str, Any] | None) -> None:
+    """Raise InputError unless the control and the nested factors are dicts."""
     for name, given in (("control", control), ("nested", nested)):
         if given is not None and not isinstance(given, Mapping):
             raise InputError(f"{name}={quote_value(given)} must be a dict, such as {_EXAMPLES[name]}")
-    if control and isinstance(factors, Mapping) and has_traitor_share(load_model(model).Scenario):
-        control = adapt_baseline_to_traitor_factor(control, factors)
-
-    seed_argument = seed
-    listed_seeds = read_listed_seeds(seed, replicates)
-    if listed_seeds:
-        seed_argument = listed_seeds
-        replicates = len(listed_seeds)
-        seed = 0
-
-    if isinstance(factors, Mapping):
-        factors = prepare_factors(model, factors)
-        if control:
-            control = resolve_control_level_names(control, factors)
-        if nested:
-            nested = {
-                condition: prepare_factors(model, below) if isinstance(below, Mapping) else below
-                for condition, below in nested.items()
-            }
-    elif isinstance(factors, Design):
-        factors = label_finished_design(factors.repeat_levels())  # a manifest stores one level for each point
-
-    table = _check_design_and_get_table(design, points, nested)
-    is_grid = table is None and design == "grid"
-
-    reach = Reach()
-    former = None
-    if is_grid and isinstance(factors, Mapping) and any("." in str(factor) for factor in factors):
-        if ".py:" in repr((factors, nested, control)):  # a class shows which parameters it has
-            from ..user_code.own_parts import (
-                import_classes_and_rename_levels,  # this module needs designs itself
-            )
-
-            # the import shortens the paths, so the typed texts must be read first
-            factors = dict(import_classes_and_rename_levels(_parse_factors(factors)))
-            if nested:
-                nested = {
-                    condition: _parse_factors(below) if isinstance(below, Mapping) else below
-                    for condition, below in nested.items()
-                }
-            control = control and parse_control(control, factors)
-            nested, control = import_classes_and_rename_levels((nested, control))
-        reach = _find_factors_to_nest(model, factors, nested, where, control, sizes_in_levels)
-        if SIZE in factors and SIZE not in reach.factors:
-            former = partial(
-                build_plan, model, factors, replicates, seed_argument,
-                where=where, control=control, nested=nested, sizes_in_levels=True,
-            )  # fmt: skip
-        factors = {name: values for name, values in factors.items() if name not in reach.factors}
-
-    whole: Mapping[str, Any] | Design = factors
-    if not is_grid or nested or reach.factors:
-        if not isinstance(factors, Mapping):
+    for condition, below in (nested or {}).items():
+        if not isinstance(below, Mapping):
             raise InputError(
-                f"factors={quote_value(factors)} must be a dict with the levels of each factor; "
-                "a finished design cannot be "
-                "combined with design or nested"
+                f"nested[{quote_value(condition)}]={quote_value(below)} must be a dict with the levels of each "
+                "factor, such as {'traitors': [1, 2]}"
             )
 
-        nested = nested or {}
-        inner = [name for below in nested.values() for name in below]
-        model_class = add_open_parameters(load_model(model), [*factors, *reach.factors, *inner])
-        given = add_control_defaults(model_class, factors, control or {})
-        notes: tuple[str, ...] = ()
-        if nested or reach.factors:
-            outer = _parse_factors(given)
-            given = expand_nested_factors(model_class, outer, nested, reach)
-            control = control and parse_control(control, outer)
-        elif table is not None:
-            listed = read_table_points(table, model_class.Scenario.model_fields)
-            given = _add_constant_factors(listed, given)
-            notes = listed.notes
 
-        if table is None and design in METHODS:
-            whole = _build_sample_design(model_class, given, where, control or {}, points, design, seed)
-        else:
-            whole = replace(paired(given, where=where, control=control), sources=notes)
-        where = control = None
+def _read_design_name(design: Any, points: int | None, nested: Mapping[str, object] | None) -> str:
+    """Return one of `DESIGNS`, or "table". Raise InputError unless the other arguments fit the design."""
+    if isinstance(design, str) and design in DESIGNS:
+        name = design
+    elif is_table(design):
+        name = "table"
+    else:
+        raise UnknownNameError("design", design, [*DESIGNS, "FILE.csv"])
 
-    try:
-        plan = Plan.of(model, whole, replicates, seed, record, where, control)
-    except InputError as error:
-        raise _add_bracket_hint_to_error(error, model, factors) from None
-    plan = replace(plan, history=replace(plan.history, build_former=former))
-    check_random_network_can_fit(plan)
+    if points is not None and name not in METHODS:
+        raise InputError(
+            f"points={points} is the size of a sample; choose one with design={' or '.join(METHODS)}"
+        )
+    if nested and name != "grid":
+        raise InputError(
+            "nested factors need a full grid; remove the argument design, or list all points in a table"
+        )
+    return name
 
-    if plan.points.resized:
-        plan = replace(plan, design=add_network_sizes(plan.design, plan.points.resized))
-    plan = replace(plan, origin=Origin(reach, build_wording(plan.design)))
 
-    if most is not None:
-        check_integer("most", most, 1)
-        if until is None:
-            raise InputError(f"most={most} limits the replicates of a sweep with a precision; add until")
-    if until is not None:
-        plan = replace(plan, until=Precision.of(until, replicates, most))
-    return add_listed_seeds(plan, listed_seeds) if listed_seeds else plan
+def _prepare_finished_design(factors: Any, method: str, nested: Mapping[str, object] | None) -> Any:
+    """Return a design that the user has built, with labels. Any other value is left for `Plan.of` to refuse."""
+    if method != "grid" or nested:
+        raise InputError(
+            f"factors={quote_value(factors)} must be a dict with the levels of each factor; "
+            "a finished design cannot be combined with design or nested"
+        )
+    if not isinstance(factors, Design):
+        return factors
+    return label_finished_design(factors.repeat_levels())  # a manifest stores one level for each point
+
+
+def _prepare_space(
+    model: object,
+    factors: Mapping[str, Any],
+    nested: Mapping[str, Mapping[str, Any]],
+    where: str | None,
+    control: Mapping[str, Any],
+) -> _Space:
+    """Return a space whose levels can be read twice, and whose control refers to these factors and levels."""
+    baseline = control
+    if control and has_traitor_share(load_model(model).Scenario):
+        baseline = adapt_baseline_to_traitor_factor(control, factors)
+    outer = prepare_factors(model, factors)
+    inner = {condition: prepare_factors(model, below) for condition, below in nested.items()}
+    return _Space(outer, inner, where, resolve_control_level_names(baseline, outer), Reach())
+
+
+def _import_classes(space: _Space) -> _Space:
+    """Import the classes that levels name, because only a class shows which parameters it has."""
+    if ".py:" not in repr((space.factors, space.nested, space.control)):
+        return space
+    from ..user_code.own_parts import import_classes_and_rename_levels  # this module needs designs itself
+
+    # the import shortens the paths, so the typed texts must be read first
+    factors = import_classes_and_rename_levels(_parse_factors(space.factors))
+    nested = {condition: _parse_factors(below) for condition, below in space.nested.items()}
+    control = parse_control(space.control, factors)
+    return replace(
+        space,
+        factors=factors,
+        nested=import_classes_and_rename_levels(nested),
+        control=import_classes_and_rename_levels(control),
+    )
 
 
 def _parse_factors(factors: Mapping[str, Any]) -> dict[str, tuple[Any, ...]]:
     return {factor: parse_levels(given, str(factor)) for factor, given in factors.items()}
 
 
-def _check_design_and_get_table(design: Any, points: int | None, nested: Mapping[str, object] | None) -> Any:
-    """Raise InputError unless the arguments fit the design. Return the design if it is a table, and otherwise None."""
-    is_named = isinstance(design, str) and design in DESIGNS
-    table = design if not is_named and is_table(design) else None
-    if table is None and not is_named:
-        raise UnknownNameError("design", design, [*DESIGNS, "FILE.csv"])
-
-    if points is not None and (table is not None or design not in METHODS):
-        raise InputError(
-            f"points={points} is the size of a sample; choose one with design={' or '.join(METHODS)}"
-        )
-    if nested and (table is not None or design != "grid"):
-        raise InputError(
-            "nested factors need a full grid; remove the argument design, or list all points in a table"
-        )
-    return table
-
-
-def _find_factors_to_nest(
-    model: object,
-    factors: Mapping[str, Any],
-    nested: Mapping[str, Mapping[str, Any]] | None,
-    where: str | None,
-    control: Mapping[str, Any] | None,
-    sizes_in_levels: bool,
-) -> Reach:
+def _find_factors_to_nest(model: type[AgreementModel], space: _Space, sizes_in_levels: bool) -> Reach:
     """Return the factors of a grid that need nesting, such as `rule.f` if only some rules have it."""
-    model_class = load_model(model)
-    reach = Reach.find_partly_applicable_factors(model_class, factors, control or {}, sizes_in_levels)
-    if reach.factors and where is not None and not sizes_in_levels:
-        if any(f"`{factor}`" in str(where) for factor in reach.factors):
-            return Reach()  # the condition needs the factor as a column
-        with suppress(InputError):  # the condition can exclude the points that lack the factor
-            if nested:
-                whole = paired(
-                    expand_nested_factors(model_class, factors, nested), where=where, control=control
-                )
-                Plan.of(model_class, whole or factors, replicates=1, seed=0, record=())
-            else:
-                Plan.of(model_class, factors, replicates=1, seed=0, record=(), where=where, control=control)
-            return Reach()
-    return reach
+    reach = Reach.find_partly_applicable_factors(model, space.factors, space.control, sizes_in_levels)
+    if not reach.factors or space.where is None or sizes_in_levels:
+        return reach
+    if any(f"`{factor}`" in str(space.where) for factor in reach.factors):
+        return Reach()  # the condition needs the factor as a column
+
+    plan_points = partial(Plan.of, model, replicates=1, seed=0, record=())
+    try:
+        if space.nested:
+            levels = expand_nested_factors(model, space.factors, space.nested)
+            plan_points(paired(levels, where=space.where, control=space.control))
+        else:
+            plan_points(space.factors, where=space.where, control=space.control)
+    except InputError:
+        return reach
+    return Reach()  # the condition excludes the points that lack the factor
+
+
+def _list_points(
+    model: object, space: _Space, method: str, design: Any, points: int | None, seed: Any
+) -> Design | None:
+    """Return the points as a design with paired levels; None if they form a full grid."""
+    if method == "grid" and not space.nested and not space.reach.factors:
+        return None
+
+    inner = [name for below in space.nested.values() for name in below]
+    model_class = add_open_parameters(
+        load_model(model), [*space.common_factors, *space.reach.factors, *inner]
+    )
+    factors = add_control_defaults(model_class, space.common_factors, space.control)
+
+    if method == "grid":
+        outer = _parse_factors(factors)
+        levels = expand_nested_factors(model_class, outer, space.nested, space.reach)
+        return paired(levels, where=space.where, control=parse_control(space.control, outer))
+    if method == "table":
+        table = read_table_points(design, model_class.Scenario.model_fields)
+        listed = paired(_add_constant_factors(table, factors), where=space.where, control=space.control)
+        return replace(listed, sources=table.notes)
+    if method == "paired":
+        return paired(factors, where=space.where, control=space.control)
+    return _build_sample_design(model_class, factors, space.where, space.control, points, method, seed)
+
+
+def _complete_plan(
+    plan: Plan,
+    reach: Reach,
+    until: Mapping[str, float] | None,
+    most: int | None,
+    listed_seeds: tuple[int, ...],
+) -> Plan:
+    """Return the plan with the sizes of its networks, its wording, its precision and its seeds."""
+    check_random_network_can_fit(plan)
+    design = add_network_sizes(plan.design, plan.points.resized) if plan.points.resized else plan.design
+    completed = replace(
+        plan,
+        design=design,
+        origin=Origin(reach, build_wording(design)),
+        until=_read_precision(until, plan.replicates, most),
+    )
+    return add_listed_seeds(completed, listed_seeds) if listed_seeds else completed
+
+
+def _read_precision(until: Mapping[str, float] | None, replicates: int, most: int | None) -> Precision | None:
+    if most is not None:
+        check_integer("most", most, 1)
+        if until is None:
+            raise InputError(f"most={most} limits the replicates of a sweep with a precision; add until")
+    return None if until is None else Precision.of(until, replicates, most)
 
 
 def _add_constant_factors(table: Mapping[str, tuple[Any, ...]], factors: Mapping[str, Any]) -> dict[str, Any]:
@@ -310,12 +367,8 @@ def _list_accepted_types(annotation: Any) -> set[Any]:
     return {annotation}
 
 
-def _add_bracket_hint_to_error(
-    error: InputError, model: object, factors: Mapping[str, Any] | Design
-) -> InputError:
+def _add_bracket_hint_to_error(error: InputError, model: object, factors: Mapping[str, Any]) -> InputError:
     """Return the error with one more suggestion, if a user gave a single level that is a list as several levels."""
-    if not isinstance(factors, Mapping):
-        return error
     model_class = load_model(model)
     if any(str(factor).partition(".")[0] not in model_class.Scenario.model_fields for factor in factors):
         return error

@@ -214,3 +214,9 @@ def test_a_control_run_has_the_random_numbers_of_its_treatment(walk: Any) -> Non
     seeds = runs.set_index("run")["seed"]
     assert (seeds[runs["control"]].to_numpy() == runs["seed"].to_numpy()).all()
     assert runs["seed"].nunique() == 3
+
+
+@pytest.mark.parametrize("below", ["silent", 3, None])
+def test_nested_factors_must_be_a_dict(below: Any) -> None:
+    with pytest.raises(InputError, match="must be a dict with the levels of each factor"):
+        build_plan("averaging", {"traitors": [0, 1]}, 1, 0, (), nested={"traitors > 0": below})
