@@ -296,7 +296,8 @@ class Summarised(Displayed):
             Further columns count runs that did not end normally, if there are any: `cut` by a limit,
             `name_inconclusive`, and `name_untested` and `name_missing`, which the mean leaves out. `name_unfinished`
             counts durations that had not ended. Their mean is a lower bound. The frame has the levels of `runs`, and
-            prints them with the labels of figures. It also prints the sizes of compared networks, the conduct of
+            prints one line for each setting, with the labels of figures; ``to_string()`` prints all columns.
+            It also prints the sizes of compared networks, the conduct of
             any traitors, the main assumptions, and the parameters that follow a factor. Its method
             ``to_pandas()`` returns a plain frame with the levels as you typed them, to merge with `to_pandas`.
 

@@ -51,7 +51,8 @@ def _describe_runs_outside_bounds(runs: pd.DataFrame) -> list[str]:
     if not outside:
         return []
     return [
-        f"Outside the proven bounds: {outside:,} of {plural(len(runs), 'run')}; the column `uncovered` says why."
+        f"Outside the proven bounds: {outside:,} of {plural(len(runs), 'run')}, which are not `covered`; "
+        "`runs.uncovered` says why."
     ]
 
 

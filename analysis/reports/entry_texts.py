@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from ...models.agreement import AgreementModel
     from ...models.mesa_model import MesaModel
 
-__all__ = ["explain_entry", "explain_own_class"]
+__all__ = ["define_headlines", "explain_entry", "explain_own_class"]
 
 # A study with this design zips its lists of levels: a=[1, 1, 2] and b=[3, 4, 4] give (1, 3), (1, 4) and (2, 4).
 _ZIPPED_DESIGN = "paired"
@@ -45,6 +45,7 @@ def explain_entry(kind: str, name: str) -> Iterator[str]:
     yield from _list_parameters(entry)
     yield from _list_properties(entry)
     if kind == "model":
+        yield from _list_headlines(entry)
         yield from _list_columns(entry)
 
 
@@ -72,6 +73,7 @@ def explain_own_class(name: str | type) -> Iterator[str]:
     if isinstance(entry, type) and issubclass(entry, MesaModel):
         yield from _list_reporters(entry)
     elif is_model:
+        yield from _list_headlines(entry)
         yield from _list_columns(entry)
 
 
@@ -232,6 +234,25 @@ def _list_parameters(entry: Any) -> Iterator[str]:
         if choices:
             listed = f"one of {', '.join(choices)}"
             yield from (f"      {line}" for line in wrap(listed, 100, break_on_hyphens=False))
+
+
+def define_headlines(model: type["AgreementModel"]) -> dict[str, str]:
+    """Return the meaning of each headline result that a model declares."""
+    from ...experiments.frames.columns import listed
+    from ...experiments.frames.quantities import COMBINED
+
+    meanings = {name: quantity.meaning for name, quantity in COMBINED.items()}
+    meanings |= {name: column.meaning for name, column in listed(model)["runs"].items()}
+    meanings |= {judged.name: f"whether {judged.meaning}" for judged in model.properties}
+    return {name: meanings[name] for name in model.headlines if name in meanings}
+
+
+def _list_headlines(model: type["AgreementModel"]) -> Iterator[str]:
+    """Yield the lines that define the results that summaries and plots show by default."""
+    if meanings := define_headlines(model):
+        yield ""
+        yield "Headline results (some sweeps add other columns, or lead with one)"
+        yield from (f"  {name}: {meaning}" for name, meaning in meanings.items())
 
 
 def _list_columns(model: type["AgreementModel"]) -> Iterator[str]:

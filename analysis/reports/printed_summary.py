@@ -27,6 +27,7 @@ from ..statistics.cells import align_columns
 from ..statistics.excerpts import describe_excerpt, select_excerpt
 from ..statistics.of_result import list_column_names, summarise_result
 from ..statistics.pairs import list_varied_factors
+from ..statistics.result_titles import counts_lies_in_deals
 from .circumstances import describe_circumstances
 from .summary_labels import (
     apply_labels,
@@ -220,6 +221,9 @@ def _build_attrs(result: Result, table: pd.DataFrame, summarised_columns: Sequen
         attrs["labels"] = labels
     circumstances = describe_circumstances(result.without_absolute_paths(), brief=True)
     attrs["circumstances"] = [line.replace("`", "") for line in circumstances]
+    for name in summarised_columns:
+        if counts_lies_in_deals(name, list(result.runs.columns)):
+            attrs["circumstances"].append(f"The result {name} counts only lies and breaches in deals.")
     attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     attrs["settings"] = len(table)
 

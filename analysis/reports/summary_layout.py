@@ -50,7 +50,8 @@ class SummaryLayout:
         shown = [name for name in self.results if any(name in block for block in blocks)]
         hidden = [name for name in self.results if name not in shown]
         symbols = describe_symbols(_select_results(rows, shown), equal_decimals=True)
-        return blocks, [_describe_means(rows, shown), *symbols, _name_hidden_results(rows, hidden)]
+        limits = ["Runs are cut if they hit a limit."] if counts.keys() & {"cut", "cut_runs"} else []
+        return blocks, [_describe_means(rows, shown), *limits, *symbols, _name_hidden_results(rows, hidden)]
 
     def _format_counts(self, rows: pd.DataFrame) -> Block:
         """Return the columns from `runs` to the first result, such as `cut`. Leave out those that say nothing."""

@@ -46,16 +46,30 @@ def find_headlines(result: Result) -> Headlines:
     ('efficiency', 'honest_gain', 'price')
     """
     names, note = find_frame_headlines(result)
-    lead = _find_lead(result)
+    lead = _find_lead(result, names)
     return Headlines(tuple(sorted(names, key=lambda name: name != lead)), note)
 
 
-def _find_lead(result: Result) -> str | None:
+def _find_lead(result: Result, names: tuple[str, ...]) -> str | None:
+    is_mesa_model = "model_seed" in result.runs.columns
+    if is_mesa_model and not result.manifest["plan"].get("headlines"):
+        return _find_varying_reporter(result, names)
+
     model_class = find_known_model(result.model)
     if model_class is None or _has_replaced_headlines(model_class):
         return None
     runs = select_finished_runs(result.runs)
     return None if runs.empty else model_class.choose_lead(runs)
+
+
+def _find_varying_reporter(result: Result, names: tuple[str, ...]) -> str | None:
+    """Skip the reporters that end at the same value in all compared settings, as the number of infected can."""
+    runs = result.runs
+    compares_settings = any(runs[factor].nunique(dropna=False) > 1 for factor in result.factors)
+    if not compares_settings:
+        return None
+    reporters = [name for name in names if name in runs.columns and name != "steps"]
+    return next((name for name in reporters if runs[name].nunique() > 1), None)
 
 
 def _has_replaced_headlines(model_class: type[AgreementModel]) -> bool:

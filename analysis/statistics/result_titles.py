@@ -8,12 +8,12 @@ from collections.abc import Sequence
 
 import pandas as pd
 
-from ...experiments.frames.outcomes import find_quantity, issues
+from ...experiments.frames.outcomes import find_deal_counts, find_quantity, issues
 from ...experiments.frames.quantities import UNRESERVED
 from ..labels import heading
 from ..runs.quantities import quantities
 
-__all__ = ["find_result_title"]
+__all__ = ["counts_lies_in_deals", "find_result_title"]
 
 
 def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> str:
@@ -32,9 +32,16 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
         return "Rounds before the deal"
     if name in issues(column_names).values():  # a negotiated issue, such as `issue_price`
         return heading(name.removeprefix("issue_"))
+    if counts_lies_in_deals(name, column_names):
+        return "Lies in deals"
     if name in quantities and not _has_other_meaning(name, columns):
         return quantities[name].title
     return heading(name)
+
+
+def counts_lies_in_deals(name: str, columns: Sequence[str]) -> bool:
+    """Return whether a result is accord's count of lies in a Mesa model, which ignores what agents only hear."""
+    return name.startswith("lies") and name in find_deal_counts(columns)
 
 
 def _has_other_meaning(name: str, columns: Sequence[str] | pd.DataFrame) -> bool:

@@ -21,7 +21,7 @@ from ..figures import figures
 from ..labels import heading
 from ..runs.cautions import list_caption_cautions
 from ..runs.frames import number_groups, require_rows_and_columns, select_finished_runs
-from ..runs.headlines import find_headlines
+from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
@@ -325,15 +325,8 @@ def _default(result: Result, x: str) -> tuple[str, str]:
     names, note = find_headlines(result)
     if x == STEP:
         recorded = _list_step_columns(result)
-        names = (*(each for each in names if each in recorded), *recorded, *names)
-    elif (
-        "model_seed" in result.runs.columns
-        and list_varied_factors(result)
-        and not result.manifest["plan"].get("headlines")
-    ):
-        # the first reporter of a Mesa model may always end at the same value, as the number of infected does
-        counts = result.runs.filter(names).drop(columns="steps", errors="ignore").nunique()
-        names = (*counts.index[counts > 1], *names)
+        declared = find_frame_headlines(result).names  # the lead is chosen by the ends of the runs
+        names = (*(name for name in declared if name in recorded), *recorded, *declared)
     return names[0], note.replace("`", "")
 
 

@@ -9,8 +9,7 @@ from accord.analysis.reports.catalogue_entries import (
     list_accepting_models,
     load_catalogue,
 )
-from accord.analysis.reports.entry_texts import explain_entry
-from accord.analysis.runs.quantities import quantities
+from accord.analysis.reports.entry_texts import define_headlines, explain_entry
 from accord.core.fields import explained
 from accord.core.name_search import summary
 
@@ -63,9 +62,9 @@ def _entry(kind: str, name: str) -> Iterator[str]:
         rows = [(f"`{judged.name}`", judged.kind.value, inline(judged.meaning)) for judged in properties]
         yield table("Property in the verdict, Kind, Meaning", rows)
     if kind == "model":
-        titles = {result: f" ({quantity.title.lower()})" for result, quantity in quantities.items()}
-        headlines = ", ".join(f"`{result}`{titles.get(result, '')}" for result in entry.headlines)
-        yield f"The headline results are {headlines}. The results have [these columns](../columns/{name}.md)."
+        headlines = [(f"`{result}`", inline(meaning)) for result, meaning in define_headlines(entry).items()]
+        yield table("Headline result, Meaning", headlines)
+        yield f"The results have [these columns](../columns/{name}.md)."
 
 
 def parameter_table(owner: Any) -> str:

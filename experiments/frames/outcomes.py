@@ -28,6 +28,7 @@ __all__ = [
     "decide_properties",
     "decide_quantity",
     "fill_idle_runs",
+    "find_deal_counts",
     "find_quantity",
     "gaps_of",
     "has_lists",
@@ -367,13 +368,18 @@ def _mark_vacuous(runs: "pd.DataFrame", name: str) -> NDArray[np.bool_]:
     return np.isin(codes, [code for code, cell in enumerate(distinct) if name in str(cell).split()])
 
 
+def find_deal_counts(columns: Collection[str]) -> list[str]:
+    """Return the columns that count the contracts and the lies of a Mesa model; none if it makes no deals."""
+    counts = [f"{name}_of_deals" if f"{name}_of_deals" in columns else name for name in ("contracts", "lies")]
+    return counts if {*counts, "price", "model_seed"} <= {*columns} else []
+
+
 def fill_idle_runs(runs: Any, *, has_means: bool) -> Any:
     """Return the runs with 0 contracts and lies where a Mesa model never called `bargain` or `clear`.
 
     Earlier versions stored no means of agents for these runs. Without `has_means`, a warning names the gaps.
     """
-    counts = [f"{name}_of_deals" if f"{name}_of_deals" in runs else name for name in ("contracts", "lies")]
-    if {*counts, "price", "model_seed"} <= {*runs}:
+    if counts := find_deal_counts(runs.columns):
         is_idle = is_ok(runs) & runs[counts].isna().all(axis=1)
         runs.loc[is_idle, counts] = 0
         gaps = runs.loc[is_idle, counts[1] : "seconds"].isna()  # the means of agents follow the totals

@@ -45,6 +45,8 @@ class Quantity(NamedTuple):
         Further columns that identify the models for which the title is true.
     is_distance
         Whether the quantity is a distance, which is at least 0 and has no upper bound.
+    meaning
+        The definition that `accord show` and the reference give.
 
     See Also
     --------
@@ -62,6 +64,7 @@ class Quantity(NamedTuple):
     is_duration: bool = False
     marks: tuple[str, ...] = ()
     is_distance: bool = False
+    meaning: str = ""
 
     @property
     def is_fraction(self) -> bool:
@@ -89,7 +92,11 @@ def is_solved(runs: "DataFrame") -> "Series[bool]":
 def combine_properties(title: str, *properties: str) -> Quantity:
     """Return the quantity that is true if some properties held."""
     return Quantity(
-        title, properties, lambda runs: (runs[list(properties)] == "held").all(axis=1), properties=properties
+        title,
+        properties,
+        lambda runs: (runs[list(properties)] == "held").all(axis=1),
+        properties=properties,
+        meaning=f"whether these properties held: {', '.join(properties)}",
     )
 
 
@@ -112,17 +119,33 @@ COMBINED: dict[str, Quantity] = {
         ("asked", "answered", "covered"),
         _compute_served_share,
         is_share=False,
+        meaning="share of the commands that were answered before the run ended; 0 if a safety property was "
+        "violated",
     ),
-    "succeeded": Quantity("Succeeded within the limit", (*JUDGED, "decided", "covered"), _has_succeeded),
+    "succeeded": Quantity(
+        "Succeeded within the limit",
+        (*JUDGED, "decided", "covered"),
+        _has_succeeded,
+        meaning="whether the run was `solved` before it ended; outside the proven bounds, some party must also "
+        "have decided",
+    ),
     "final_error": Quantity(
         "Distance from the honest mean",
         ("final_disagreement", "nodes", "traitor_nodes", "average"),
         compute_final_error,
         is_share=False,
         is_distance=True,
+        meaning="root mean square distance of the final honest opinions from their initial mean",
     ),
     "tolerated": combine_properties("Agreed and stayed valid", "agreement", "validity"),
-    "solved": Quantity("Solved", JUDGED, is_solved, properties=JUDGED, fails=is_blocked),
+    "solved": Quantity(
+        "Solved",
+        JUDGED,
+        is_solved,
+        properties=JUDGED,
+        fails=is_blocked,
+        meaning="whether agreement, validity, integrity and termination held",
+    ),
     "consistent": combine_properties(
         "Correct ledger and answers", "agreement", "validity", "integrity", "linearizability", "durability"
     ),
@@ -132,6 +155,7 @@ COMBINED: dict[str, Quantity] = {
         ("deals", "tables"),
         lambda runs: runs["deals"] == runs["tables"],
         is_awaited=True,
+        meaning="whether every session ended with a deal",
     ),
     "deal_share": Quantity(
         "Share of deals",
@@ -139,36 +163,56 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["deals"] / runs["tables"],
         is_share=False,
         is_awaited=True,
+        meaning="share of the sessions that ended with a deal",
     ),
     "one_deal": Quantity(
-        "One ratified deal", ("deals", "approvals"), lambda runs: runs["deals"] == 1, is_awaited=True
+        "One ratified deal",
+        ("deals", "approvals"),
+        lambda runs: runs["deals"] == 1,
+        is_awaited=True,
+        meaning="whether exactly one deal was ratified",
     ),
     "passed": Quantity(
-        "A proposal passed", ("proposals", "ended"), lambda runs: runs["ended"] == "agreed", is_awaited=True
+        "A proposal passed",
+        ("proposals", "ended"),
+        lambda runs: runs["ended"] == "agreed",
+        is_awaited=True,
+        meaning="whether a proposal passed",
     ),
     "attacks_alone": Quantity(
-        "One general attacks alone", ("attackers",), lambda runs: runs["attackers"] == 1, is_awaited=True
+        "One general attacks alone",
+        ("attackers",),
+        lambda runs: runs["attackers"] == 1,
+        is_awaited=True,
+        meaning="whether exactly one general attacked",
     ),
     "both_attack": Quantity(
-        "Both generals attack", ("attackers",), lambda runs: runs["attackers"] == 2, is_awaited=True
+        "Both generals attack",
+        ("attackers",),
+        lambda runs: runs["attackers"] == 2,
+        is_awaited=True,
+        meaning="whether both generals attacked",
     ),
     "all_answered": Quantity(
         "All commands answered",
         ("asked", "answered"),
         lambda runs: runs["answered"] == runs["asked"],
         is_awaited=True,
+        meaning="whether every command of the honest clients was answered",
     ),
     "any_wrong": Quantity(
         "Any wrong read",
         ("wrong_reads", "answered_reads"),
         lambda runs: runs["wrong_reads"] > 0,
         tested=lambda runs: runs["answered_reads"] > 0,
+        meaning="whether some read returned a wrong value",
     ),
     "deceived": Quantity(
         "Accepted a false block",
         ("accepted_false", "claims"),
         lambda runs: runs["accepted_false"] > 0,
         tested=lambda runs: runs["claims"] > 0,
+        meaning="whether a client accepted a false block",
     ),
 }
 """The quantities that need only the columns of a run, by name."""

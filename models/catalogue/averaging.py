@@ -31,7 +31,7 @@ from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..deals.quotes import average_quotes
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Feature, Theory
 from ..limits import Sizes
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..networks.built import build, check_enough_honest_parties
@@ -44,6 +44,7 @@ from ..networks.stored import remember_network
 from ..networks.topologies import Topology, find_innermost_topology, topologies
 from ..networks.topologies.given import Given
 from ..openings import Opening, openings
+from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
 from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.equal_weights import EqualWeights
@@ -309,7 +310,7 @@ class Averaging(AgreementModel[AveragingScenario]):
 
     Scenario = AveragingScenario
     headlines = HEADLINES
-    reported_assumptions = Assumptions(choices=("rule", "network"))
+    reported_assumptions = OpinionAssumptions(choices=("rule", "network"))
     has = (Feature.NETWORK, Feature.OPINIONS)
     theory = (Theory.SPECTRUM, Theory.ROBUSTNESS)
     properties = PROPERTIES

@@ -357,7 +357,7 @@ class Ledgers(AgreementModel[LedgersScenario]):
     @classmethod
     def choose_lead(cls, runs: Any) -> str | None:
         """Lead with the property that liars break more often, because the throughput ignores their attacks."""
-        failures = runs[["safe", "live"]].eq(False).sum()
+        failures = runs.filter(["safe", "live"]).eq(False).sum()
         return str(failures.idxmax()) if failures.any() else None
 
     def outcome(self) -> dict[str, Any]:

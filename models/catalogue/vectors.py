@@ -21,10 +21,11 @@ from ...agents.opinions.rules import Coordinates, Rule, rules
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..deals.quotes import average_quotes
-from ..declarations import Assumptions, Feature
+from ..declarations import Feature
 from ..limits import PLACED, Sizes
 from ..networks.network import Network
 from ..openings.attribute import Attribute
+from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
@@ -101,7 +102,7 @@ class Vectors(AgreementModel[VectorsScenario]):
 
     Scenario = VectorsScenario
     headlines = HEADLINES
-    reported_assumptions = Assumptions(choices=("rule",))
+    reported_assumptions = OpinionAssumptions(choices=("rule",))
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
