@@ -169,7 +169,9 @@ class _Summary(pd.DataFrame):
 
 
 def _hash_rows(table: pd.DataFrame) -> set[int]:
-    return set(pd.util.hash_pandas_object(pd.DataFrame(table), index=False, categorize=False))
+    # pandas cannot hash every object that a user may put into a cell
+    text_types = {name: str for name, dtype in table.dtypes.items() if pd.api.types.is_object_dtype(dtype)}
+    return set(pd.util.hash_pandas_object(pd.DataFrame(table).astype(text_types), index=False))
 
 
 def _wrap_line(line: str) -> str:

@@ -120,7 +120,7 @@ def test_neutral_values_and_theory_are_left_to_reports(bluffs):
 def test_thresholds_are_named_unless_they_vary():
     compared = read_words("price-ledger", mechanism=["quorum", "trimmed-averaging", "merkle"], max_steps=1)
     assert "Assumptions: quorum(size=2), trimmed-averaging(f=1), " in compared
-    assert "Assumptions: just" in read_words("price-ledger", mechanism=["quorum", "quorum(size=3)"])
+    assert "Assumptions: network=" in read_words("price-ledger", mechanism=["quorum", "quorum(size=3)"])
     assert "rule=w-msr (f=3, " in read_words("averaging", rule="w-msr", traitors=3, max_steps=1)
 
 

@@ -8,7 +8,7 @@ from accord.models import Averaging
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 
 AUCTION = {"institution": "second-price", "valuation": "private-values", "periods": 1}
-PIE = {"domain": "pie(discount=0.9)", "tactic": "equilibrium", "deadline": 5}
+PIE = {"domain": "pie(discount=0.9)", "tactic": "equilibrium", "deadline": 5, "information": "complete"}
 
 
 @pytest.mark.parametrize(
