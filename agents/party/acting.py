@@ -26,6 +26,11 @@ __all__ = ["Acting", "Mail", "Said", "Shown"]
 
 _T = TypeVar("_T")
 
+_ADVICE_FOR_SOCIETIES = (
+    "in a Society, call self.model.hear(self, speaker, name) to learn another agent's attribute, or give a class of "
+    "servers to spread as its mechanism"
+)
+
 
 @dataclass(frozen=True, slots=True)
 class Said(Message):
@@ -131,10 +136,12 @@ class Acting(mesa.Agent):
         """Return `heard` or `inbox`, and note that the agent has read the lies in it."""
         value = vars(self).get(f"_{name}_of_accord")
         if value is None:
-            raise AttributeError(
-                f"{type(self).__name__!r} object has no attribute {name!r}; only your own classes of agents "
-                "receive input: in their step, use self.heard in averaging, and self.inbox in generals and price-ledger"
-            )
+            advice = "use self.heard in averaging, and self.inbox in generals, price-ledger and spread"
+            if self._is_plain:
+                advice = _ADVICE_FOR_SOCIETIES
+            elif not self._acts:
+                advice = f"only your own classes of agents receive input: in their step, {advice}"
+            raise AttributeError(f"{type(self).__name__!r} object has no attribute {name!r}; {advice}")
         self._stage.lies.were_read = True
         return value
 
@@ -220,6 +227,11 @@ class Acting(mesa.Agent):
 
     def _check_can_send(self, method: str) -> None:
         if self._stage.turn is not self or self._stage.effects is None:
+            if self._is_plain:
+                raise InputError(
+                    f"{type(self).__name__}.{method} needs a model that delivers messages, such as generals; "
+                    f"{_ADVICE_FOR_SOCIETIES}"
+                )
             raise InputError(
                 f"{type(self).__name__}.{method} works only in the agent's own step, if its class is the protocol or "
                 "the conduct of the model generals, or the mechanism of price-ledger; in the model averaging, set "

@@ -185,6 +185,10 @@ class ChannelScenario(SocietyScenario):
     _takes_channel: ClassVar[bool] = True
 
 
+# Error messages begin with this name, and would otherwise blame the channel for any invalid setting.
+ChannelScenario.__name__ = SocietyScenario.__name__
+
+
 def read_node_roles(network: Network) -> list[str]:
     """Return the attribute `role` of each node as a text, which is empty if it has none; [] without this attribute."""
     attributes = network.attributes or {}
