@@ -33,30 +33,37 @@ class _Range:
         return self.ends[index]
 
 
+def _select_holders(name: str, society: SocietyState) -> list[Member]:
+    """Return the agents of the classes that have an attribute; all agents if no class has it."""
+    kinds = society._kinds_of_accord
+    having = {kinds[agent.node] for agent in society.at if hasattr(agent, name)}
+    return [agent for agent in society.at if kinds[agent.node] in having] or society.at
+
+
 class GuessedTopic(Topic):
-    """An attribute of all agents. Its present values become the initial values, by which conducts measure their lies.
+    """A numeric attribute. Its present values become the initial values, by which conducts measure their lies.
 
     Raises
     ------
     InputError
-        If the attribute is not a finite number for all agents.
+        If the attribute is not a finite number for all agents of the classes that have it.
     """
 
     def __init__(self, name: str, society: SocietyState) -> None:
         super().__init__(name, society)
-        agents = society.at
+        agents = _select_holders(name, society)
         values: list[Any] = [getattr(agent, name, None) for agent in agents]
         for agent, value in zip(agents, values, strict=True):
             if not (is_finite(value) or isinstance(value, _TRUTH_VALUES)):
                 found = f"{name}={quote_value(value)}" if hasattr(agent, name) else f"no {name}"
                 raise InputError(
                     f"agent {agent.label} has {found}, but hear needs numbers; give each agent one, or declare "
-                    f"says = accord.Says({name}=[...])"
+                    f"says = accord.Says({name}=[...]) with a list of choices or an interval (low, high)"
                 )
 
-        honest = [values[agent.node] for agent in agents if not agent.is_traitor] or values
+        self._opening = {agent.node: value for agent, value in zip(agents, values, strict=True)}
+        honest = [self._opening[agent.node] for agent in agents if not agent.is_traitor] or values
         self._honest = HonestValues(name, agents, society._assignments_of_accord)
-        self._opening = values
         self._range = _Range(float(min(honest)), float(max(honest)))
         self._is_whole = all(isinstance(value, (int, Integral)) for value in values)
         self._is_binary = all(value in (0, 1) for value in values)
@@ -101,7 +108,8 @@ class GuessedTopic(Topic):
         is_truth_value = self._is_truth_value(truth)
         believed = _Range(0.0, 1.0) if is_truth_value else self._range
         was_used = self._range.is_used
-        known = truth, self._opening[speaker.node], getattr(listener, self._name, truth)
+        opening = self._opening.setdefault(speaker.node, truth)  # its class may have got the attribute later
+        known = truth, opening, getattr(listener, self._name, truth)
         number = self._quote_number(conduct, listener, speaker, known, self._honest, believed)
         if believed.is_used and believed.ends != self._range.ends:
             self.has_corrected_lie = True

@@ -53,6 +53,7 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
 
     if TYPE_CHECKING:  # `Society` defines these members
         at: list[_Member_co]
+        _kinds_of_accord: list[type[mesa.Agent]]  # the class that `kind` gives each node, even a traitor's
         _classes: list[type[Traitor]]  # the user's classes of traitors
         _luck: np.random.Generator  # for the conducts
         _acts_of_accord: Acts

@@ -1,0 +1,69 @@
+"""The argument `kind` of a `Society`, which gives the class of each node's agent."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TypeGuard
+
+import mesa
+
+from ...agents.party.parts import check_agent_constructor
+from ...agents.traitor import Traitor
+from ...core.errors import InputError, quote_value
+from ...core.signatures import read_signature
+
+__all__ = ["check_traitor_fits_node", "choose_kinds"]
+
+_EXAMPLE = "lambda node, data: Notary if node < 7 else Trader"
+
+
+def choose_kinds(kind: object, node_data: Sequence[Mapping[str, object]]) -> list[type[mesa.Agent]]:
+    """Return the class of each node, given the attributes of each node.
+
+    Raises
+    ------
+    InputError
+        If `kind` is neither a class of agents nor a function that returns one for each node.
+    """
+    if _is_agent_class(kind):
+        check_agent_constructor(kind)
+        return [kind] * len(node_data)
+
+    if isinstance(kind, type) or not callable(kind):
+        given = (
+            f"a {type(kind).__name__}" if isinstance(kind, list | tuple | set | dict) else quote_value(kind)
+        )
+        raise InputError(
+            f"kind: {given} is not a class of agents; give a subclass of mesa.Agent first, or for several classes "
+            f"a function such as {_EXAMPLE}"
+        )
+    try:
+        read_signature(kind).bind(0, {})
+    except (TypeError, ValueError):
+        raise InputError(
+            f"kind: the function must take a node and its attributes, as in {_EXAMPLE}"
+        ) from None
+
+    kinds = [kind(node, data) for node, data in enumerate(node_data)]
+    for node, chosen in enumerate(kinds):
+        if not _is_agent_class(chosen):
+            raise InputError(
+                f"kind: the function returned {quote_value(chosen)} for node {node}; return a subclass of "
+                f"mesa.Agent for every node, as in {_EXAMPLE}"
+            )
+    for chosen in dict.fromkeys(kinds):
+        check_agent_constructor(chosen)
+    return kinds
+
+
+def check_traitor_fits_node(traitor: type, kind: type, all_kinds: Iterable[type]) -> None:
+    """Raise InputError if a traitor on a node of one kind would also be an agent of another kind."""
+    shared = {*kind.__mro__, *Traitor.__mro__}
+    for other in all_kinds:
+        if issubclass(traitor, other) and other not in shared:
+            raise InputError(
+                f"conduct={traitor.__name__} derives from {other.__name__}, but is placed on a node of "
+                f"{kind.__name__}; derive it only from accord.Traitor, or choose the traitors' nodes with placement"
+            )
+
+
+def _is_agent_class(kind: object) -> TypeGuard[type[mesa.Agent]]:
+    return isinstance(kind, type) and issubclass(kind, mesa.Agent)
