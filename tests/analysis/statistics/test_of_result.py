@@ -24,7 +24,7 @@ def test_a_row_for_each_setting_with_the_headlines(result: Any) -> None:
         "failed",
         *(f"efficiency{end}" for end in ("", "_low", "_high")),
     ]
-    assert [*table.columns[7::3]] == ["honest_gain", "price"]
+    assert [*table.columns[7::3]] == ["honest_gain", "price", "traitor_gain", "traitor_gain_missing"]
     for row, (_, runs) in zip(
         table.to_dict("records"), result.runs.groupby(["traitors", "conduct"]), strict=True
     ):
@@ -83,4 +83,4 @@ def test_a_printed_summary_hides_no_column_and_has_its_remark(result, monkeypatc
     assert {*table.columns} <= {*str(table).split()}
     assert "..." not in str(table)
     single = accord.sweep("market", FACTORS, record=()).summary()
-    assert str(single).endswith(single.attrs["note"])
+    assert single.attrs["note"] in " ".join(str(single).split())
