@@ -322,6 +322,50 @@ class Summarised(Displayed):
         )
         return table
 
+    def robustness(
+        self,
+        column: str = "",
+        *,
+        replicates: int | None = None,
+        workers: int = 1,
+        progress: bool | None = None,
+        **alternatives: Any,
+    ) -> "pd.DataFrame":
+        """Repeat the sweep with one assumption changed at a time, and say what happens to its means and differences.
+
+        The new runs use the same random numbers, and the result's folder does not change. The manual explains the
+        verdicts and lists the alternatives of the six core models in `docs/robustness.md`.
+
+        Parameters
+        ----------
+        column
+            The result to test, as in `summary`. The default is the one that `plot` draws.
+        replicates
+            Number of runs at each setting. The default is that of the sweep, but at least 10.
+        workers, progress
+            As in `accord.sweep`.
+        **alternatives
+            Your own values of parameters, such as ``shouts=[400, 2000]``, in place of the model's alternatives.
+            Parameters with a dot need the form ``**{"domain.high": 200}``.
+
+        Returns
+        -------
+        DataFrame
+            One row for each `alternative`. Its `verdict` is "holds", "shifts", "appears", "vanishes", "reverses" or
+            "unclear". `finding` names the mean or difference with the gravest change. `before` and `after` are its
+            values, and `after_low` and `after_high` are the ends of the 95 % interval.
+
+        Raises
+        ------
+        InputError
+            If no alternative applies, or one of yours is invalid or already swept. Also for a sample, for a sweep with
+            language models or persons, and for runs that the present code does not repeat.
+        """
+        table: pd.DataFrame = _analysis("robustness.trials").try_alternatives(
+            self, column, alternatives, replicates=replicates, workers=workers, progress=progress
+        )
+        return table
+
     def to_pandas(self, table: str = "runs", *, carry: bool = True) -> "pd.DataFrame":
         """Return a table with its factors as a plain DataFrame, for pandas, seaborn, statsmodels and R.
 

@@ -13,19 +13,18 @@ from ..core.errors import InputError, UnknownNameError, quote_value
 from ..models.mesa_model import MesaModel, add_open_parameters
 from ..models.records import Detail
 from .designs.design import Design
-from .designs.levels import restore_level
 from .designs.plan import Plan
 from .designs.planning import build_plan
 from .designs.precision import Precision
 from .executors.packet import RunStatus
 from .executors.running import run_plan
-from .folders.manifest import get_stored_files, read_manifest_and_layout, recover_folder
+from .folders.manifest import read_manifest_and_layout, recover_folder
 from .folders.stored_cautions import read_plan_cautions
 from .result import Result
-from .user_code.class_loading import ClassLoader, CodeFiles, register_code
+from .sharing.stored_design import restore_model_and_design
+from .user_code.class_loading import CodeFiles, register_code
 from .user_code.given_classes import describe_unlisted_code
 from .user_code.loading import load_model
-from .user_code.own_parts import import_trusted_parts
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -269,23 +268,8 @@ def resume(
     recover_folder(Path(folder))
     manifest, layout = read_manifest_and_layout(Path(folder))
     recorded = manifest["plan"]
-    import_trusted_parts(manifest.get("parts", {}), Path(folder))
     register_code(Path(folder), code)
-    loader = ClassLoader(manifest, Path(folder))
-    model_class = loader.load_model(model)
-
-    files = get_stored_files(Path(folder), manifest)
-    contents = manifest["identity"]["factors"]
-    levels = {}
-    for factor, stored in layout.design.levels.items():
-        originals = tuple(map(restore_level, stored, contents[factor]))
-        labels = files.replace_changed_files_by_copies(originals, exact=False)
-        levels[factor] = tuple(
-            loader.rebuild_level(model_class, factor, place, label, contents[factor][place])
-            for place, label in enumerate(labels)
-        )
-
-    design = replace(layout.design, levels=levels)
+    model_class, design = restore_model_and_design(Path(folder), manifest, layout, model)
     try:
         plan = Plan.of(model_class, design, layout.replicates, layout.seed, recorded["record"])
     except InputError as error:

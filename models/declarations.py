@@ -17,7 +17,7 @@ A model also declares its parameters, in its scenario. `add_parameters_to_signat
 
 import dataclasses
 import inspect
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
@@ -28,12 +28,15 @@ from ..core.fields import explained
 from ..core.signatures import read_signature
 
 if TYPE_CHECKING:
+    import pandas as pd
+
     from .agreement import AgreementModel
     from .scenario import Scenario
 
 __all__ = [
     "ATTRIBUTES",
     "TRAITOR_COUNTS",
+    "Alternative",
     "Assumptions",
     "Feature",
     "Theory",
@@ -161,6 +164,36 @@ TRAITOR_COUNTS = {
 S = TypeVar("S", bound="Scenario")
 
 
+@dataclasses.dataclass(frozen=True)
+class Alternative(Generic[S]):
+    """Another value of a parameter, which `Result.robustness` tries in place of the default.
+
+    Its functions get the scenario and the runs of one setting of a sweep.
+
+    Parameters
+    ----------
+    parameter, value
+        A factor and its level, such as "domain.steps" and 1000.
+    applies
+        Whether the alternative suits a setting. `Assumptions.can_affect_runs` must be true as well.
+    compute, rule
+        A function that takes the place of `value`, and its formula for readers, such as "traitors+1".
+    replaces_typed
+        Whether the alternative also replaces a value that the user has given.
+    sums
+        The results that grow in proportion to the parameter. They are rescaled to its original value.
+    """
+
+    parameter: str
+    value: object = None
+    _: dataclasses.KW_ONLY
+    applies: "Callable[[S, pd.DataFrame], bool] | None" = None
+    compute: "Callable[[S, pd.DataFrame], object] | None" = None
+    rule: str = ""
+    replaces_typed: bool = False
+    sums: tuple[str, ...] = ()
+
+
 @dataclasses.dataclass(frozen=True, kw_only=True)
 class Assumptions(Generic[S]):
     """The declaration in `reported_assumptions` of a model.
@@ -171,6 +204,8 @@ class Assumptions(Generic[S]):
     ----------
     choices
         The parameters that move the headline results most. A report states those that the sweep did not vary.
+    alternatives
+        The values that `Result.robustness` tries, one at a time.
     default_sources
         For each parameter that stays None until the run begins, the parameters from which the run computes it. "n"
         stands for the number of parties.
@@ -181,6 +216,7 @@ class Assumptions(Generic[S]):
     """
 
     choices: tuple[str, ...] = ()
+    alternatives: tuple[Alternative[S], ...] = ()
     default_sources: Mapping[str, tuple[str, ...]] = dataclasses.field(default_factory=dict)
     counts_final_links: bool = False
     neutral_values: Mapping[str, object] = dataclasses.field(default_factory=dict)

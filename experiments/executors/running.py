@@ -60,7 +60,7 @@ from .rehearsal import check_workers_suit_language_models
 from .reporting import report_cautions
 from .scheduling import compute_threaded_run_mask, estimate_workload, split_into_blocks
 
-__all__ = ["check_options", "run_plan"]
+__all__ = ["check_options", "run_plan", "run_plan_quietly"]
 
 _LOG = getLogger(__name__)
 
@@ -77,6 +77,7 @@ class _Options:
     retry: Collection[str]
     budget: Mapping[str, float] | None
     overwrite: bool
+    reports_cautions: bool = True
 
     @property
     def repeat_time_limit(self) -> float | None:
@@ -173,6 +174,22 @@ def run_plan(
     return continue_or_restart_folder(attempt_sweep, folder, overwrite, asked.inputs.hash_files)
 
 
+def run_plan_quietly(plan: Plan, *, workers: int, progress: bool | None) -> Result:
+    """Run a plan in a temporary folder, without the notes and cautions of a sweep."""
+    options = _Options(
+        workers=workers,
+        cluster=None,
+        time_limit=None,
+        open_progress_bar=partial(open_progress_bar, shown=progress, clock=Clock()),
+        study=None,
+        retry=(),
+        budget=None,
+        overwrite=False,
+        reports_cautions=False,
+    )
+    return _run_in_temporary_folder(plan, options)
+
+
 def _run_in_temporary_folder(plan: Plan, options: _Options) -> Result:
     """Run a plan in a folder that is deleted together with the result, or after an error."""
     folder = Path(mkdtemp(prefix="accord-"))
@@ -211,7 +228,8 @@ def _run_all_rounds(folder: Path, plan: Plan, options: _Options, *, is_temporary
 
     result = rounds.result
     result._earlier_failures = rounds.failures_before
-    report_cautions(result, is_temporary=is_temporary)
+    if options.reports_cautions:
+        report_cautions(result, is_temporary=is_temporary)
     return result
 
 

@@ -1,0 +1,184 @@
+"""The sweep whose assumptions are tested: its settings, and the plans that repeat them."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import combinations
+from typing import Any
+
+import pandas as pd
+
+from ...core.errors import InputError
+from ...core.parameters import Parameters
+from ...experiments.designs.design import Design
+from ...experiments.designs.factors import build_levels
+from ...experiments.designs.levels import level_to_label
+from ...experiments.designs.parts import Needed
+from ...experiments.designs.plan import Plan
+from ...experiments.executors.packet import RunStatus
+from ...experiments.folders.manifest import get_original_defaults, get_stored_files
+from ...experiments.result import Result
+from ...experiments.sharing.stored_design import restore_model_and_design
+from ...models.agreement import USAGE, AgreementModel
+from ...models.mesa_model import add_open_parameters
+from ...models.scenario import Scenario
+from ..labels import number
+from ..runs.frames import require_rows_and_columns
+from ..statistics.by_factor import has_sampled_design
+
+__all__ = ["Original", "Setting"]
+
+_SPEAKERS_REFUSAL = (
+    "robustness would ask a language model or a person again; add the assumption to your sweep as a factor, and "
+    "give it a budget"
+)
+
+
+@dataclass(frozen=True)
+class Setting:
+    """A point of the design, with its stored runs. `labels` has the user's words for the level of each factor."""
+
+    point: int
+    levels: Mapping[str, Any]
+    labels: Mapping[str, str]
+    scenario: Scenario
+    runs: pd.DataFrame
+    control_point: int | None
+
+    @property
+    def is_control(self) -> bool:
+        """Whether the setting is the control of others."""
+        return self.control_point == self.point
+
+    def is_typed(self, parameter: str) -> bool:
+        """Return whether the user chose a parameter, as a factor or inside a level such as "quorum(size=2)"."""
+        if any(parameter in (factor, factor.partition(".")[0]) for factor in self.levels):
+            return True
+        part, _, name = parameter.partition(".")
+        level = self.levels.get(part)
+        if not isinstance(level, Parameters):
+            return False
+        # a stored level omits a typed value that equals the default, but its label has it
+        return name in level.model_fields_set or bool(re.search(rf"\b{name}\s*=", self.labels[part]))
+
+
+class Original:
+    """The settings of a result or a selection. Raises InputError if they cannot be repeated in pairs."""
+
+    def __init__(self, result: Result) -> None:
+        _check_sweep_can_be_repeated(result)
+        self.result = result
+        self.model, self._design = _load_model_and_design(result)
+        self._runs_by_point = result.runs.groupby(result.runs["run"] // result.replicates)
+        self.points: list[int] = self._runs_by_point.size().index.tolist()
+        self.swept = self._list_varied_factors(self.points)
+
+    @cached_property
+    def settings(self) -> list[Setting]:
+        """The settings in the order of the design, but with the controls first."""
+        return sorted(map(self.read_setting, self.points), key=lambda setting: not setting.is_control)
+
+    @cached_property
+    def swept_among_treated(self) -> list[str]:
+        """The factors that still vary if the controls are left out."""
+        if not self._design.control:
+            return self.swept
+        controls = self._design.find_control_points(self.points).tolist()
+        return self._list_varied_factors(sorted({*self.points} - {*controls}))
+
+    def _list_varied_factors(self, points: Sequence[int]) -> list[str]:
+        places = self.result.design.find_level_indices(points)
+        return [factor for factor in places if len({*places[factor]}) > 1]
+
+    @cached_property
+    def _former_defaults(self) -> dict[str, Any]:
+        """The defaults that have changed since the sweep."""
+        fields = self.model.Scenario.model_fields
+        defaults = get_original_defaults(self.result.manifest)
+        return {name: value for name, value in defaults.items() if value != fields[name].default}
+
+    def read_setting(self, point: int) -> Setting:
+        """Return the setting at a point of the design."""
+        labels = {}
+        for factor, level in self.result.design.point(point).items():
+            cell = str(level_to_label(self.result._layout.shown(level)))
+            plain = f"{level:.12g}" if isinstance(level, float) else number(cell)
+            labels[factor] = self.result._levels.get_labels(factor).get(cell, plain)
+
+        levels = self._design.point(point)
+        return Setting(
+            point=point,
+            levels=levels,
+            labels=labels,
+            scenario=self.build_scenario(levels),
+            runs=self._runs_by_point.get_group(point),
+            control_point=int(self._design.find_control_points([point])[0]) if self._design.control else None,
+        )
+
+    def list_comparisons(self) -> list[tuple[int, int]]:
+        """Return the positions of each two settings that differ in one factor, or of which the first is the control."""
+        points = [setting.point for setting in self.settings]
+        places = self.result.design.find_level_indices(points)
+        comparisons: set[tuple[int, int]] = set()
+        for factor in self.swept:
+            groups: dict[tuple[int, ...], list[int]] = {}
+            for position in range(len(points)):
+                shared = tuple(places[other][position] for other in self.swept if other != factor)
+                groups.setdefault(shared, []).append(position)
+            for group in groups.values():
+                comparisons.update(combinations(group, 2))
+
+        for position, setting in enumerate(self.settings):
+            if setting.control_point in points and not setting.is_control:
+                comparisons.add((points.index(setting.control_point), position))
+        return sorted(comparisons)
+
+    def build_scenario(self, levels: Mapping[str, Any]) -> Scenario:
+        """Return the scenario for some levels, or raise InputError."""
+        return add_open_parameters(self.model, levels).Scenario(**{**self._former_defaults, **levels})
+
+    def build_plan(self, points: Sequence[Mapping[str, Any]], replicates: Sequence[int]) -> Plan:
+        """Return a plan with the sweep's random numbers, and with a number of replicates for each point."""
+        levels: dict[str, tuple[Any, ...]] = {name: (value,) for name, value in self._former_defaults.items()}
+        levels |= {factor: tuple(point[factor] for point in points) for factor in points[0]}
+        layout = self.result._layout
+        plan = Plan.of(self.model, Design(levels, side_by_side=True), max(replicates), layout.seed, record=())
+        if plan.points.speakers:
+            raise InputError(_SPEAKERS_REFUSAL)
+        return replace(
+            plan, part=Needed(tuple(replicates)), listed_seeds=layout.listed_seeds[: plan.replicates]
+        )
+
+
+def _check_sweep_can_be_repeated(result: Result) -> None:
+    require_rows_and_columns(result.runs, (), "robustness")
+    if has_sampled_design(result):
+        raise InputError(
+            "robustness compares settings that differ in one factor, which a sample lacks; sweep a grid of a few "
+            "levels, or use accord.sensitivity"
+        )
+    if USAGE.keys() <= result.columns["runs"].keys():
+        raise InputError(_SPEAKERS_REFUSAL)
+    if result.runs["status"].isin([RunStatus.TIMEOUT, RunStatus.CRASHED]).any():
+        raise InputError(
+            "robustness has no time limit, so it does not repeat runs that timed out or crashed; select the other "
+            "settings first"
+        )
+
+
+def _load_model_and_design(result: Result) -> tuple[type[AgreementModel], Design]:
+    """Return the model, and the design with objects as levels. Stored copies replace input files that have changed."""
+    folder = result._require_folder()
+    if result._plan is None:
+        model, design = restore_model_and_design(folder, result.manifest, result._layout)
+        model = add_open_parameters(model, design.levels)
+        return model, replace(design, levels=build_levels(model, design))
+
+    design = result._plan.design
+    files = get_stored_files(folder, result.manifest)
+    levels = {
+        factor: tuple(map(files.replace_changed_files_by_copies, given))
+        for factor, given in design.levels.items()
+    }
+    return result._plan.model, replace(design, levels=levels)

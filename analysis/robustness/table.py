@@ -1,0 +1,149 @@
+"""The table of `Result.robustness`: a DataFrame that prints within 100 columns, with notes below its rows."""
+
+from collections.abc import Iterator, Sequence
+from html import escape
+from textwrap import fill
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ...core.errors import escape_control_characters
+from ...core.printing import escape_unprintable_text
+from ..labels import number
+from .original import Original
+from .variants import Variant, list_unvaried_assumptions
+from .verdicts import Finding, Verdict
+
+__all__ = ["Trial", "build_table"]
+
+_WIDTH = 100
+_COLUMNS = ["alternative", "verdict", "finding", "before", "after", "after_low", "after_high"]
+_MEANINGS = {
+    Verdict.REVERSES: "a difference between two settings changes its sign",
+    Verdict.VANISHES: "a difference between two settings falls by more than half, and is no longer evident",
+    Verdict.APPEARS: "two settings differ clearly only with the alternative",
+    Verdict.SHIFTS: "a mean or a difference changes its size",
+    Verdict.UNCLEAR: "these runs neither show a change nor rule it out",
+    Verdict.HOLDS: "no mean moves by 5 % of the largest mean, or by 0.05 for a share",
+}
+
+
+class Trial(NamedTuple):
+    """A variant with its finding, and with remarks on its runs."""
+
+    variant: Variant
+    finding: Finding
+    remarks: list[str]
+
+
+@escape_unprintable_text
+class _Findings(pd.DataFrame):
+    """A DataFrame that prints ``attrs["notes"]`` below its rows. With other columns, pandas prints it."""
+
+    @property
+    def _constructor(self) -> type["_Findings"]:
+        return _Findings
+
+    def __repr__(self) -> str:
+        if list(self.columns) != _COLUMNS:
+            return repr(pd.DataFrame(self))
+        lines = [*self._format_rows(), "", *self._list_notes()]
+        return "\n".join(fill(line, _WIDTH, subsequent_indent="  ", break_on_hyphens=False) for line in lines)
+
+    def _repr_html_(self) -> Any:
+        with pd.option_context("display.max_colwidth", None):
+            html = pd.DataFrame(self)._repr_html_()  # type: ignore[operator]
+        if not html or list(self.columns) != _COLUMNS:
+            return html
+        return html + "".join(f"<p>{escape(note)}</p>" for note in self._list_notes())
+
+    def _format_rows(self) -> list[str]:
+        """Return the heading and the rows. If they are too wide, each finding gets a line below its row."""
+        rows = [_COLUMNS[:5]]
+        for values in self.itertuples(index=False):
+            *cells, low, high = map(_format_cell, values)
+            if low != high:
+                cells[-1] += f" ({low} to {high})"
+            rows.append(cells)
+        lines = _align_cells(rows)
+        if max(map(len, lines)) <= _WIDTH:
+            return lines
+
+        findings = [cells.pop(_COLUMNS.index("finding")) for cells in rows]
+        lines = []
+        for line, finding in zip(_align_cells(rows), findings, strict=True):
+            lines += [line, f"  {finding}"]
+        return lines
+
+    def _list_notes(self) -> list[str]:
+        verdicts = set(self["verdict"])
+        meanings = [f"{verdict}: {meaning}." for verdict, meaning in _MEANINGS.items() if verdict in verdicts]
+        return [*meanings, *map(escape_control_characters, self.attrs.get("notes", ()))]
+
+
+def _align_cells(rows: Sequence[Sequence[str]]) -> list[str]:
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    return ["  ".join(map(str.ljust, cells, widths)).rstrip() for cells in rows]
+
+
+def _format_cell(value: object) -> str:
+    return escape_control_characters(value) if isinstance(value, str) else number(value, short=True)
+
+
+def build_table(
+    original: Original, column: str, replicates: Sequence[int], trials: Sequence[Trial]
+) -> pd.DataFrame:
+    """Return the table with a row for each trial. `replicates` has their number at each setting."""
+    rows = []
+    for variant, finding, _ in trials:
+        words = [variant.label, str(finding.verdict), _describe_finding(original, finding)]
+        rows.append([*words, finding.before, finding.after, finding.after_low, finding.after_high])
+    table = _Findings(rows, columns=_COLUMNS)
+    table.attrs["notes"] = list(_write_notes(original, column, replicates, trials))
+    return table
+
+
+def _describe_finding(original: Original, finding: Finding) -> str:
+    """Return words such as "difference: traitors=2 minus 0, at network=ring"."""
+    labels = original.settings[finding.setting].labels
+    levels = {factor: f"{factor}={labels[factor]}" for factor in original.swept}
+    if finding.baseline is None:
+        return f"mean at {', '.join(levels.values())}" if levels else "mean"
+
+    baseline = original.settings[finding.baseline].labels
+    differing = [factor for factor in levels if labels[factor] != baseline[factor]]
+    contrast = " and ".join(f"{levels[factor]} minus {baseline[factor]}" for factor in differing)
+    shared = ", ".join(levels[factor] for factor in levels if factor not in differing)
+    return f"difference: {contrast}, at {shared}" if shared else f"difference: {contrast}"
+
+
+def _write_notes(
+    original: Original, column: str, replicates: Sequence[int], trials: Sequence[Trial]
+) -> Iterator[str]:
+    most = max(replicates)
+    count = str(most) if min(replicates) == most else f"{min(replicates)} to {most}"
+    yield f"Values of {column} from {count} replicates, with 95 % intervals."
+
+    variants = [trial.variant for trial in trials]
+    for lie in {variant.replaced for variant in variants if variant.replaced}:
+        yield f"Other lies replace your conduct={lie}. They can be weaker."
+    for trial in trials:
+        if remarks := _list_remarks(original, trial):
+            yield f"With {trial.variant.label}, {'; '.join(remarks)}."
+
+    unvaried = list_unvaried_assumptions(original, variants)
+    yield f"Not varied: {', '.join(unvaried) or 'the other parameters and the rules of the model'}."
+
+    if any(trial.finding.verdict == Verdict.UNCLEAR and not trial.finding.lacks_values for trial in trials):
+        more = 4 * most  # halves the intervals
+        fix = f"a sweep with {more} seeds" if original.result._layout.listed_seeds else f"replicates={more}"
+        yield f"To decide an unclear row, try {fix}."
+
+
+def _list_remarks(original: Original, trial: Trial) -> list[str]:
+    remarks = list(trial.remarks)
+    if trial.finding.lacks_values:
+        remarks.append("too many runs lack a value before or after, so more replicates may not help")
+    if errors := list(trial.variant.refusals.values()):
+        remarks.append(f"{len(errors)} of {len(original.settings)} settings cannot run ({errors[0]})")
+    return remarks

@@ -1,0 +1,219 @@
+"""Run a sweep with each alternative, after a check that the present code still gives the stored results."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from ...core.cautions import CautionKind
+from ...core.errors import InputError, quote_value
+from ...experiments.designs.plan import Plan, check_integer
+from ...experiments.designs.plan_cautions import list_plan_cautions
+from ...experiments.executors.running import check_options, run_plan_quietly
+from ...experiments.frames.outcomes import NO_OUTCOMES, is_cut, is_ok
+from ...experiments.result import Result
+from ...experiments.user_code.origins import list_names_without_full_checksum
+from ..runs.headlines import find_headlines
+from ..runs.renamed_columns import find_meant_column
+from ..runs.reporters import add_reporter_means
+from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
+from .original import Original
+from .table import Trial, build_table
+from .variants import Variant, build_variants
+from .verdicts import MIN_PAIRS, judge_alternative
+
+__all__ = ["try_alternatives"]
+
+_MIN_REPLICATES = 10
+
+
+class _Values(NamedTuple):
+    """A result of the runs, arranged so that partners have the same place."""
+
+    ends: NDArray[np.float64]
+    """The least and the greatest value of each run, which differ if it is inconclusive: (settings, replicates, 2)."""
+    outcome: Outcome
+    """The result as a summary reads it, which determines the kind of interval."""
+
+
+def try_alternatives(
+    result: Result,
+    column: str,
+    own: Mapping[str, Any],
+    *,
+    replicates: int | None,
+    workers: int,
+    progress: bool | None,
+) -> pd.DataFrame:
+    """Return the table of `Result.robustness`. All arguments are checked before the first run."""
+    check_options(workers, time_limit=None, overwrite=None)
+    original = Original(result)
+    column = _choose_column(result, column)
+    counts = _count_replicates(original, replicates)
+    variants = build_variants(original, own)
+    plans = [
+        original.build_plan([*variant.levels.values()], [counts[position] for position in variant.levels])
+        for variant in variants
+    ]
+
+    run = partial(run_plan_quietly, workers=workers, progress=progress)
+    before = _repeat_original(original, column, counts, run)
+    trials = []
+    for variant, plan in zip(variants, plans, strict=True):
+        trial = _judge_variant(original, variant, column, counts, before, run(plan))
+        trial.remarks.extend(_list_idle_cautions(plan, variant.parameter))
+        trials.append(trial)
+    return build_table(original, column, counts, trials)
+
+
+def _choose_column(result: Result, column: object) -> str:
+    if not isinstance(column, str) or column in (*result.factors, *NO_OUTCOMES, "seconds"):
+        example = find_headlines(result).names[0]
+        raise InputError(
+            f'{quote_value(column)} is not a result to test; name one, as in robustness("{example}")'
+        )
+
+    name = find_meant_column(result, column) if column else find_headlines(result).names[0]
+    outcome = read_outcome(add_reporter_means(result, [name]).runs, name)
+    if outcome.compute_range().lower.isna().all():
+        raise InputError(f"no run has a value of {name}; name another result")
+    return name
+
+
+def _count_replicates(original: Original, asked: int | None) -> list[int]:
+    """Return the number of replicates at each setting. The numbers differ after a sweep with `until`."""
+    seeds = original.result._layout.listed_seeds
+    if asked is None:
+        least = min(len(seeds), _MIN_REPLICATES) if seeds else _MIN_REPLICATES
+        return [max(int(setting.runs["replicate"].max()) + 1, least) for setting in original.settings]
+
+    check_integer("replicates", asked, MIN_PAIRS)
+    if seeds and asked > len(seeds):
+        raise InputError(
+            f"replicates={asked}, but the sweep lists {len(seeds)} seeds; repeat it with more seeds"
+        )
+    return [int(asked)] * len(original.settings)
+
+
+def _repeat_original(
+    original: Original, column: str, counts: Sequence[int], run: Callable[[Plan], Result]
+) -> _Values:
+    """Return the values without an alternative. Raise InputError if a repeated run differs from the stored one.
+
+    If no replicate is missing and the code is known to be the same, one replicate suffices as a check.
+    """
+    result = original.result
+    settings = original.settings
+    size = max(counts)
+    stored = _read_values(result, column, [setting.point for setting in settings], size)
+    is_stored = np.array([np.isin(range(size), setting.runs["replicate"]) for setting in settings])
+
+    points = [setting.levels for setting in settings]
+    plan = original.build_plan(points, [1] * len(points))
+    can_reuse_runs = is_stored.sum() == sum(counts) and _has_same_code(result, plan)
+    if not can_reuse_runs:
+        plan = original.build_plan(points, counts)
+    repeated = _read_values(run(plan), column, range(len(points)), size)
+
+    is_equal = np.isclose(stored.ends, repeated.ends, rtol=1e-6, atol=1e-12, equal_nan=True).all(axis=2)
+    differing = np.argwhere((is_stored & ~is_equal)[:, : plan.replicates])
+    if len(differing):
+        position, replicate = differing[0]
+        number = settings[position].point * result.replicates + replicate
+        raise InputError(
+            f"run {number} now gives another value of {column}, which would look like the effect of an assumption; "
+            "if the code has changed, repeat the sweep, and otherwise take all random numbers from the model's rng"
+        )
+    return stored if can_reuse_runs else repeated
+
+
+def _has_same_code(result: Result, plan: Plan) -> bool:
+    """Return whether checksums show that all stored runs come from the present code and packages."""
+    now = plan.identity()
+    if list_names_without_full_checksum(now):
+        return False
+    return all(
+        session.get("code") == now["code"] and now["versions"].items() <= session["versions"].items()
+        for session in result.manifest["sessions"]
+    )
+
+
+def _read_values(result: Result, column: str, points: Sequence[int], size: int) -> _Values:
+    """Return the values of the first `size` replicates at some points; NaN where there is no finite value."""
+    runs = add_reporter_means(result, [column]).runs
+    try:
+        outcome = read_outcome(runs, column)
+    except InputError:  # an alternative can remove a column, such as the price of a negotiation
+        outcome = Outcome(pd.Series(np.nan, index=runs.index))
+
+    places = pd.MultiIndex.from_arrays([runs["run"] // result.replicates, runs["replicate"]])
+    table = pd.DataFrame(np.column_stack(outcome.compute_range()), index=places, dtype=float)
+    ends = table.reindex(pd.MultiIndex.from_product([list(points), list(range(size))])).to_numpy()
+    return _Values(np.where(np.isfinite(ends), ends, np.nan).reshape(len(points), size, 2), outcome)
+
+
+def _judge_variant(
+    original: Original, variant: Variant, column: str, counts: Sequence[int], before: _Values, result: Result
+) -> Trial:
+    """Compare the `result` of a variant with the values before. Settings that it leaves alone keep their values."""
+    changed = list(variant.levels)
+    new = _read_values(result, column, range(len(changed)), max(counts))
+    after = before.ends.copy()
+    after[changed] = new.ends
+    remarks = list(_describe_endings(result.runs))
+
+    parameter = variant.parameter
+    declared = original.model.reported_assumptions.alternatives
+    if any(alternative.parameter == parameter and column in alternative.sums for alternative in declared):
+        for position, levels in variant.levels.items():
+            after[position] *= getattr(original.settings[position].scenario, parameter) / float(
+                levels[parameter]
+            )
+        remarks.append(f"{column} is rescaled to the sweep's number of {parameter}")
+
+    comparisons = [pair for pair in original.list_comparisons() if variant.refusals.keys().isdisjoint(pair)]
+    resolution = MAX_CONVERGED_ERROR if has_converged(original.result.runs, before.outcome) else 0.0
+    outcome = _join_values(before, _Values(after, new.outcome))
+    return Trial(
+        variant, judge_alternative(outcome, counts, changed, comparisons, resolution=resolution), remarks
+    )
+
+
+def _join_values(before: _Values, after: _Values) -> Outcome:
+    """Return one outcome with the runs before and after."""
+    ends = np.concatenate([before.ends, after.ends]).reshape(-1, 2)
+    least = pd.Series(ends[:, 0])
+    greatest = pd.Series(ends[:, 1])
+    is_inconclusive = least < greatest
+
+    # a count that happens to be 0 or 1 on one side is not a share
+    is_yes_or_no = before.outcome.is_share and bool(least.dropna().isin([0, 1]).all())
+    has_same_bounds = is_yes_or_no or before.outcome.bounds == after.outcome.bounds
+    return Outcome(
+        least.mask(is_inconclusive),
+        is_share=is_yes_or_no,
+        gaps={"inconclusive": is_inconclusive},
+        bounds=before.outcome.bounds if has_same_bounds else (None, None),
+        possible=(least, greatest),
+        padding=before.outcome.padding,
+    )
+
+
+def _describe_endings(runs: pd.DataFrame) -> Iterator[str]:
+    if failed := (~is_ok(runs)).sum():
+        yield f"{failed} of {len(runs)} runs failed, the first with {runs['error'].dropna().iloc[0]}"
+    if cut := is_cut(runs).sum():
+        yield f"{cut} of {len(runs)} runs hit a limit of steps or events"
+
+
+def _list_idle_cautions(plan: Plan, parameter: str) -> list[str]:
+    """Return the cautions that say that a parameter has no effect, so that its row tests nothing."""
+    cautions = list_plan_cautions(plan)
+    return [
+        caution
+        for caution in cautions
+        if caution.kind == CautionKind.IDLE_SETTING and caution.subject == parameter
+    ]

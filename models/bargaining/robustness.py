@@ -1,0 +1,40 @@
+"""The alternatives that `Result.robustness` tries in the model `negotiation`."""
+
+from typing import TYPE_CHECKING
+
+from ..declarations import Alternative
+from ..parties.robustness import TRAITORS_AT_HUBS
+from .domains.pie import Pie
+from .domains.trade import Trade
+from .scenario import NegotiationScenario
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["ALTERNATIVES"]
+
+
+def _add_value_and_cost(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> float:
+    """Return the highest price that is as far above the value as 0 is below the cost."""
+    assert isinstance(scenario.domain, Trade)
+    return sum(scenario.domain.zone)
+
+
+def _has_given_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
+    return isinstance(scenario.domain, Trade) and not scenario.domain.is_random
+
+
+def _has_random_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
+    return isinstance(scenario.domain, Trade) and scenario.domain.is_random
+
+
+ALTERNATIVES: tuple[Alternative[NegotiationScenario], ...] = (
+    Alternative("domain", "trade", applies=lambda scenario, _: not isinstance(scenario.domain, Trade)),
+    Alternative("deadline", 101, applies=lambda scenario, _: scenario.max_steps >= 101),
+    Alternative("deadline", 1000, applies=lambda scenario, _: scenario.max_steps >= 1000),
+    Alternative("domain.steps", 1000, applies=lambda scenario, _: isinstance(scenario.domain, Pie | Trade)),
+    Alternative("domain.high", 200, applies=_has_random_limits),
+    Alternative("domain.high", compute=_add_value_and_cost, rule="value+cost", applies=_has_given_limits),
+    Alternative("conduct", "breach"),
+    TRAITORS_AT_HUBS,
+)

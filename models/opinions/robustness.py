@@ -1,0 +1,27 @@
+"""The alternatives that `Result.robustness` tries in the model `averaging`."""
+
+from typing import TYPE_CHECKING, Any
+
+from ..declarations import Alternative
+from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies
+from ..scenario import Scenario
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["ALTERNATIVES"]
+
+_AMPLE_STEPS = 20_000
+
+
+def _has_runs_cut_early(_scenario: Scenario, runs: "pd.DataFrame") -> bool:
+    """Return whether runs hit a lower step limit. The default limit is higher if theory expects a slow agreement."""
+    is_cut = runs["termination"] == "inconclusive"
+    return bool(is_cut.any() and runs["steps"].max() < _AMPLE_STEPS)
+
+
+ALTERNATIVES: tuple[Alternative[Any], ...] = (
+    Alternative("max_steps", _AMPLE_STEPS, applies=_has_runs_cut_early),
+    *declare_lies("extreme", "equivocating"),
+    TRAITORS_AT_HUBS,
+)

@@ -1,0 +1,44 @@
+"""The alternatives for `Result.robustness` that several models share: other places and other lies of the traitors."""
+
+from typing import TYPE_CHECKING, Any
+
+from ...agents.conducts import Conduct
+from ...agents.conducts.crash import Crash
+from ...agents.conducts.delaying import Delaying
+from ...agents.conducts.hunting import Hunting
+from ...agents.conducts.selective import Selective
+from ...agents.conducts.silent import Silent
+from ..declarations import Alternative
+from ..networks.built import Same
+from ..placements._ties import draw_degrees
+from .scenario import PartyScenario
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["TRAITORS_AT_HUBS", "declare_lies"]
+
+_BENIGN_FAULTS = (Crash, Delaying, Hunting, Selective, Silent)
+
+
+def declare_lies(*conducts: str) -> list[Alternative[Any]]:
+    """Return alternatives that replace the default conduct or a typed lie, but no typed crash or silence."""
+    return [
+        Alternative("conduct", name, applies=_permits_other_lies, replaces_typed=True) for name in conducts
+    ]
+
+
+def _permits_other_lies(scenario: PartyScenario, runs: "pd.DataFrame") -> bool:
+    if "conduct" not in runs.columns:
+        return True
+    conduct: Conduct = vars(scenario)["conduct"]
+    return conduct.lies and not any(isinstance(single, _BENIGN_FAULTS) for single in conduct.singles)
+
+
+def _has_unequal_degrees(scenario: PartyScenario, _runs: "pd.DataFrame") -> bool:
+    if scenario.network is None:
+        return False
+    return any(degrees.min() < degrees.max() for degrees in draw_degrees(Same(scenario.topology)))
+
+
+TRAITORS_AT_HUBS: Alternative[Any] = Alternative("placement", "highest-degree", applies=_has_unequal_degrees)
