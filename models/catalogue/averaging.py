@@ -50,6 +50,7 @@ from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.equal_weights import EqualWeights
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
+from ..opinions.robustness import ALTERNATIVES
 from ..opinions.setup import Setting, build_fixed_network_and_weights, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
 from ..opinions.stepped import SteppedRun, initialise_agents_and_read_opinions
@@ -310,7 +311,7 @@ class Averaging(AgreementModel[AveragingScenario]):
 
     Scenario = AveragingScenario
     headlines = HEADLINES
-    reported_assumptions = OpinionAssumptions(choices=("rule", "network"))
+    reported_assumptions = OpinionAssumptions(choices=("rule", "network"), alternatives=ALTERNATIVES)
     has = (Feature.NETWORK, Feature.OPINIONS)
     theory = (Theory.SPECTRUM, Theory.ROBUSTNESS)
     properties = PROPERTIES

@@ -33,6 +33,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
+from ..declarations import Alternative
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.assumptions import MessageAssumptions
 from ..messages.base import CONNECTIVITY, MessageModel
@@ -43,6 +44,7 @@ from ..messages.outcome_cautions import list_validity_cautions
 from ..messages.scenario import MessageScenario, declare_relay_field
 from ..networks.built import count_nodes_and_edges
 from ..openings import Opening, openings
+from ..parties.robustness import declare_lies
 from ..records import Column, Detail, Record, rows_to_step_columns
 from ..seeds import Seed, seed_global_numbers
 from ..verdict import Judgement, Property, Status
@@ -145,7 +147,10 @@ class Generals(MessageModel[GeneralsScenario]):
 
     Scenario = GeneralsScenario
     headlines = ("succeeded", "solved", "last_decision", "messages")
-    reported_assumptions = MessageAssumptions(choices=("protocol", "network", "initial", "f", "channel"))
+    reported_assumptions = MessageAssumptions(
+        choices=("protocol", "network", "initial", "f", "channel"),
+        alternatives=(Alternative("initial", "bits(p=1)"), *declare_lies("colluding", "corrupting")),
+    )
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {

@@ -42,6 +42,7 @@ from ..market.institutions.continuous_double_auction import ContinuousDoubleAuct
 from ..market.judge import PROPERTIES, Account, check_deals, judge, select_honoured_deals
 from ..market.periods import Periods
 from ..market.results import OUTCOMES, STEP_OUTCOMES, STRETCH
+from ..market.robustness import ALTERNATIVES
 from ..market.scenario import MarketScenario
 from ..market.sealed import prices_to_sealed_orders, require_sealed_bids
 from ..market.session import Session
@@ -103,6 +104,7 @@ class Market(DealingModel[MarketScenario]):
     headlines = ("efficiency", "honest_gain", "price")
     reported_assumptions = MarketAssumptions(
         choices=("institution", "trader", "periods", "shouts", "escrow"),
+        alternatives=ALTERNATIVES,
         default_sources={"sellers": ("trader",)},
     )
     theory = (Theory.MARKET,)

@@ -45,6 +45,7 @@ from ..bargaining.deal_quality import solve_bargain
 from ..bargaining.headlines import choose_headlines, choose_lead
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import build_offer_columns, describe_outcome
+from ..bargaining.robustness import ALTERNATIVES
 from ..bargaining.rounds import Rounds
 from ..bargaining.scenario import NegotiationScenario
 from ..bargaining.seating import Seating
@@ -91,6 +92,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
     headlines = ("realised_efficiency", "deal_share", "honest_gain", "traitor_gain")
     reported_assumptions = NegotiationAssumptions(
         choices=("procedure", "tactic", "rivals", "domain", "deadline", "break_off"),
+        alternatives=ALTERNATIVES,
         neutral_values={"break_off": 0},
     )
     theory = (Theory.BARGAINING,)

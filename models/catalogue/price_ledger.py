@@ -59,6 +59,7 @@ from ..price_ledger.negotiation import (
     negotiate_without_model_agents,
     register_own_negotiators,
 )
+from ..price_ledger.robustness import ALTERNATIVES
 from ..price_ledger.run_notes import count_slow_seconds, describe_noisy_ending
 from ..price_ledger.scenario import PriceLedgerScenario
 from ..price_ledger.setup import assign_conducts, build_dissemination_task, place_traitors
@@ -103,6 +104,7 @@ class PriceLedger(LedgerModel):
     headlines = ("true_share", "false_share", "missing_share")
     reported_assumptions = PriceLedgerAssumptions(
         choices=("mechanism", "network", "witnesses", "placement", "head_start", "lies_use_channel"),
+        alternatives=ALTERNATIVES,
         default_sources={"witnesses": ("n",)},
     )
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)

@@ -19,7 +19,9 @@ from numpy.typing import NDArray
 
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.stores.command import Command
+from ..declarations import Alternative
 from ..messages.assumptions import MessageAssumptions
+from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies
 from ..records import Column
 from ..stores.base import StoreModel
 from ..stores.ledgers.judge import PROPERTIES, Account, judge
@@ -60,6 +62,7 @@ class Servers(StoreModel[ServersScenario]):
     headlines = ("served_share", "consistent", "all_answered", "latency_median")
     reported_assumptions = MessageAssumptions(
         choices=("protocol", "network", "channel", "warmup", "service"),
+        alternatives=(Alternative("warmup", 100), *declare_lies("colluding", "corrupting"), TRAITORS_AT_HUBS),
         neutral_values={"warmup": 0, "service": 0},
     )
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -21,7 +21,7 @@ from .supply_demand import Schedules
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["SHOUT_OUTCOMES", "count_market_units", "list_shout_cautions"]
+__all__ = ["SHOUT_OUTCOMES", "count_ample_shouts", "count_market_units", "list_shout_cautions"]
 
 SHOUT_OUTCOMES: dict[str, Column] = {
     "late_surplus": Column(
@@ -47,6 +47,12 @@ _OF_THEORY = ("equilibrium_price", "deadweight_loss", "network_surplus")
 def count_market_units(schedules: Schedules) -> int:
     """Return the greatest number of units that buyers and sellers together have in a period."""
     return max(len(stage.demand) + len(stage.supply) for stage in schedules.stages)
+
+
+def count_ample_shouts(units: int) -> int:
+    """Return a limit of shouts that rarely ends trading early. It is at least twice the default."""
+    default: int = MarketScenario.model_fields["shouts"].default
+    return max(_SHOUTS_PER_UNIT * units, 2 * default)
 
 
 def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenario]) -> list[Caution]:
@@ -82,7 +88,7 @@ def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenari
         return []
 
     units = int(runs["market_units"][is_judged][is_cut[settings]].max())
-    fix = f"use shouts={max(_SHOUTS_PER_UNIT * units, 2 * default)}"
+    fix = f"use shouts={count_ample_shouts(units)}"
     finding = f"the default limit of {default} shouts ended periods while traders were still making deals"
     loss = f"{100 * missed[is_cut].max():.0f} % of the possible surplus was not realised"
     if is_cut.sum() > 1:
