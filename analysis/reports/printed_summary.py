@@ -20,6 +20,7 @@ from ...experiments.frames.interval_choice import use_interval
 from ...experiments.frames.summary_names import summary_names
 from ...experiments.result import Result
 from ..plain_frames import build_summary_frame, describe_plain_factor
+from ..robustness.variants import can_test_assumptions
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
@@ -41,6 +42,7 @@ from .summary_layout import SummaryLayout
 __all__ = ["build_printed_summary"]
 
 _WIDTH = 100  # characters in a line
+_INVITATION = "Test them: "
 _MAX_EXPLAINED_LABELS = 3
 _NO_DISPLAY_LIMITS = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
 
@@ -175,7 +177,12 @@ def _hash_rows(table: pd.DataFrame) -> set[int]:
 
 
 def _wrap_line(line: str) -> str:
-    return fill(line, _WIDTH, break_long_words=False, break_on_hyphens=False)
+    """Wrap a paragraph. The invitation to test the assumptions stays in one line with its call."""
+    unbreakable = _INVITATION.replace(" ", "\N{NO-BREAK SPACE}")
+    wrapped = fill(
+        line.replace(_INVITATION, unbreakable), _WIDTH, break_long_words=False, break_on_hyphens=False
+    )
+    return wrapped.replace(unbreakable, _INVITATION)
 
 
 def _flatten_table(table: pd.DataFrame) -> pd.DataFrame:
@@ -221,11 +228,7 @@ def _build_attrs(result: Result, table: pd.DataFrame, summarised_columns: Sequen
     attrs: dict[str, Any] = {}
     if labels := find_changed_labels(result, table, summarised_columns):
         attrs["labels"] = labels
-    circumstances = describe_circumstances(result.without_absolute_paths(), brief=True)
-    attrs["circumstances"] = [line.replace("`", "") for line in circumstances]
-    for name in summarised_columns:
-        if counts_lies_in_deals(name, list(result.runs.columns)):
-            attrs["circumstances"].append(f"The result {name} counts only lies and breaches in deals.")
+    attrs["circumstances"] = _list_circumstances(result, summarised_columns)
     attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     attrs["settings"] = len(table)
 
@@ -235,3 +238,15 @@ def _build_attrs(result: Result, table: pd.DataFrame, summarised_columns: Sequen
         column: describe_plain_factor(result, factor, column) for factor, column in column_by_factor.items()
     }
     return attrs
+
+
+def _list_circumstances(result: Result, summarised_columns: Sequence[str]) -> list[str]:
+    """Return the paragraphs on what no column shows. The assumptions end with the call that tests them."""
+    circumstances = describe_circumstances(result.without_absolute_paths(), brief=True)
+    lines = [line.replace("`", "") for line in circumstances]
+    if lines and can_test_assumptions(result):
+        lines[-1] += f' {_INVITATION}result.robustness("{summarised_columns[0]}")'
+    for name in summarised_columns:
+        if counts_lies_in_deals(name, list(result.runs.columns)):
+            lines.append(f"The result {name} counts only lies and breaches in deals.")
+    return lines
