@@ -70,8 +70,8 @@ class Original:
         _check_sweep_can_be_repeated(result)
         self.result = result
         self.model, self._design = _load_model_and_design(result)
-        self._runs_by_point = result.runs.groupby(result.runs["run"] // result.replicates)
-        self.points: list[int] = self._runs_by_point.size().index.tolist()
+        self._point_of_run = result.runs["run"].to_numpy() // result.replicates
+        self.points: list[int] = pd.unique(self._point_of_run).tolist()
         self.swept = self._list_varied_factors(self.points)
 
     @cached_property
@@ -112,7 +112,7 @@ class Original:
             levels=levels,
             labels=labels,
             scenario=self.build_scenario(levels),
-            runs=self._runs_by_point.get_group(point),
+            runs=self.result.runs[self._point_of_run == point],
             control_point=int(self._design.find_control_points([point])[0]) if self._design.control else None,
         )
 

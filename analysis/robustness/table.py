@@ -20,8 +20,8 @@ _WIDTH = 100
 _COLUMNS = ["alternative", "verdict", "finding", "before", "after", "after_low", "after_high"]
 _MEANINGS = {
     Verdict.REVERSES: "a difference between two settings changes its sign",
-    Verdict.VANISHES: "a difference between two settings falls by more than half, and is no longer evident",
-    Verdict.APPEARS: "two settings differ clearly only with the alternative",
+    Verdict.VANISHES: "a difference between two settings more than halves, and becomes small or uncertain",
+    Verdict.APPEARS: "a small or uncertain difference between two settings becomes large and significant",
     Verdict.SHIFTS: "a mean or a difference changes its size",
     Verdict.UNCLEAR: "these runs neither show a change nor rule it out",
     Verdict.HOLDS: "no mean moves by 5 % of the largest mean, or by 0.05 for a share",

@@ -25,6 +25,7 @@ from .original import Original, Setting
 __all__ = ["Variant", "build_variants", "can_test_assumptions", "list_unvaried_assumptions"]
 
 _MAX_PROBED_SETTINGS = 30
+_TECHNICAL_PARAMETERS = ("max_steps", "model_seed", "traitor_share")
 
 
 @dataclass(frozen=True)
@@ -88,7 +89,10 @@ def list_unvaried_assumptions(original: Original, variants: Sequence[Variant]) -
     """Return the assumptions that neither the sweep nor a variant changes; without declared ones, all parameters."""
     declared = original.model.reported_assumptions
     fields = original.model.Scenario.model_fields
-    choices = [*declared.list_choices(), "conduct"] if declared.choices else list(fields)
+    if declared.choices:
+        choices = [*declared.list_choices(), "conduct"]
+    else:
+        choices = [name for name in fields if name not in _TECHNICAL_PARAMETERS]
     candidates = [*(Alternative(name) for name in choices if name in fields), *declared.alternatives]
     tested = {variant.parameter for variant in variants}
 
@@ -160,15 +164,13 @@ def _choose_values(
 
 def _build_own_variant(original: Original, parameter: str, level: Level) -> Variant:
     settings = original.settings
-    levels = {}
-    errors = []
-    for position, setting in enumerate(settings):
-        try:
-            levels[position] = _change_levels(original, setting, parameter, level.value, keeps_details=True)
-        except UnknownNameError as error:  # as in a sweep, `rule.f` applies only to the rules that have it
-            errors.append(error)
-    if not levels or (errors and "." not in parameter):
-        raise errors[0]
+    try:
+        levels = _change_all_settings(original, parameter, level.value, keeps_details=True)
+    except InputError:
+        if _is_among(parameter, original.swept):
+            raise
+        # a typed `network.n` does not suit every new network
+        levels = _change_all_settings(original, parameter, level.value, keeps_details=False)
 
     # levels such as "quorum(size=2)" and "quorum(size=3)" sweep a parameter that is not a factor
     merges_settings = _count_distinct(levels.values()) < _count_distinct(
@@ -179,6 +181,24 @@ def _build_own_variant(original: Original, parameter: str, level: Level) -> Vari
             f"the sweep already varies {parameter}; add the value to its levels, or select one level first"
         )
     return Variant(f"{parameter}={level.name or _format_value(level.value)}", parameter, levels)
+
+
+def _change_all_settings(
+    original: Original, parameter: str, value: object, *, keeps_details: bool
+) -> dict[int, dict[str, Any]]:
+    """Return the new levels by setting. As in a sweep, `rule.f` applies only to the rules that have this parameter."""
+    levels = {}
+    errors = []
+    for position, setting in enumerate(original.settings):
+        try:
+            levels[position] = _change_levels(
+                original, setting, parameter, value, keeps_details=keeps_details
+            )
+        except UnknownNameError as error:
+            errors.append(error)
+    if not levels or (errors and "." not in parameter):
+        raise errors[0]
+    return levels
 
 
 def _count_distinct(points: Iterable[Mapping[str, Any]]) -> int:
