@@ -5,6 +5,7 @@ from copy import copy
 from ...core.cautions import Caution, CautionKind
 from ...core.user_line import warn_at_user_line
 from ..designs.plan_notes import SWEEP_LOG
+from ..folders.sessions import get_doubts
 from ..folders.stored_cautions import read_plan_cautions
 from ..result import Result
 
@@ -27,7 +28,7 @@ def report_cautions(result: Result, *, is_temporary: bool) -> None:
     """Issue the cautions of a finished sweep, apart from those that the user has seen before its runs."""
     of_plan = read_plan_cautions(result.manifest)
     reported_kinds = {CautionKind.OUTDATED_RUNS}  # when the folder was opened
-    if result.manifest["sessions"][-1].get("repeat_differed"):
+    if get_doubts(result.manifest["sessions"][-1]):
         reported_kinds.add(CautionKind.DIFFERING_REPEAT)
 
     # Another call can still change a named folder, so its result should not keep the frame of runs yet.

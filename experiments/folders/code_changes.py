@@ -4,6 +4,9 @@ Repeated runs are the first check. A change can affect only other runs, so the c
 the folder continues only if all its runs can be repeated in time, and give the stored results. If the checksums are
 equal, a differing repeat has another cause than an edit, and only leads to a warning.
 
+A changed data file alone refuses nothing, because it can be an output of the user's script. The folder is refused if a
+repeat differs as well. If the repeats cannot confirm all runs, the folder continues and keeps a caution.
+
 Logs, caches and other values that the runs change have no stable checksum. Only repeated runs show whether they matter,
 so all runs are then repeated if time permits. If accord cannot restore such a value, repeats would falsify the
 user's records. They are then made only after an edit or with `overwrite`, and a note says so.
@@ -26,6 +29,7 @@ from ..maintenance.growing import locate_points_in_larger_plan
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
 from ..user_code.origins import (
+    FILE,
     INPUT,
     LOADED,
     VALUE,
@@ -42,8 +46,14 @@ from ..user_code.repeats import Amount, Repeat, repeat_stored_runs
 from .claiming import claim_folder
 from .manifest import get_original_defaults, read_manifest_and_layout
 from .refusal import ANOTHER_FOLDER, CannotContinueError
+from .sessions import describe_changed_inputs
 
-__all__ = ["check_user_code_unchanged", "list_edited_files", "warn_of_carried_state"]
+__all__ = [
+    "check_user_code_unchanged",
+    "list_edited_files",
+    "record_confirmed_inputs",
+    "warn_of_carried_state",
+]
 
 _LOG = getLogger(__name__)
 
@@ -90,6 +100,7 @@ def check_user_code_unchanged(
 
     _log_lasting_repeats(comparison.repeat)
     _refuse_unconfirmed_code_changes(comparison)
+    _refuse_changed_files(comparison, overwrite=overwrite)
     if overwrite and comparison.repeat.difference and not _list_reasons_repeat_may_differ(comparison):
         reason = f"{comparison.names} no longer gives the results in {folder}: {comparison.repeat.difference}"
         raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
@@ -99,6 +110,13 @@ def check_user_code_unchanged(
             warn_at_user_line(caution, SettingWarning)
         _log_unchecked_runs_and_values(comparison)
     return comparison.repeat
+
+
+def record_confirmed_inputs(manifest: dict[str, Any], plan: Plan, repeat: Repeat) -> None:
+    """Give a manifest the present checksums of changed inputs, if all its runs have the same results with them."""
+    if repeat.confirms_all:
+        for name in repeat.changed_inputs:
+            manifest["identity"]["code"][INPUT + name] = plan.read_values().checksums[INPUT + name]
 
 
 def _compare_checksums_and_repeat_runs(
@@ -131,15 +149,27 @@ def _compare_checksums_and_repeat_runs(
         else list_edited_files(folder, manifest, plan.layout.model)
     )
     is_changed = bool(edits or list_changed_names(origins, VALUE))
+    inputs = list_changed_names(origins, INPUT)
 
     # a changed value can be a cache, which only a repeat shows, but a few repeats cannot excuse an edit
     amount: Amount = "few"
     if edits:
         amount = "all or none"
-    elif is_changed or list_names_without_full_checksum(recorded) or not is_comparable:
+    elif is_changed or inputs or list_names_without_full_checksum(recorded) or not is_comparable:
         amount = "all or few"
     limit = time_limit if is_changed else _drop_infinite_limit(time_limit)
-    repeat = repeat_stored_runs(folder, plan, places, retry, limit, amount, insists=is_changed or overwrite)
+    repeat = repeat_stored_runs(
+        folder,
+        plan,
+        places,
+        retry,
+        limit,
+        amount,
+        insists=is_changed or overwrite,
+        follows_edit=is_changed or bool(inputs),
+        may_restart=overwrite and bool(inputs),
+    )
+    repeat.changed_inputs = inputs
 
     values = [name for name in list_changed_names(origins, VALUE) if name not in repeat.changed]
     if repeat.difference and is_comparable:
@@ -184,12 +214,27 @@ def _refuse_unconfirmed_code_changes(comparison: _Comparison) -> None:
     raise CannotContinueError(reason, remedy, comparison.folder)
 
 
+def _refuse_changed_files(comparison: _Comparison, *, overwrite: bool) -> None:
+    """Refuse changed files if a repeat differs reproducibly; with `overwrite`, unless each level is confirmed."""
+    repeat = comparison.repeat
+    files = [name for name in repeat.doubtful_inputs if name.startswith(FILE)]
+    if not files:
+        return
+
+    reason = f"{describe_changed_inputs(files)} in {comparison.folder}"
+    remedy = "restore it" if len(files) == 1 else "restore them"
+    if repeat.difference and not _list_reasons_repeat_may_differ(comparison):
+        raise CannotContinueError(f"{reason} ({repeat.difference})", remedy, comparison.folder)
+    if overwrite and (repeat.difference or not repeat.covers_levels):
+        raise CannotContinueError(reason, remedy, comparison.folder)
+
+
 def _list_warnings_about_resuming(comparison: _Comparison) -> list[str]:
     """Return the warnings about a folder that continues."""
-    cautions = [
-        f"{name} has changed since the first runs in {comparison.folder}; if your code reads it, use another folder"
-        for name in list_changed_names([comparison.manifest["identity"], comparison.identity], INPUT)
-    ]
+    cautions: list[str] = []
+    if inputs := comparison.repeat.doubtful_inputs:
+        text = f"{describe_changed_inputs(inputs)} in {comparison.folder}; if the runs read this input, use another folder"
+        cautions.append(Caution(text, CautionKind.DIFFERING_REPEAT))
 
     uncompared = (
         "another version of accord or Python wrote it, so accord cannot compare the checksums of "
@@ -221,7 +266,7 @@ def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:
         *list_names_without_full_checksum(comparison.manifest["identity"]),
         *comparison.repeat.changed,
     }
-    unchecked = sorted(name for name in changing if not name.startswith("the file "))
+    unchecked = sorted(name for name in changing if not name.startswith(FILE))
     if comparison.repeat.is_withheld:
         _LOG.warning(
             "accord repeated no runs of %s because %s; it has not checked whether you have changed %s or a file with "
@@ -236,6 +281,16 @@ def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:
         _LOG.warning(
             "accord compared only the checksums of %s, and repeated no runs of %s because %s",
             *(comparison.names, comparison.folder, comparison.repeat.left_out),
+        )
+    elif (
+        comparison.repeat.has_run
+        and comparison.repeat.precedes_new_runs
+        and not comparison.repeat.covers_levels
+    ):
+        _LOG.warning(
+            "accord could not repeat a run of each level in %s; if you have changed a file with a computed name, "
+            "use another folder",
+            comparison.folder,
         )
     if unchecked and not comparison.repeat.confirms_all:
         _LOG.warning(

@@ -14,7 +14,9 @@ from numpy.typing import NDArray
 
 __all__ = [
     "count_finished",
+    "describe_changed_inputs",
     "describe_differing_repeat",
+    "get_doubts",
     "has_same_first_session",
     "join_into_ranges",
     "list_sessions_with_their_runs",
@@ -64,17 +66,33 @@ def count_finished(manifest: Mapping[str, Any]) -> int:
     return max(listed, sum(map(int, manifest.get("counts", {}).values())))
 
 
+def get_doubts(session: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the entries of a session that say why the runs before it may be out of date."""
+    return {key: session[key] for key in ("repeat_differed", "changed_inputs") if session.get(key)}
+
+
 def describe_differing_repeat(manifest: Mapping[str, Any]) -> str:
-    """Return a caution if a folder gained runs although a repeated run differed, and otherwise an empty text."""
+    """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else an empty text."""
     # a session that was killed has not listed its runs
-    if not any(
-        session.get("repeat_differed") and session.get("runs") != [] for session in manifest["sessions"]
-    ):
-        return ""
-    return (
-        "Runs were added although a repeat of an earlier run gave different results, as it can after a change of a "
-        "data file. Earlier and later runs may not be comparable, so repeat the sweep in another folder."
-    )
+    adding = [session for session in manifest["sessions"] if session.get("runs") != []]
+    if any(session.get("repeat_differed") for session in adding):
+        return (
+            "Runs were added although a repeat of an earlier run gave different results, as it can after a change of a "
+            "data file. Earlier and later runs may not be comparable, so repeat the sweep in another folder."
+        )
+
+    for session in [*adding, *manifest["sessions"][-1:]]:
+        if inputs := session.get("changed_inputs"):
+            return f"{describe_changed_inputs(inputs)}; if the runs read this input, repeat the sweep in another folder"
+        if session.get("repeat_differed"):
+            return "a repeated run gave different results, so the runs may be out of date; repeat the sweep in another folder"
+    return ""
+
+
+def describe_changed_inputs(names: Sequence[str]) -> str:
+    """Return a clause such as "the file rates.csv has changed since the first runs"."""
+    verb = "has" if len(names) == 1 else "have"
+    return f"{' and '.join(names)} {verb} changed since the first runs"
 
 
 def now(precision: str = "seconds") -> str:

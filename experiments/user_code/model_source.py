@@ -13,6 +13,7 @@ import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import cached_property
 from hashlib import sha256
 from importlib import invalidate_caches
 from importlib.machinery import ModuleSpec, PathFinder
@@ -86,7 +87,7 @@ class ModelSource:
         contents = {key: _content(path, texts.get(path)) for key, path in files.items()}
         return cls(address, files, contents, frozenset(local))
 
-    @property
+    @cached_property
     def checksums(self) -> dict[str, str]:
         """The SHA-256 checksum of each file."""
         return {key: sha256(self.contents[key]).hexdigest() for key in sorted(self.contents)}
@@ -111,8 +112,9 @@ class ModelSource:
 
     def store(self, folder: Path) -> None:
         """Write copies of the files to a results folder."""
+        copies = locate_source_copies(folder, self.checksums)
         for key, content in self.contents.items():
-            copy = locate_source_copies(folder, self.checksums) / key
+            copy = copies / key
             if not has_checksum(str(copy), self.checksums[key]):
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 write_file_atomically(copy, lambda file, content=content: file.write(content))  # type: ignore[misc]

@@ -6,6 +6,7 @@ from typing import Any
 __all__ = [
     "BYTECODE",
     "DECISIVE",
+    "FILE",
     "INCOMPLETE",
     "INPUT",
     "LOADED",
@@ -13,6 +14,7 @@ __all__ = [
     "describe_differing_versions",
     "have_comparable_code_checksums",
     "list_changed_names",
+    "list_data_files",
     "list_edited_user_code_names",
     "list_names_that_lost_a_checksum",
     "list_names_without_full_checksum",
@@ -24,6 +26,9 @@ DECISIVE = ("python", "accord", "mesa", "numpy", "scipy", "networkx")
 
 LOADED, VALUE, INPUT = "loaded ", "value ", "input "
 """The beginnings of the keys of `ReadValues`: for definitions, for values, and for files and environment variables."""
+
+FILE = "the file "
+"""The beginning of the name of a data file, after `INPUT` or `VALUE`."""
 
 BYTECODE = "bytecode"
 """The key for the version of Python to which the checksums of definitions belong."""
@@ -63,6 +68,16 @@ def list_names_that_lost_a_checksum(recorded: Mapping[str, Any], identity: Mappi
 def list_names_without_full_checksum(origin: Mapping[str, Any]) -> list[str]:
     """Return the names of the values and files without a complete checksum, such as those that runs change."""
     return [key.partition(" ")[2] for key, text in origin["code"].items() if INCOMPLETE in str(text)]
+
+
+def list_data_files(origin: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Return the checksums of the files that the user's code or its parameters name, unless the runs write them."""
+    files: dict[str, list[str]] = {}
+    for key, checksums in origin["code"].items():
+        name = key.partition(" ")[2]
+        if name.startswith(FILE) and checksums != INCOMPLETE:
+            files.setdefault(name.removeprefix(FILE), []).extend(checksums.split())
+    return files
 
 
 def have_comparable_code_checksums(*origins: Mapping[str, Any]) -> bool:

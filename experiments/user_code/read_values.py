@@ -39,9 +39,10 @@ from ...core.permissions import is_existing_permitted_file
 from ...core.signatures import read_annotations
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
+from .joined_files import find_joined_files
 from .level_contents import read_closure_variables
 from .loaded_code import CHECKSUM_TAG, function_checksum, instructions, is_edited, nested_code
-from .origins import BYTECODE, INCOMPLETE, INPUT, LOADED, VALUE
+from .origins import BYTECODE, FILE, INCOMPLETE, INPUT, LOADED, VALUE
 from .restoring import can_restore_contents, is_outlet, save_contents
 from .user_modules import OWN_PACKAGE
 from .value_checksums import MAX_REPORTED_STRINGS, compute_value_checksum
@@ -82,6 +83,7 @@ class ReadValues:
             [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
         )
         self._home = ""
+        self._path_parts: set[str] = set()  # all strings and paths that the code states
         self.packages: set[str] = set()
         self._skipped: dict[str, list[Any]] = defaultdict(list)  # the code of other packages
         for level in levels:
@@ -95,6 +97,12 @@ class ReadValues:
         while packages := [*filter(is_user_code, self._skipped)]:
             self._enter_package(min(packages))
             self._follow_waiting_code(seen)
+
+        named_directly = set(self._found)
+        with self._record_error("the data files"):
+            for path in find_joined_files(self._path_parts):
+                self._add_file(INPUT, path)
+        self._joined_files = self._found.keys() - named_directly
 
         for name in filter(str.isupper, self._names if self._names & {"environ", "getenv"} else ()):
             self._found[f"{INPUT}the variable {name}"].add(compute_value_checksum(os.getenv(name)))
@@ -112,6 +120,13 @@ class ReadValues:
     def changes(self, later: "ReadValues") -> set[str]:
         """Return the names of the values that have changed since."""
         return {name for name, sums in self._states.items() if later._states.get(name, sums) != sums}
+
+    def list_written_files(self, later: "ReadValues") -> list[str]:
+        """Return the keys of the files that have changed or appeared since."""
+        files = [key for key in later.checksums if key.startswith((INPUT + FILE, VALUE + FILE))]
+        # a new file with a joined path can be a cache, which must not prevent all repeats
+        caches = later._joined_files - self.checksums.keys()
+        return [key for key in files if key not in caches and self.checksums.get(key) != later.checksums[key]]
 
     def find_lasting_changes(self, later: "ReadValues") -> set[str]:
         """Return the names of the values that may have changed since in a way that `snapshot` cannot undo."""
@@ -223,10 +238,14 @@ class ReadValues:
         if isinstance(text, str | Path):
             self._names.add(str(text))
             self._waiting += [kind for name, kind in OWN.items() if name in str(text)]
-            with suppress(OSError, ValueError):
-                if is_existing_permitted_file(str(text)):
-                    key = f"{prefix}the file {Path(text).name}"
-                    self._found[key].add(line_end_digests(Path(text).expanduser())[0][:16])
+            self._path_parts.add(str(text))
+            self._add_file(prefix, text)
+
+    def _add_file(self, prefix: str, path: str | Path) -> None:
+        with suppress(OSError, ValueError):
+            if is_existing_permitted_file(str(path)):
+                checksum = line_end_digests(Path(path).expanduser())[0][:16]
+                self._found[f"{prefix}{FILE}{Path(path).name}"].add(checksum)
 
     def _is_tracked(self, thing: type | FunctionType | ModuleType) -> bool:
         """Return whether the search enters a class, a function or a module."""
@@ -321,6 +340,7 @@ class ReadValues:
         uses = {(step.opname, step.argval) for step in steps if isinstance(step.argval, str)}
         names = {name for kind, name in uses if "FAST" not in kind}
         self._names |= names
+        self._path_parts.update(_list_path_parts(function))
         arguments = reversed(code.co_varnames[: code.co_argcount])
         own = dict(zip(arguments, reversed(function.__defaults__ or ()), strict=False))
         own |= (function.__kwdefaults__ or {}) | read_closure_variables(function) | vars(function)
@@ -362,6 +382,16 @@ class ReadValues:
             self._found[f"{LOADED}{name}"].add(function_checksum(value.__code__))
         else:
             self._value(name, value)
+
+
+def _list_path_parts(function: FunctionType) -> list[str]:
+    """Return the strings in a function's literal lists, and the folders that it can derive from `__file__`."""
+    code = function.__code__
+    lists = [constant for constant in code.co_consts if isinstance(constant, tuple)]
+    parts = [item for items in lists for item in items if isinstance(item, str)]
+    if "__file__" in code.co_names and (file := function.__globals__.get("__file__")):
+        parts += map(str, Path(file).parents[:2])
+    return parts
 
 
 def _name_code(thing: Any) -> str:

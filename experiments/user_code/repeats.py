@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, shorten_text
 from ...core.generator_states import STATE_COLUMNS
 from ...core.side_effects import SideEffectError
+from ..designs.design import Design
 from ..designs.plan import Plan
 from ..executors.block import isolate_repeat
 from ..executors.interrupting import interrupted_after
@@ -28,7 +29,9 @@ from ..folders.layout import Layout
 from ..folders.manifest import has_means, read_manifest_and_layout
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_run_numbers_and_statuses, read_table
-from .origins import INCOMPLETE, VALUE, list_names_without_full_checksum
+from .origins import FILE, INCOMPLETE, VALUE, list_names_without_full_checksum
+from .provenance import fingerprint_accord_code
+from .repeat_order import count_levels, cover_levels
 from .table_differences import find_difference
 
 __all__ = ["Repeat", "chosen_runs", "find_unrestorable_values", "guard_runs", "repeat_stored_runs"]
@@ -38,7 +41,8 @@ Amount = Literal["few", "all or few", "all or none"]
 
 _FEW, _MOST = 4, 500  # runs
 _SECONDS = 0.4  # for all repeated runs, according to their stored times
-_LONGEST = 2.0  # seconds of the only repeated run, if none is shorter than `_SECONDS`
+_LONGEST = 2.0  # seconds of the only repeated run, if it is longer than `_SECONDS`
+_BEFORE_NEW_RUNS = 10.0  # seconds for all repeated runs, if the runs to be computed take at least as long
 _STOP = 6.0  # seconds after which the repeats are interrupted, because edited code may never end
 _TRIES = 12  # two repeats of a coin toss often agree by chance
 
@@ -51,7 +55,8 @@ class Repeat:
     result of the stored run `run` that differs, and `is_reproducible` is false if the repeats also differ from each
     other. `changed` has the names of the user's values that the repeats changed. `lasting` names those
     that accord cannot restore, and `is_withheld` is true if they have prevented the repeats. `has_run` is true if
-    any repeat has started.
+    any repeat has started, `covers_levels` if a run of each level was compared, and `precedes_new_runs` if the folder
+    is about to gain runs. `changed_inputs` names the files and environment variables that differ from the stored ones.
     """
 
     left_out: str = ""
@@ -63,11 +68,19 @@ class Repeat:
     lasting: set[str] = field(default_factory=set)
     is_withheld: bool = False
     has_run: bool = False
+    covers_levels: bool = False
+    precedes_new_runs: bool = False
+    changed_inputs: list[str] = field(default_factory=list)
 
     @property
     def confirms_all(self) -> bool:
         """Whether all runs were repeated, and gave the stored results."""
         return self.is_complete and not self.difference
+
+    @property
+    def doubtful_inputs(self) -> list[str]:
+        """The changed inputs, unless the repeats have shown that they affect no stored run."""
+        return [] if self.confirms_all else self.changed_inputs
 
 
 def find_unrestorable_values(manifest: Mapping[str, Any], plan: Plan) -> set[str]:
@@ -91,19 +104,26 @@ def repeat_stored_runs(
     amount: Amount,
     *,
     insists: bool = False,
+    follows_edit: bool = False,
+    may_restart: bool = False,
 ) -> Repeat:
     """Repeat successful runs of a folder from different settings; in a worker if they have a time `limit`.
 
     `places` has the number that each point of the folder has in the plan. Runs with a status in `retry` do not count.
     If there is no time for all runs, the `amount` "all or few" repeats a few, and "all or none" repeats none.
-    Runs whose changes cannot be undone are repeated only with `insists`.
+    Runs whose changes cannot be undone are repeated only with `insists`. With `follows_edit`, the cautions of the runs
+    count as results. With `may_restart`, the caller may compute all runs again, which justifies longer repeats.
     """
     manifest, layout = read_manifest_and_layout(folder)
     found = Repeat(lasting=find_unrestorable_values(manifest, plan))
     try:
-        runs = chosen_runs(folder, plan, places, every=amount != "few", insists=True)
-        statuses = read_run_numbers_and_statuses(folder, layout)[1]
-        found.is_complete = len(runs) == sum(status not in retry for status in statuses)
+        numbers, statuses = read_run_numbers_and_statuses(folder, layout)
+        kept = numbers[np.array([status not in retry for status in statuses], dtype=bool)]
+        wanted = int(plan.layout.wanted.sum())
+        new_runs = wanted if may_restart else wanted - len(kept)
+        runs = chosen_runs(folder, plan, places, every=amount != "few", insists=True, new_runs=new_runs)
+        found.is_complete = len(runs) == len(kept)
+        found.precedes_new_runs = wanted > len(kept)
         if not runs or (amount == "all or none" and not found.is_complete):
             return Repeat("they use a language model") if "ok" in statuses and not runs else found
         if found.lasting and not insists:
@@ -111,17 +131,22 @@ def repeat_stored_runs(
 
         frames = ("runs", *(detail.replace("trajectories", "parties") for detail in plan.record))
         stored = {frame: read_table(folder, frame, layout, np.array([*runs.values()])) for frame in frames}
-        packets = rounds(folder, plan, runs, limit and min(limit, _STOP))
+        stop = max(_STOP, 3 * sum(stored["runs"]["seconds"].to_pylist()))  # a difference needs a second try
+        packets = rounds(folder, plan, runs, limit and min(limit, stop))
         tries = 0 if amount == "all or none" else _TRIES  # after an edit, any difference is decisive
         if found.lasting:  # every try leaves a trace
             tries = min(tries, 1)
         found.has_run = True
-        with _limit_and_undo(plan, found), closing(packets):
-            _compare(found, stored, layout, packets, manifest, tries)
+        with _limit_and_undo(plan, found, stop), closing(packets):
+            _compare(found, stored, layout, packets, manifest, tries, follows_edit=follows_edit)
     except InputError as error:
         return Repeat(
             left_out=_explain_stop(error), changed=found.changed, lasting=found.lasting, has_run=found.has_run
         )
+
+    points = places[kept // layout.replicates]
+    repeated_levels = count_levels(plan.design, np.array([*runs]) // plan.replicates)
+    found.covers_levels = repeated_levels == count_levels(plan.design, points[points >= 0])
     return found
 
 
@@ -142,21 +167,21 @@ def guard_runs(plan: Plan, changed: set[str]) -> Iterator[None]:
     An InputError says why they were stopped.
     """
     try:
-        with _limit_and_undo(plan, Repeat(changed=changed)), isolate_repeat():
+        with _limit_and_undo(plan, Repeat(changed=changed), _STOP), isolate_repeat():
             yield
     except SideEffectError as error:
         raise InputError(_explain_stop(error)) from None
 
 
 @contextmanager
-def _limit_and_undo(plan: Plan, found: Repeat) -> Iterator[None]:
+def _limit_and_undo(plan: Plan, found: Repeat, seconds: float) -> Iterator[None]:
     """Raise InputError if the block takes too long.
 
     Afterwards, the user's values have their earlier contents where possible, and `found` names the changed ones.
     """
     restore = (before := plan.read_values()).snapshot()
     try:
-        with interrupted_after(_STOP, "they now take too long"):
+        with interrupted_after(seconds, "they now take too long"):
             yield
     finally:
         later = plan.search_code()
@@ -166,12 +191,20 @@ def _limit_and_undo(plan: Plan, found: Repeat) -> Iterator[None]:
 
 
 def chosen_runs(
-    folder: Path, plan: Plan, places: Numbers, *, every: bool = False, few: int = _FEW, insists: bool = False
+    folder: Path,
+    plan: Plan,
+    places: Numbers,
+    *,
+    every: bool = False,
+    few: int = _FEW,
+    insists: bool = False,
+    new_runs: int = 0,
 ) -> dict[int, int]:
     """Return successful runs without speakers: the number in the folder for each number in the plan.
 
     Points with a negative number in `places` are left out. Raises InputError if the runs must not be repeated.
-    With `insists`, a value that accord cannot restore is no obstacle.
+    With `insists`, a value that accord cannot restore is no obstacle. The repeats may take as long as the
+    `new_runs` that follow them, whose time is estimated from the slowest stored run.
     """
     manifest, layout = read_manifest_and_layout(folder)
     if not len(table := read_table(folder, "runs", layout, None, ("run", "status", "seconds"))):
@@ -179,11 +212,11 @@ def chosen_runs(
     runs, statuses, seconds = (table[name].to_numpy() for name in ("run", "status", "seconds"))
     points = places[runs // layout.replicates]
     usable = (statuses == "ok") & (points >= 0) & ~np.isin(points, [*plan.points.speakers])
-    chosen = _choose_places(np.where(usable, seconds, np.inf), points, few, every=every)
+    new_work = new_runs * seconds[usable].max(initial=0)
+    budget = max(_SECONDS, min(new_work, _BEFORE_NEW_RUNS))
+    chosen = _choose_places(np.where(usable, seconds, np.inf), points, plan.design, few, budget, every=every)
     written = [
-        name
-        for name in list_names_without_full_checksum(manifest["identity"])
-        if name.startswith("the file ")
+        name for name in list_names_without_full_checksum(manifest["identity"]) if name.startswith(FILE)
     ]
     if usable.any() and (written or not chosen):
         raise InputError(f"they write {written[0]}" if written else "they take too long")
@@ -193,18 +226,40 @@ def chosen_runs(
     return {int(points[k] * plan.replicates + runs[k] % layout.replicates): int(runs[k]) for k in chosen}
 
 
-def _choose_places(seconds: NDArray[np.float64], points: Numbers, few: int, *, every: bool) -> list[int]:
-    """Return the places of the runs to repeat. A few runs include the first and the last one."""
-    short = np.flatnonzero(seconds <= _SECONDS)
-    if every and len(short) <= _MOST and 0 < seconds[short].sum() <= _SECONDS:
-        return [*short]
-    if not len(short):
-        return [int(seconds.argmin())] if seconds.min() <= _LONGEST else []
-    among = np.union1d(short[np.unique(points[short], return_index=True)[1]], short[-1:])
-    if len(among) <= _MOST // 5 and seconds[among].sum() <= _SECONDS:  # one run of each setting
-        return [*among]
-    spread = np.unique(among[np.linspace(0, len(among) - 1, few).round().astype(int)])
-    return [*spread[seconds[spread].cumsum() <= _SECONDS]]
+def _choose_places(
+    seconds: NDArray[np.float64], points: Numbers, design: Design, few: int, budget: float, *, every: bool
+) -> list[int]:
+    """Return the places of the runs to repeat: all, one of each setting, or as many levels as the budget allows."""
+    usable = np.flatnonzero(seconds <= max(budget, _LONGEST))
+    if not len(usable):
+        return []
+    if every and len(usable) <= _MOST and seconds[usable].sum() <= _SECONDS:
+        return [*usable]
+
+    _, first_of_points = np.unique(points[usable], return_index=True)
+    candidates = np.union1d(usable[first_of_points], usable[-1:])
+    if len(candidates) <= _MOST // 5 and seconds[candidates].sum() <= _SECONDS:
+        return [*candidates]
+
+    queue = candidates[cover_levels(design, points[candidates])]
+    if len(queue) > _MOST // 5:  # in a sample, each point has its own levels
+        queue = queue[np.unique(np.linspace(0, len(queue) - 1, few).round().astype(int))]
+    queue = np.append(queue, candidates[0])  # the first run reveals a state that carries over between runs
+    in_time = queue[seconds[queue].cumsum() <= budget]
+    return sorted({queue[0], *in_time})
+
+
+def _list_ignored_columns(manifest: Mapping[str, Any], layout: Layout, *, follows_edit: bool) -> set[str]:
+    """Return the columns in which a repeat may differ from its stored run."""
+    ignored = {"seconds", "traceback", *STATE_COLUMNS.values(), *layout.design.levels}
+    if "mesa-seeds" not in manifest.get("corrections", ()):  # the column had another meaning
+        ignored.add("model_seed")
+
+    # an edit can remove the cause of a caution, but other versions of accord word their cautions differently
+    is_same_version = manifest["identity"]["code"]["accord"] == fingerprint_accord_code()
+    if not (follows_edit and is_same_version):
+        ignored.add(CAUTIONS_COLUMN)
+    return ignored
 
 
 def _compare(
@@ -214,6 +269,8 @@ def _compare(
     repeats: Iterator[list[Packet]],
     manifest: Mapping[str, Any],
     tries: int,
+    *,
+    follows_edit: bool,
 ) -> None:
     """Compare the stored tables with the packets of a repeat, and note the outcome.
 
@@ -227,12 +284,8 @@ def _compare(
         tables = tables_of([packet.payload for packet in packets], layout, [*stored])
         return {frame: table.sort_by("run") if len(table) else table for frame, table in tables.items()}
 
-    first, ignored = (
-        results(),
-        {"seconds", "traceback", CAUTIONS_COLUMN, *STATE_COLUMNS.values(), *layout.design.levels},
-    )
-    if "mesa-seeds" not in manifest.get("corrections", ()):  # the column had another meaning
-        ignored.add("model_seed")
+    first = results()
+    ignored = _list_ignored_columns(manifest, layout, follows_edit=follows_edit)
     added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()
     end = perf_counter() + _SECONDS
     found.run, found.difference = find_difference(stored, first, ignored, added)

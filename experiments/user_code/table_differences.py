@@ -8,6 +8,7 @@ import pyarrow as pa
 
 from ...core.errors import shorten_text
 from ..designs.levels import make_repr_stable
+from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
 
 __all__ = ["find_difference"]
@@ -40,8 +41,11 @@ def find_difference(
         for name, run, before, now in _pair_cells_of_unequal_columns(old, new, ignored):
             is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
             lacks_time = frame != "runs" and name in _MESA_TIMES and (before is None or now is None)
-            if not (is_new or lacks_time or _is_close(before, now)):
-                return run, f"in run {run}, {name} was {shorten_text(before)} and is now {shorten_text(now)}"
+            if is_new or lacks_time or _is_close(before, now):
+                continue
+            if name == CAUTIONS_COLUMN:
+                return run, f"the cautions of run {run} have changed"
+            return run, f"in run {run}, {name} was {shorten_text(before)} and is now {shorten_text(now)}"
     return -1, ""
 
 
