@@ -9,16 +9,19 @@ from pydantic.fields import FieldInfo
 
 from .errors import InputError, UnknownNameError, quote_value
 from .fields import list_entry_names
+from .parameter_names import add_suffixes
 from .parameters import (
     Parameters,
     allow_incomplete_parts,
     get_name_for_errors,
+    is_of_accord,
     list_changed_parameters,
 )
 from .permissions import is_existing_permitted_file
+from .settings_objects import replace_entries
 from .text_form import parse_text_form, text_to_value
 
-__all__ = ["merge_dotted_parameters"]
+__all__ = ["get_default_or_none", "holds_user_settings", "merge_dotted_parameters"]
 
 
 def merge_dotted_parameters(
@@ -26,23 +29,50 @@ def merge_dotted_parameters(
 ) -> dict[str, Any]:
     """Return the parameters of a scenario, with each dotted one merged into its part."""
     fields = scenario_class.model_fields
+    parameters = add_suffixes(parameters, fields)
     plain = {key: value for key, value in parameters.items() if "." not in key}
     dotted = {key: value for key, value in parameters.items() if "." in key}
     if "network.n" in dotted and (network := _find_network_that_converts_n(fields, parameters)):
         plain["network"] = network
         dotted["network.n"] = dotted.pop("network.n")  # last, because it fills the remaining dimensions
 
+    changes_by_part: dict[str, dict[str, Any]] = {}
     for key, value in dotted.items():
         part, _, parameter = key.partition(".")
         if part not in fields:
             raise UnknownNameError(f"{get_name_for_errors(scenario_class)} parameter", part, fields)
-        chosen = plain.get(part, fields[part].default)
+        changes_by_part.setdefault(part, {})[parameter] = value
+
+    for part, changes in changes_by_part.items():
+        chosen = plain[part] if part in plain else get_default_or_none(fields[part])
+        if holds_user_settings(scenario_class, part, chosen):
+            settings = text_to_value(chosen) if isinstance(chosen, str) else chosen
+            plain[part] = replace_entries(part, settings, changes)
+            continue
         with allow_incomplete_parts():
-            chosen = _wrap_user_data_in_reader(fields[part], chosen)
-            plain[part] = _merge_parameter_into_choice(
-                part, chosen, parameter, value, is_given=part in parameters
-            )
+            for parameter, value in changes.items():
+                chosen = _wrap_user_data_in_reader(fields[part], chosen)
+                chosen = _merge_parameter_into_choice(
+                    part, chosen, parameter, value, is_given=part in parameters
+                )
+        plain[part] = chosen
     return plain
+
+
+def get_default_or_none(field: FieldInfo) -> Any:
+    """Return the default of a field; None if it has no default."""
+    return None if field.is_required() else field.get_default(call_default_factory=True)
+
+
+def holds_user_settings(scenario_class: type[Parameters], name: str, value: Any) -> bool:
+    """Return whether the user has declared a field, and its value is neither a part of accord nor the text of one."""
+    if isinstance(value, Parameters) or (isinstance(value, str) and not value.startswith("{")):
+        return False
+    field = scenario_class.model_fields.get(name)
+    if field is not None and list_entry_names(field):
+        return False
+    built_in_bases = filter(is_of_accord, scenario_class.__mro__)
+    return not any(name in getattr(base, "model_fields", ()) for base in built_in_bases)
 
 
 def _find_network_that_converts_n(fields: Mapping[str, FieldInfo], parameters: Mapping[str, Any]) -> Any:

@@ -13,7 +13,9 @@ from pydantic.fields import FieldInfo
 
 from ...core.advice import advise_on_settings
 from ...core.agent_classes import add_advice_on_misplaced_class
+from ...core.dotted_parameters import holds_user_settings
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.parameter_names import add_suffixes, find_factor_name
 from ...core.parameters import Parameters, allow_incomplete_parts, get_public_name, list_changed_parameters
 from ...core.text_form import parse_text_form
 from ...models.agreement import AgreementModel
@@ -33,6 +35,7 @@ __all__ = [
     "accepts_level",
     "add_control_defaults",
     "add_network_sizes",
+    "add_suffixes_to_design",
     "build_levels",
     "build_part",
     "check_names",
@@ -51,6 +54,18 @@ def add_control_defaults(
             default = fields[factor].get_default(call_default_factory=True)
             given[factor] = DefaultLevels([default])
     return given
+
+
+def add_suffixes_to_design(model: type[AgreementModel], design: Design) -> Design:
+    """Return the design in which a factor such as `steps` has the name of its field, `steps_parameter`."""
+    fields = model.Scenario.model_fields
+    return replace(
+        design,
+        levels=add_suffixes(design.levels, fields),
+        control=tuple(find_factor_name(factor, fields) for factor in design.control),
+        chosen=design.chosen and add_suffixes(design.chosen, fields),
+        named=add_suffixes(design.named, fields),
+    )
 
 
 def check_names(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]) -> None:
@@ -76,7 +91,9 @@ def build_levels(model: type[AgreementModel], design: Design) -> dict[str, tuple
     for factor, levels in _apply_network_options(model, design.levels).items():
         part, _, parameter = factor.partition(".")
         if parameter and any(
-            parameter in _read_parameters_set_by_level(level) for level in design.levels.get(part, ())
+            parameter in _read_parameters_set_by_level(level)
+            for level in design.levels.get(part, ())
+            if not holds_user_settings(model.Scenario, part, level)
         ):
             raise InputError(f"{factor} is also set in a level of {part}; set it in one place")
         _reject_mistyped_ranges(factor, levels, find_field_of_factor(model, design, factor))
@@ -191,7 +208,8 @@ def _apply_network_options(
 def find_field_of_factor(model: type[AgreementModel], design: Design, factor: str) -> FieldInfo | None:
     """Return the field that a factor sets, in the scenario or in one of its parts ("network.n"); None if unknown."""
     name, _, parameter = factor.partition(".")
-    field = add_open_parameters(model, [name]).Scenario.model_fields[name]
+    fields = add_open_parameters(model, [name]).Scenario.model_fields
+    field = fields[find_factor_name(name, fields)]
     if not parameter:
         return field
     level = next(iter(design.levels.get(name, ())), field.get_default(call_default_factory=True))

@@ -2,9 +2,13 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Any, get_args
 
+from ...core.dotted_parameters import get_default_or_none, holds_user_settings
+from ...core.parameter_names import add_suffixes
+from ...core.settings_objects import is_named_tuple
 from ...models.agreement import AgreementModel
+from ...models.mesa_model import add_open_parameters
 from ...models.networks.topologies import Topology
 from ..user_code.loading import load_model
 from .design import Design, paired
@@ -24,16 +28,25 @@ __all__ = [
 
 
 def prepare_factors(model: object, factors: Mapping[str, Any]) -> dict[str, Any]:
-    """Return factors whose levels can be read twice, and in which a dict of networks has become named levels."""
+    """Return factors whose levels can be read twice, and in which a dict of networks has become named levels.
+
+    A factor such as `steps` gets its suffix, and a named tuple with the settings of a model becomes a single level.
+    """
+    model_class = add_open_parameters(load_model(model), factors)
+    factors = add_suffixes(factors, model_class.Scenario.model_fields)
     prepared = {
         factor: expand_levels(given, factor, distinct=False) if isinstance(given, Iterator) else given
         for factor, given in factors.items()
     }
+    for factor, given in factors.items():
+        if is_named_tuple(given) and _takes_whole_tuple(model_class, factor, factors):
+            prepared[factor] = [given]
+
     networks = prepared.get("network")
     if not isinstance(networks, Mapping) or not networks or isinstance(networks.get("name"), str | type):
         return prepared
 
-    field = load_model(model).Scenario.model_fields.get("network")
+    field = model_class.Scenario.model_fields.get("network")
     if field is not None and any(
         isinstance(build_part(field, level), Topology) for level in networks.values()
     ):
@@ -41,8 +54,20 @@ def prepare_factors(model: object, factors: Mapping[str, Any]) -> dict[str, Any]
     return prepared
 
 
+def _takes_whole_tuple(model: type[AgreementModel], factor: str, factors: Mapping[str, Any]) -> bool:
+    """Return whether a dotted factor, an annotation or a default shows that a tuple is not a list of levels."""
+    field = model.Scenario.model_fields.get(factor)
+    if field is None or not holds_user_settings(model.Scenario, factor, factors[factor]):
+        return False
+    if any(str(other).startswith(f"{factor}.") for other in factors):
+        return True
+    accepted = (field.annotation, *get_args(field.annotation), type(get_default_or_none(field)))
+    return type(factors[factor]) in accepted
+
+
 def resolve_control_level_names(control: Mapping[str, Any], factors: Mapping[str, Any]) -> dict[str, Any]:
     """Return a control with levels in the place of their names."""
+    control = add_suffixes(control, {str(factor).partition(".")[0] for factor in factors})
     resolved = dict(control)
     for factor, level in control.items():
         given = factors.get(factor)

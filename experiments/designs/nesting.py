@@ -10,12 +10,14 @@ from itertools import product
 from typing import Any
 
 import numpy as np
-from pydantic.fields import FieldInfo
 
+from ...core.dotted_parameters import holds_user_settings
 from ...core.errors import InputError, quote_value
 from ...core.parameters import Parameters
+from ...core.settings_objects import replace_entries
 from ...models.agreement import AgreementModel
 from .design import Design, grid
+from .doubtful_keys import describe_doubtful_keys
 from .factors import build_part, check_names
 from .labelled_levels import (
     Level,
@@ -75,6 +77,7 @@ def expand_nested_factors(
             )
         below = grid(given)
         check_names(model, {**whole.levels, **below.levels})
+        reach.warnings += describe_doubtful_keys(model.Scenario, {**whole.levels, **below.levels})
         points = _nest_grid(points, condition, below)
 
     names = [name for given in (reach.factors, *inner.values()) for name in given]
@@ -152,13 +155,15 @@ def _build_columns(
             level = point.get(name) or Level(fields[name].get_default(call_default_factory=True))
             dotted = [factor for factor in point if parts.get(factor) == name]
             changes = {factor.partition(".")[2]: point[factor].value for factor in dotted}
-            column.append(_change_part(name, fields[name], level, changes) if changes else level)
+            column.append(_change_part(model, name, level, changes) if changes else level)
     return {name: join_levels(column) for name, column in columns.items()}
 
 
-def _change_part(factor: str, field: FieldInfo, level: Level, changes: dict[str, Any]) -> Level:
+def _change_part(model: type[AgreementModel], factor: str, level: Level, changes: dict[str, Any]) -> Level:
     """Return a level whose part has the parameters that nested factors set."""
-    part = build_part(field, level.value)
+    part = build_part(model.Scenario.model_fields[factor], level.value)
+    if holds_user_settings(model.Scenario, factor, part):
+        return level.refine_value(replace_entries(factor, part, changes), changes)
     if not isinstance(part, Parameters):
         raise InputError(
             f"{factor}={level_to_label(part)} has no {' or '.join(changes)}; change the condition"

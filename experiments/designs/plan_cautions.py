@@ -2,6 +2,7 @@
 
 from ...core.cautions import Caution, CautionKind
 from ...core.user_line import warn_at_user_line
+from .doubtful_keys import describe_doubtful_keys
 from .plan import Plan
 from .setting_cautions import describe_unmatched_texts
 
@@ -22,5 +23,7 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
         cautions += plan.points.cautions.of_default_sizes()
 
     cautions += plan.points.cautions.of_sweep(plan.design.levels)
+    new_keys = describe_doubtful_keys(plan.model.Scenario, plan.design.levels)
+    cautions += [caution for caution in new_keys if caution not in unreached]
     unmatched = describe_unmatched_texts(plan.model.Scenario, plan.design)
     return cautions + [Caution.idle("where", sentence) for sentence in unmatched]

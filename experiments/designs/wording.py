@@ -4,9 +4,11 @@ The frame of runs has one standard text for each level, such as "quorum" for "qu
 texts with the user's words. The words are only shown: they are never parsed, and do not identify the sweep.
 """
 
+from itertools import chain
 from typing import Any
 
 from ...core.errors import InputError, quote_value
+from ...core.settings_objects import flatten_entries, is_settings_object
 from .design import Design
 from .labelled_levels import LabelledLevels, Level, list_levels
 from .levels import PLAIN, level_to_label, level_to_manifest, levels_to_labels
@@ -15,7 +17,10 @@ __all__ = ["build_wording"]
 
 
 def build_wording(design: Design) -> dict[str, Any]:
-    """Return for each factor its `typed` texts and its `names`, as pairs of a standard text and the user's words."""
+    """Return for each factor its `typed` texts and its `names`, as pairs of a standard text and the user's words.
+
+    If the levels are settings objects, `differences` pairs their standard texts with the entries that differ.
+    """
     wording = {}
     for factor, values in design.levels.items():
         has_names = isinstance(values, LabelledLevels) and any(level.name for level in values.levels)
@@ -42,7 +47,34 @@ def _pair_cells_with_words(factor: str, values: tuple[Any, ...]) -> dict[str, li
             typed[cell] = f"{chosen.name} ({chosen.added})" if chosen.added else str(chosen.name)
         elif level.typed is not None and level.rank not in refined:
             typed.setdefault(cell, level.typed)
-    return {"typed": [*map(list, typed.items())], "names": [[cell, typed[cell]] for cell in named_levels]}
+
+    differences = _describe_differences(dict(zip(cells, values, strict=True)))
+    for cell in differences:  # `to_pandas` keeps the whole text
+        typed.setdefault(cell, cell)
+    wording = {"typed": [*map(list, typed.items())], "names": [[cell, typed[cell]] for cell in named_levels]}
+    if differences:
+        wording["differences"] = [*map(list, differences.items())]
+    return wording
+
+
+def _describe_differences(levels: dict[str, Any]) -> dict[str, str]:
+    """Return a text such as "tax=2" for the cell of each settings object; none if these texts would be ambiguous."""
+    entries = {cell: flatten_entries(level) for cell, level in levels.items() if is_settings_object(level)}
+    if len(entries) < 2:
+        return {}
+
+    phrases: dict[str, list[str]] = {cell: [] for cell in entries}
+    if len({type(levels[cell]) for cell in entries}) > 1:
+        phrases = {cell: [type(levels[cell]).__name__] for cell in entries}
+    for path in dict.fromkeys(chain.from_iterable(entries.values())):
+        values = {cell: own[path] for cell, own in entries.items() if path in own}
+        labels = levels_to_labels([*values.values()])
+        if len(values) < len(entries) or len(set(map(str, labels))) > 1:
+            for cell, label in zip(values, labels, strict=True):
+                phrases[cell].append(f"{path}={label}")
+
+    texts = {cell: ", ".join(own) or "(not set)" for cell, own in phrases.items()}
+    return texts if len(set(texts.values())) == len(texts) else {}
 
 
 def _choose_name(factor: str, first: Level, second: Level) -> Level:

@@ -28,6 +28,7 @@ class LevelTable:
 
     def __init__(self, manifest: Mapping[str, Any], layout: Layout) -> None:
         self._rows: dict[str, list[LevelRow]] = {}
+        self._differences: dict[str, dict[str, str]] = {}
         for factor, words in manifest.get("wording", {}).items():
             names = {stored: str(name) for stored, name in words.get("names", ())}
             labels = dict(words.get("typed", ())) | names
@@ -35,6 +36,9 @@ class LevelTable:
                 LevelRow(stored, layout.shown(stored), str(label), names.get(stored))
                 for stored, label in labels.items()
             ]
+            self._differences[factor] = {
+                layout.shown(stored): str(text) for stored, text in words.get("differences", ())
+            }
 
     def get_rows(self, factor: str) -> list[LevelRow]:
         """Return the rows of a factor."""
@@ -43,6 +47,10 @@ class LevelTable:
     def get_names(self, factor: str) -> dict[str, str]:
         """Return the names of a factor's levels, by their cells."""
         return {row.cell: row.name for row in self.get_rows(factor) if row.name is not None}
+
+    def get_differences(self, factor: str) -> dict[str, str]:
+        """Return the entries in which a factor's settings objects differ, such as "tax=2", by their cells."""
+        return self._differences.get(factor, {})
 
     def get_labels(self, factor: str) -> dict[str, str]:
         """Return the names or else the typed texts of a factor's levels, by their cells."""

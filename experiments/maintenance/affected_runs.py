@@ -20,6 +20,7 @@ from ...agents.stores.protocols.raft import Raft
 from ...core.by_party import walk_named_parts
 from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code
+from ...core.settings_objects import split_path
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ...models.chains.cuts import worst_cut
@@ -53,6 +54,7 @@ __all__ = [
     "has_another_problem",
     "has_file_note",
     "has_fixed_steps",
+    "has_ignored_entries",
     "has_late_violation",
     "has_liars",
     "has_lost_control_seats",
@@ -80,6 +82,21 @@ __all__ = [
 ]
 
 _DRAWS = 5  # of a random domain, to find ties
+
+
+def has_ignored_entries(manifest: Mapping[str, Any]) -> bool:
+    """Return whether a factor such as `params.bank.rate` added a key to the user's dict, and missed the inner entry."""
+    if "nested-entries" in manifest.get("corrections", ()) or ":" not in manifest["plan"]["model"]:
+        return False
+
+    factors = manifest["identity"]["factors"]
+    fields = manifest["plan"].get("scenario", {}).get("properties", {})
+    for factor in factors:
+        name, _, path = factor.partition(".")
+        for settings in factors.get(name) or [fields.get(name, {}).get("default")]:
+            if isinstance(settings, Mapping) and split_path(settings, path)[1]:
+                return True
+    return False
 
 
 def has_lost_control_seats(manifest: Mapping[str, Any]) -> bool:

@@ -499,5 +499,15 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "runs start from the default scenario in the constructor's signature, and not from the defaults of its class",
         lambda scenario: True,
     ),
+    "nested-entries": Correction(
+        OWN_CODE,
+        "a factor such as params.bank.rate reaches the entry of the inner dict",
+        lambda scenario: False,  # `has_ignored_entries` finds it in the manifest
+    ),
+    "key-types": Correction(
+        OWN_CODE,
+        "a dotted factor no longer turns the keys of your dict into strings",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

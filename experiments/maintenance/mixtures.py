@@ -25,6 +25,7 @@ from ..folders.layout import Layout
 from ..folders.manifest import read_manifest_and_layout
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
+from .affected_runs import has_ignored_entries
 from .corrections import (
     ANY,
     CORRECTIONS,
@@ -70,6 +71,8 @@ def check_same_corrections(
         return
     if is_unseated:
         raise _refusal(folder, CORRECTIONS["control-seats"])
+    if has_ignored_entries(manifest):
+        raise _refusal(folder, CORRECTIONS["nested-entries"])
     needed = shared_state(folder, layout, plan, CORRECTIONS.keys() - manifest.get("corrections", ()))
     if needed:
         raise _refusal(folder, CORRECTIONS[min(needed)])

@@ -17,6 +17,7 @@ from ..designs.levels import restore_level
 from ..designs.plan import Plan
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
+from .affected_runs import has_ignored_entries
 from .corrections import ANY, CORRECTIONS, FILES, MESA, Correction, has_lost_control_seats
 from .mixtures import collections_in, may_show_symptom, scenarios_of
 
@@ -62,6 +63,8 @@ def _examine_folder(
         certain, possible = [], [*own]
     if has_lost_control_seats(manifest):
         certain.append("control-seats")
+    if has_ignored_entries(manifest):
+        certain.append("nested-entries")
     if layout.model not in models:
         certain += [
             name for name, fix in missing.items() if fix.model == MESA and collections_in(folder, layout)

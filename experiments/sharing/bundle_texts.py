@@ -12,12 +12,12 @@ from ...core.shell import format_shell_command
 from ..result import Result
 from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
 from ..user_code.model_source import locate_source_copies
-from ..user_code.origins import describe_differing_versions
+from ..user_code.origins import describe_differing_versions, list_data_files
 from ..user_code.own_parts import select_named_parts
 from .bundle_study import format_study
 from .bundle_versions import find_main_session
 
-__all__ = ["question_readme", "readme"]
+__all__ = ["list_omitted_data_files", "question_readme", "readme"]
 
 _README = """# {title}
 
@@ -49,6 +49,14 @@ and then run these commands in this folder:
 ```
 {commands}
 ```
+"""
+
+_OMITTED_DATA = """
+## Data files that are not included
+
+The authors' code or its parameters name these files. Ask the authors for those that the runs read.
+
+{files}
 """
 
 _ANSWERS = """
@@ -130,6 +138,16 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
         else ""
     )
     return text + _EXTEND.format(consent=consent) if toml else text
+
+
+def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
+    """Return the names of the known data files of the user's code that an archive does not contain."""
+    omitted: set[str] = set()
+    for result in results:
+        manifest = result.manifest
+        packed = {Path(path).name for path in (*manifest.get("files", ()), *manifest.get("source", ()))}
+        omitted |= set(list_data_files(manifest["identity"])) - packed
+    return sorted(omitted)
 
 
 def _list_code_options(result: Result, manifest: Mapping[str, Any], sweep: Path) -> list[str] | None:
@@ -229,6 +247,8 @@ def _beginning(
     )
     text += _CODE.format(commands="\n".join(commands)) if commands else ""
     text += _explain_obstacles(manifest, inside, has_commands=options is not None)
+    if omitted := list_omitted_data_files(sweeps.values()):
+        text += _OMITTED_DATA.format(files="\n".join(f"- `{name}`" for name in omitted))
     return text + (_ANSWERS if manifest.get("answers") else "")
 
 

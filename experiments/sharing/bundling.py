@@ -44,7 +44,7 @@ from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
 from ..user_code.stored_files import HERE, renamed, with_absolute_paths, without_folders
 from .bundle_study import format_study
-from .bundle_texts import question_readme, readme
+from .bundle_texts import list_omitted_data_files, question_readme, readme
 from .bundle_versions import format_constraints, list_imported_packages
 from .run_file import run_text
 
@@ -102,6 +102,10 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
     write_file_atomically(out, lambda file: _write(file, file_name(name), files))
     _warn_of_names(contents[0].code)
     _warn_of_missing_code(results)
+    if omitted := list_omitted_data_files(results):
+        _LOG.warning(
+            "the archive lacks these data files of your code: %s; send them separately", ", ".join(omitted)
+        )
     if not is_many:
         _warn_of_old_report(results[0])
     if answers := sum(len(each.answers) for each in contents):

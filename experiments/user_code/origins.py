@@ -70,14 +70,10 @@ def list_names_without_full_checksum(origin: Mapping[str, Any]) -> list[str]:
     return [key.partition(" ")[2] for key, text in origin["code"].items() if INCOMPLETE in str(text)]
 
 
-def list_data_files(origin: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Return the checksums of the files that the user's code or its parameters name, unless the runs write them."""
-    files: dict[str, list[str]] = {}
-    for key, checksums in origin["code"].items():
-        name = key.partition(" ")[2]
-        if name.startswith(FILE) and checksums != INCOMPLETE:
-            files.setdefault(name.removeprefix(FILE), []).extend(checksums.split())
-    return files
+def list_data_files(origin: Mapping[str, Any]) -> list[str]:
+    """Return the names of the files that the user's code or its parameters name, unless the runs write them."""
+    names = [key.partition(" ")[2] for key, checksum in origin["code"].items() if checksum != INCOMPLETE]
+    return [name.removeprefix(FILE) for name in names if name.startswith(FILE)]
 
 
 def have_comparable_code_checksums(*origins: Mapping[str, Any]) -> bool:

@@ -9,7 +9,7 @@ import inspect
 import sys
 from collections.abc import Collection, Mapping
 from copy import deepcopy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from textwrap import dedent
 from types import SimpleNamespace
@@ -47,6 +47,7 @@ class Constructor:
     own: Mapping[str, inspect.Parameter]  # the parameters that its constructor takes, also through `**kwargs`
     scenario: Any  # the class of the Mesa scenario that the constructor takes; None if it takes none
     is_open: bool  # whether the constructor accepts parameters with any name
+    infers_scenario: bool = False  # whether only the default of `scenario` shows its class
 
     @cached_property
     def settings(self) -> dict[str, inspect.Parameter]:
@@ -66,8 +67,14 @@ class Constructor:
             if setting.kind is not setting.POSITIONAL_ONLY and not is_immutable(setting.default)
         ]
 
+    def list_mutable_defaults(self, given: Collection[str]) -> list[str]:
+        """Return those `mutable_defaults` that a run needs. A given Mesa scenario brings its own values."""
+        return [name for name in self.mutable_defaults if "scenario" not in given or not self._is_inner(name)]
+
     def accepts(self, name: str) -> bool:
         """Return whether the model accepts a parameter that is not one of `settings`."""
+        if name == "scenario":
+            return self.infers_scenario
         others = self.is_open or (MesaScenario is not None and self.scenario is MesaScenario)
         return others and name.isidentifier() and name not in _OWN
 
@@ -82,9 +89,13 @@ class Constructor:
         if "simulator" in self.own:
             simulator = arguments["simulator"] = new_simulator(self.own["simulator"], self.kind)
 
-        if self.scenario is not None:
+        if self.scenario is not None and "scenario" not in given:
             arguments["scenario"] = self._create_scenario(inner, seed)
-        elif seed_names := [name for name in _SEEDS if name in self.own]:
+        elif inner:  # the given scenario takes the place of the default
+            parameters = {**self.own, "scenario": _parameter("scenario", given["scenario"])}
+            arguments["scenario"] = replace(self, own=parameters)._create_scenario(inner, seed)
+        seed_names = [name for name in _SEEDS if name in self.own]
+        if seed_names and (self.scenario is None or self.infers_scenario):
             arguments[seed_names[0]] = seed
         seeding = Seeding(self.kind, seed)
         with seeding.watch():
@@ -93,7 +104,7 @@ class Constructor:
 
     def depends_on_default_scenario(self, given: Collection[str]) -> bool:
         """Return whether the default scenario in the signature changes a run with the `given` parameters."""
-        if self._default is None:
+        if self._default is None or self.infers_scenario:  # without an annotation, it was never ignored
             return False
         unset = self._changed_defaults.keys() - filter(self._is_inner, given)
         return bool(unset) or type(self._default) is not self.scenario
@@ -191,6 +202,10 @@ def inspect_constructor(kind: type[mesa.Model]) -> Constructor:
         if use.given is None:
             break
         given = use.given
+
+    default = found["scenario"].default if "scenario" in found else None
+    if scenario is None and MesaScenario is not None and isinstance(default, MesaScenario):
+        return Constructor(kind, found, type(default), is_open, infers_scenario=True)
     return Constructor(kind, found, scenario, is_open)
 
 

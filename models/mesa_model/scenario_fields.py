@@ -2,15 +2,17 @@
 
 import inspect
 import re
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Collection, Hashable, Mapping
 from contextlib import suppress
+from functools import partial
 from math import inf
 from numbers import Real
 from typing import Annotated, Any, get_args, get_origin
 
 import mesa
-from pydantic import AfterValidator, ConfigDict, TypeAdapter, WrapValidator
+from pydantic import AfterValidator, ConfigDict, TypeAdapter, ValidationError, WrapValidator
 from pydantic.errors import PydanticUserError
+from typing_extensions import is_typeddict
 
 from ...core.catalogue import OWN
 from ...core.copies import make_field_with_default
@@ -35,6 +37,8 @@ def scenario_field(kind: type[mesa.Model], parameter: inspect.Parameter) -> tupl
     default = ... if required else parameter.default
     taken = _type(parameter)
     forms = {get_origin(form) or form for form in (taken, *get_args(taken)) if isinstance(form, Hashable)}
+    if _has_annotation(parameter) and Annotated not in forms:  # constraints are the user's explicit rules
+        taken = Annotated[taken, WrapValidator(partial(_accept_fractions, forms))]
     if forms & {Any, type}:
         taken = Annotated[taken, WrapValidator(_from_file)]
     elif not _has_annotation(parameter):
@@ -55,6 +59,23 @@ def _accept_none_and_infinity(level: Any, check: Callable[[Any], Any]) -> Any:
     if isinstance(level, Real | str) and level in (inf, -inf, "inf", "-inf"):
         return float(level)
     return check(level)
+
+
+def _accept_fractions(forms: Collection[Any], level: Any, check: Callable[[Any], Any]) -> Any:
+    """Return a level such as 7.5 or [7.5] although the annotation asks for integers, as Python does.
+
+    `forms` are the types that the annotation names. All other levels are checked against the annotation.
+    """
+    try:
+        return check(level)
+    except ValidationError as error:
+        faults = {fault["type"] for fault in error.errors()}
+        if isinstance(level, Real) and "int_from_float" in faults:
+            return level
+        has_right_type = type(level) in forms or (isinstance(level, dict) and any(map(is_typeddict, forms)))
+        if has_right_type and faults == {"int_from_float"}:
+            return level
+        raise
 
 
 def _from_file(level: Any, check: Callable[[Any], Any]) -> Any:
