@@ -1,6 +1,6 @@
 """Parameter names: if a Mesa model's parameter has the name of a column of every sweep, its field gets a suffix.
 
-The parameter `steps` thus becomes the field, the factor and the column `steps_parameter`. Users can set it by either name.
+The parameter `steps` thus becomes the field, the factor and the column `steps_parameter`. Both names set it.
 """
 
 from collections.abc import Collection, Mapping

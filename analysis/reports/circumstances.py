@@ -4,13 +4,11 @@ Summaries and reports print up to three such lines: the sizes of the compared ne
 protocol has no guarantee, and the modelling choices, such as how the traitors (the faulty parties) misbehave.
 """
 
-import pandas as pd
-
 from ...experiments.result import Result
 from ...models.declarations import Feature
 from ..labels import plural
 from ..runs.setting_columns import find_model_class
-from .assumptions import describe_assumptions
+from .choices import describe_choices, read_stored_choices
 from .network_sizes import describe_networks
 from .traitor_conducts import describe_conducts
 
@@ -28,22 +26,22 @@ def describe_circumstances(result: Result, *, brief: bool = False) -> list[str]:
     Networks: `ring(n=6)` has 6 nodes and 6 links; `petersen` has 10 nodes and 15 links.
     Conduct of the traitors: `stubborn` (the default). Assumptions: `rule=linear`, `placement=random`.
     """
-    return [
-        *describe_networks(result, brief=brief),
-        *_describe_runs_outside_bounds(result.runs),
-        *describe_choices(result.runs, brief=brief),
-    ]
+    if find_model_class(result.runs) is None:
+        choices = read_stored_choices(result, brief=brief)
+    else:
+        choices = describe_choices(result.runs, brief=brief)
+    return [*describe_networks(result, brief=brief), *_describe_runs_outside_bounds(result), *choices]
 
 
-def _describe_runs_outside_bounds(runs: pd.DataFrame) -> list[str]:
+def _describe_runs_outside_bounds(result: Result) -> list[str]:
     """Return a line that counts the runs outside the proven bounds of their protocol; empty if there are none.
 
     The column `covered` says whether a run meets the conditions of the proof, such as fewer than a third of traitors.
     """
-    model = find_model_class(runs)
-    if model is None or not {"covered", "uncovered"} <= set(runs.columns):
+    runs = result.runs
+    if not {"covered", "uncovered"} <= set(runs.columns):
         return []
-    uses_protocol = Feature.MESSAGES in (model.has or ())
+    uses_protocol = Feature.MESSAGES in result.features
     if not uses_protocol:
         return []
 
@@ -54,9 +52,3 @@ def _describe_runs_outside_bounds(runs: pd.DataFrame) -> list[str]:
         f"Outside the proven bounds: {outside:,} of {plural(len(runs), 'run')}, which are not `covered`; "
         "`runs.uncovered` says why."
     ]
-
-
-def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
-    """Return the line with the conduct of any traitors and the assumptions; empty if there is nothing to state."""
-    sentences = [*describe_conducts(runs), *describe_assumptions(runs, brief=brief)]
-    return [" ".join(sentences)] if sentences else []

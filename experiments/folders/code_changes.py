@@ -233,7 +233,8 @@ def _list_warnings_about_resuming(comparison: _Comparison) -> list[str]:
     """Return the warnings about a folder that continues."""
     cautions: list[str] = []
     if inputs := comparison.repeat.doubtful_inputs:
-        text = f"{describe_changed_inputs(inputs)} in {comparison.folder}; if the runs read this input, use another folder"
+        change = describe_changed_inputs(inputs)
+        text = f"{change} in {comparison.folder}; if the runs read this input, use another folder"
         cautions.append(Caution(text, CautionKind.DIFFERING_REPEAT))
 
     uncompared = (

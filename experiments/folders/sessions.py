@@ -85,7 +85,7 @@ def describe_differing_repeat(manifest: Mapping[str, Any]) -> str:
         if inputs := session.get("changed_inputs"):
             return f"{describe_changed_inputs(inputs)}; if the runs read this input, repeat the sweep in another folder"
         if session.get("repeat_differed"):
-            return "a repeated run gave different results, so the runs may be out of date; repeat the sweep in another folder"
+            return "a repeated run gave different results, so the runs may be out of date; use another folder"
     return ""
 
 

@@ -1,0 +1,37 @@
+"""The line with the conduct and the assumptions of a sweep, and its copy for readers who lack the user's class."""
+
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import pyarrow as pa
+
+from ...core.errors import escape_control_characters
+from ...experiments.folders.layout import Layout
+from ...experiments.result import Result
+from .assumptions import describe_assumptions
+from .traitor_conducts import describe_conducts
+
+__all__ = ["describe_choices", "read_stored_choices", "serialise_choices"]
+
+
+def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
+    """Return the line with the conduct of any traitors and the assumptions; empty if there is nothing to state."""
+    sentences = [*describe_conducts(runs), *describe_assumptions(runs, brief=brief)]
+    return [" ".join(sentences)] if sentences else []
+
+
+def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
+    """Return both forms of the line for a manifest. They describe all planned points, so the parts of a sweep agree."""
+    first_runs = np.arange(0, layout.total, layout.replicates, dtype=np.int64)
+    runs = pa.table(layout.settings_of(first_runs)).to_pandas()
+    runs = runs.assign(model=layout.model, status="ok", results_folder=str(folder.resolve()))
+    full = describe_choices(runs)
+    return {"full": full, "brief": describe_choices(runs, brief=True) if full else []}
+
+
+def read_stored_choices(result: Result, *, brief: bool) -> list[str]:
+    """Return the line that a folder has stored; empty for a folder of an earlier version."""
+    lines = result.manifest.get("choices", {}).get("brief" if brief else "full", ())
+    scope = "" if result._whole is None else "In the whole sweep: "
+    return [scope + escape_control_characters(str(line)) for line in lines]
