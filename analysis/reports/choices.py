@@ -27,7 +27,7 @@ def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
     runs = pa.table(layout.settings_of(first_runs)).to_pandas()
     runs = runs.assign(model=layout.model, status="ok", results_folder=str(folder.resolve()))
     full = describe_choices(runs)
-    return {"full": full, "brief": describe_choices(runs, brief=True) if full else []}
+    return {"full": full, "brief": describe_choices(runs, brief=True)} if full else {}
 
 
 def read_stored_choices(result: Result, *, brief: bool) -> list[str]:

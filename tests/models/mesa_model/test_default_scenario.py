@@ -74,3 +74,15 @@ def test_an_old_folder_grows_only_if_its_factors_replaced_the_default(tmp_path):
     with pytest.raises(InputError, match=CORRECTIONS["default-scenario"].meaning):
         sweep_prices(farm, 2, tmp_path / "wrong")
     assert sweep_prices(farm, 2, tmp_path / "right", n=7)["revenue"].tolist() == [14, 14, 21, 21]
+
+
+def test_a_default_needs_no_annotation():
+    default = Harvest(n=500)
+
+    class Plain(define_farm(None)):
+        def __init__(self, scenario=default):
+            super().__init__(scenario)
+
+    assert sweep_prices(Plain)["profit"].tolist() == [1000, 1500]
+    assert sweep_prices(Plain, scenario=Harvest(n=7))["profit"].tolist() == [14, 21]
+    assert sweep(Plain, scenario=[Harvest(n=7), Harvest(n=9)], max_steps=1).runs["profit"].tolist() == [7, 9]

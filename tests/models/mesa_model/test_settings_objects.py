@@ -1,0 +1,145 @@
+"""Settings reach a user's model: entries of objects, names of columns, and fractions for integers."""
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+import mesa
+import pytest
+from accord import InputError, Result, sweep
+from accord.analysis.sweep_plots.factor_labels import factor_labels
+from accord.core.errors import SettingWarning
+from accord.core.settings_objects import replace_entries
+from accord.experiments.designs.design import grid
+from accord.models.mesa_model import MesaModel
+from pydantic import BaseModel, Field
+
+
+class Bank(NamedTuple):
+    rate: int = 1
+    fee: int = 3
+
+
+class Firm(BaseModel, frozen=True):
+    size: int = Field(4, gt=0, alias="Size")
+    bank: Bank = Bank()
+
+
+@dataclass
+class Prices:
+    low: int = 1
+    high: int = 2
+    bank: Bank = field(default_factory=Bank)
+    spread: int = field(init=False)
+
+    def __post_init__(self):
+        self.spread = self.high - self.low
+        if self.spread < 0:
+            raise ValueError("high is below low")
+
+
+class Echo(mesa.Model):
+    def report(self, *values):
+        self.seen = " ".join(map(repr, values))
+        self.datacollector = mesa.DataCollector({"seen": "seen"})
+        self.datacollector.collect(self)
+
+
+def define_town(default):
+    class Town(Echo):
+        def __init__(self, config=default, rng=None):
+            super().__init__(rng=rng)
+            self.report(config)
+
+    return Town
+
+
+class Mill(Echo):
+    def __init__(self, steps, run=(), wage: int = 10, shifts: dict[str, int] | None = None, rng=None):
+        super().__init__(rng=rng)
+        self.report(steps, run, wage, shifts)
+
+
+def list_seen(model, factors, **options):
+    return sweep(model, factors, max_steps=1, **options).runs["seen"].tolist()
+
+
+@pytest.mark.parametrize(
+    ("settings", "path", "expected"),
+    [
+        ({1: 9, "bank": {"rate": 1}}, "bank.rate", {1: 9, "bank": {"rate": 5}}),
+        ({1: 9, 2: 8}, "2", {1: 9, 2: 5}),
+        ({"a": {"b": 1}, "a.b": 2}, "a.b", {"a": {"b": 1}, "a.b": 5}),
+        ({"loans": 1}, "tax", {"loans": 1, "tax": 5}),
+        (defaultdict(int, a=1), "a", defaultdict(int, a=5)),
+        (Bank(fee=7), "rate", Bank(5, 7)),
+        (Prices(low=2), "high", Prices(2, 5)),
+        ({"firm": Firm(Size=9)}, "firm.bank.fee", {"firm": Firm(Size=9, bank=Bank(1, 5))}),
+    ],
+)
+def test_a_dotted_factor_changes_a_copy_of_the_default_or_the_given_object(settings, path, expected):
+    before = repr(settings)
+    assert list_seen(define_town(settings), {f"config.{path}": 5}) == [repr(expected)]
+    assert list_seen(define_town(None), {"config": settings, f"config.{path}": 5}) == [repr(expected)]
+    assert repr(settings) == before
+
+
+def test_an_object_gets_all_its_changes_at_once():
+    assert replace_entries("config", Prices(), {"low": 10, "high": 13}).spread == 3
+
+
+def test_a_nested_factor_changes_an_object():
+    seen = list_seen(
+        define_town(Prices()), {"model_seed": [1, 2]}, nested={"model_seed > 1": {"config.high": 7}}
+    )
+    assert seen == [repr(Prices()), repr(Prices(high=7))]
+
+
+@pytest.mark.parametrize(
+    ("default", "path", "message"),
+    [
+        (None, "tax", "also give the whole object as config"),
+        ({"bank": None}, "bank.rate", "also give the whole object as config.bank"),
+        ({"rates": [1, 2]}, "rates.0", "give whole objects as the levels of config.rates"),
+        (Prices(), "hihg", "did you mean 'high'"),
+        (Prices(), "high", "high is below low"),
+        (Firm(), "size", "greater than 0"),
+    ],
+)
+def test_a_factor_that_cannot_arrive_is_refused(default, path, message):
+    with pytest.raises(InputError, match=message):
+        list_seen(define_town(default), {f"config.{path}": -1})
+
+
+@pytest.mark.parametrize("path", ["bank.rtae", "bnak.rate", "rate"])
+def test_a_new_key_that_resembles_another_has_a_caution(path):
+    with pytest.warns(SettingWarning, match=r"write config\.bank\.rate if"):
+        result = sweep(define_town({"bank": {"rate": 1}}), {f"config.{path}": 2}, max_steps=1)
+    assert [caution.subject for caution in result.cautions] == [f"config.{path}"]
+
+
+def test_whole_objects_are_labelled_by_their_differences(tmp_path):
+    levels = [Prices(), Prices(high=4, bank=Bank(fee=6))]
+    sweep(define_town(None), config=levels, max_steps=1, out=tmp_path)
+    result = Result.open(tmp_path)
+    assert [*factor_labels(result, "config").values()] == ["high=2, bank.fee=3", "high=4, bank.fee=6"]
+    assert result.to_pandas()["config"].tolist() == [*map(str, levels)]
+
+
+def test_a_parameter_with_the_name_of_a_column_gets_a_suffix(tmp_path):
+    factors = {"steps": [20, 30], "run": {"a": 1}, "run.a": 2, "max_steps": 1}
+    runs = sweep(Mill, factors, control={"steps": 30}, out=tmp_path).runs
+    assert runs[["steps_parameter", "steps", "run"]].to_numpy().tolist() == [[20, 1, 0], [30, 1, 1]]
+    assert Result.open(tmp_path).replay(1, Mill).mesa_model.seen == "30 {'a': 2} 10 None"
+    assert sweep(Mill, grid(factors)).runs["seen"].equals(runs["seen"])
+    assert MesaModel.of(Mill)(steps=4).mesa_model.seen == "4 () 10 None"
+    with pytest.raises(InputError, match="give it once"):
+        sweep(Mill, steps=1, steps_parameter=2)
+
+
+def test_a_fraction_reaches_an_integer_parameter():
+    factors = {"steps": 1, "wage": [7.0, 7.5], "shifts": {"day": 8}, "shifts.day": 2.5}
+    assert list_seen(Mill, factors) == ["1 () 7 {'day': 2.5}", "1 () 7.5 {'day': 2.5}"]
+    for wrong in ({"wage": "high"}, {"max_steps": 2.5}):
+        with pytest.raises(InputError):
+            sweep(Mill, wrong, steps=1)
