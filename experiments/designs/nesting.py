@@ -69,12 +69,6 @@ def expand_nested_factors(
         _check_size(len(points))
 
     for condition, given in inner.items():
-        if not isinstance(given, Mapping):
-            raise InputError(
-                f"nested[{quote_value(condition)}]={quote_value(given)} must be a "
-                "dict with the levels of each factor, such as "
-                "{'traitors': [1, 2]}"
-            )
         below = grid(given)
         check_names(model, {**whole.levels, **below.levels})
         reach.warnings += describe_doubtful_keys(model.Scenario, {**whole.levels, **below.levels})

@@ -11,6 +11,7 @@ import numpy as np
 from pydantic import TypeAdapter, ValidationError
 
 from ...core.errors import InputError, UnknownNameError, quote_value, shorten_text
+from ...core.parameter_names import remove_suffix
 from ...core.hints import find_similar_names
 from ...core.permissions import is_existing_permitted_file
 from ...core.text_form import parse_text_form, text_to_value
@@ -93,6 +94,7 @@ def read_table_points(
     equal, or there are more than a million rows.
     """
     known = list(factors)
+    known = list(dict.fromkeys([*known, *(remove_suffix(name, ()) for name in known)]))
     if not isinstance(table, str | PathLike | Mapping):
         return _points(*_of_frame(table, known, "the table"), known, "the table")
     name, chosen, where, encoding = parts_of_table(table)

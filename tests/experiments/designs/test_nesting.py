@@ -55,7 +55,6 @@ def test_other_points_have_the_default_and_conditions_see_the_factors_above() ->
             "traitors under 'traitors > 0' already has a level at traitors=1",
         ),
         ({"traitors > 0": {"network.n": 3}}, "karate has a fixed size; omit n"),
-        ({"traitors > 0": "silent"}, "must be a dict with the levels of each factor"),
     ],
 )
 def test_an_invalid_nested_factor_is_reported_in_one_line(inner: Any, complaint: str) -> None:

@@ -174,8 +174,7 @@ def test_a_changed_environment_variable_is_noticed(script: Script, monkeypatch: 
     module = script("NAME = 'RATE'", "self.opinion = float(os.environ.get(NAME, 1)) // 2")
     swept(module)
     monkeypatch.setenv("RATE", "1.5")
-    with pytest.warns(SettingWarning, match="the variable RATE has changed"):
-        swept(module)
+    assert not swept(module).cautions  # all runs keep their results
     monkeypatch.setenv("RATE", "2")
     with pytest.warns(SettingWarning) as warned:
         swept(module)
@@ -245,10 +244,12 @@ def test_a_file_in_a_parameter_counts(script: Script, is_factor: bool) -> None:
         played(tactic, **more)
 
 
-def test_a_changed_file_that_the_code_names_warns(script: Script) -> None:
+def test_a_changed_file_that_the_code_names_is_refused_only_if_it_matters(script: Script) -> None:
     module = script("FILES = {'w': 'w.txt'}", "self.opinion = min(np.loadtxt(FILES['w']).item(), 1)")
     Path("w.txt").write_text("1")
     swept(module)
     Path("w.txt").write_text("22")
-    with pytest.warns(SettingWarning, match=r"the file w\.txt has changed"):
+    assert not swept(module).cautions
+    Path("w.txt").write_text("0.5")
+    with pytest.raises(InputError, match=r"the file w\.txt has changed"):
         swept(module)
