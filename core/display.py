@@ -27,10 +27,16 @@ if TYPE_CHECKING:
             """Return a plain DataFrame whose factors have the labels of `Result.to_pandas`, for a merge with it."""
 
 
-__all__ = ["FRAME_WORDS", "Displayed", "Summarised"]
+__all__ = ["FRAME_WORDS", "Displayed", "Summarised", "serialise_choices"]
 
 FRAME_WORDS = re.compile(r"((to|as|get)_?)?(df|data_?frame|frame|pandas|data|table|results)", re.IGNORECASE)
 """The attributes under which users look for the DataFrame of a result or a summary."""
+
+
+def serialise_choices(folder: "Path", layout: object) -> dict[str, list[str]]:
+    """Return the lines in which summaries state the assumptions of a sweep, for its manifest."""
+    choices: dict[str, list[str]] = _analysis("reports.choices").serialise_choices(folder, layout)
+    return choices
 
 
 def _analysis(module: str) -> Any:

@@ -44,6 +44,7 @@ __all__ = ["build_printed_summary"]
 _WIDTH = 100  # characters in a line
 _INVITATION = "Test them: "
 _MAX_EXPLAINED_LABELS = 3
+_MAX_EXAMPLE_LENGTH = 100  # the text of a settings object lists all its fields
 _NO_DISPLAY_LIMITS = ("display.max_columns", None, "display.max_rows", None, "display.max_colwidth", None)
 
 
@@ -151,7 +152,9 @@ class _Summary(pd.DataFrame):
             cells = self.loc[:, self.columns == column]  # users may have dropped or repeated the column
             present = {str(level) for level in cells.to_numpy().ravel()}
             changed = [f"{labels[level]} as {level!r}" for level in labels if level in present]
-            if changed:
+            if any(len(example) > _MAX_EXAMPLE_LENGTH for example in changed):
+                lines.append(f"To filter by {column}, use the full texts in its column.")
+            elif changed:
                 more = ", and so on" if len(changed) > _MAX_EXPLAINED_LABELS else ""
                 examples = ", ".join(changed[:_MAX_EXPLAINED_LABELS])
                 lines.append(f"To filter by {column}, write {examples}{more}.")

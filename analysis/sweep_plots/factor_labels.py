@@ -46,7 +46,7 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     short |= {level: _visible(short[level]) for level in levels if isinstance(level, str)}
     is_distinct = len({*short.values()}) == len(short)
     labels = short if is_distinct else {level: _visible(str(level)) for level in levels}
-    names = result._levels.get_names(factor)
+    names = result._levels.get_differences(factor) | result._levels.get_names(factor)
     labels = {level: names.get(str(level), label) for level, label in labels.items()}
     # the frame has only texts if the levels have different types
     return {str(level): label for level, label in labels.items()} if factor_dtype(levels) == "str" else labels

@@ -31,7 +31,7 @@ from ..user_code.provenance import fingerprint_accord_code, read_package_version
 from ..user_code.read_values import ReadValues
 from .checked_points import CheckedPoints, check_points
 from .design import Design, grid
-from .factors import add_control_defaults, build_levels
+from .factors import add_control_defaults, add_suffixes_to_design, build_levels
 from .levels import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
 from .parts import Needed, Part
 from .plan_context import FolderHistory, Origin
@@ -144,6 +144,7 @@ class Plan:
             )
         else:
             design = factors
+        design = add_suffixes_to_design(model_class, design)
         design = replace(design, levels=build_levels(model_class, design))
         if len(design) * int(replicates) > MOST_RUNS:
             fewer = "replicates" if replicates > len(design) else "levels"

@@ -19,6 +19,7 @@ import numpy as np
 
 from ...agents.language.records import Answer, Records, recorded_in
 from ...core.cautions import Caution, collect_cautions
+from ...core.display import serialise_choices
 from ...core.errors import InputError, SettingWarning, shorten_text
 from ...core.side_effects import SideEffectError
 from ...core.user_line import warn_at_user_line
@@ -34,7 +35,7 @@ from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
 from ..user_code.given_classes import collect_given_classes
 from ..user_code.model_source import ModelSource
-from ..user_code.origins import INCOMPLETE, INPUT, VALUE
+from ..user_code.origins import INCOMPLETE, VALUE
 from ..user_code.own_parts import collect_part_origins, store_parts
 from ..user_code.provenance import (
     fingerprint_accord_code,
@@ -43,15 +44,15 @@ from ..user_code.provenance import (
     read_package_versions,
 )
 from ..user_code.read_values import ReadValues
-from ..user_code.repeats import find_unrestorable_values
+from ..user_code.repeats import Repeat, find_unrestorable_values
 from ..user_code.stored_files import contents
 from .claiming import claim_folder
-from .code_changes import check_user_code_unchanged, warn_of_carried_state
+from .code_changes import check_user_code_unchanged, record_confirmed_inputs, warn_of_carried_state
 from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
 from .locking import Lock
 from .manifest import get_original_defaults, get_stored_files, restore_manifest, write_manifest
-from .sessions import list_sessions_with_their_runs, now
+from .sessions import get_doubts, list_sessions_with_their_runs, now
 from .shards import read_run_numbers_and_statuses, write_shards
 from .stored_cautions import serialise_plan_cautions
 
@@ -105,7 +106,7 @@ class Store:
         self._features: tuple[int, frozenset[str]] | None = None  # with the run that has shown them
         self.cautions: list[Caution] = []
         self.counts: dict[str, int] = {}
-        self._has_differed = False  # whether a repeat of a stored run has given another result
+        self._doubts: dict[str, Any] = {}  # why the stored runs may be out of date
 
         with self._writing():
             folder.mkdir(parents=True, exist_ok=True)
@@ -116,11 +117,13 @@ class Store:
                 self._values = values
                 has_manifest = (folder / MANIFEST).exists()
                 with self._writing():
+                    repeat = Repeat()
                     if has_manifest:
-                        self._check_stored_runs(plan, retry, overwrite=overwrite)
+                        repeat = self._check_stored_runs(plan, retry, overwrite=overwrite)
                     has_grown = has_manifest and grow(folder, plan)
 
                 self._manifest = claim_folder(folder, plan)
+                record_confirmed_inputs(self._manifest, plan, repeat)
                 self.plan = replace(plan, constants=get_original_defaults(self._manifest))
                 self._note_unchecked_code(plan)
                 self._record_plan(plan, study)
@@ -132,6 +135,7 @@ class Store:
                 self._record_meanings()
                 self._write_manifest_and_copies()
             with self._writing():
+                self._record_choices()
                 self._open_journal()
         except BaseException:
             self._lock.release()
@@ -237,22 +241,24 @@ class Store:
             complete(self.folder)
             restore_manifest(self.folder)
 
-    def _check_stored_runs(self, plan: Plan, retry: Collection[str], *, overwrite: bool) -> None:
+    def _check_stored_runs(self, plan: Plan, retry: Collection[str], *, overwrite: bool) -> Repeat:
         """Refuse a folder whose runs come from other code, and keep what repeats of these runs have shown."""
         check_same_corrections(self.folder, plan, retry, overwrite)
         repeat = check_user_code_unchanged(self.folder, plan, retry, self._time_limit, overwrite=overwrite)
         self._changed = repeat.changed
         self._lasting = repeat.lasting
         self._is_noted |= repeat.is_withheld or bool(repeat.has_run and repeat.lasting)
-        self._has_differed = bool(repeat.difference)
+        findings = {"repeat_differed": bool(repeat.difference), "changed_inputs": repeat.doubtful_inputs}
+        self._doubts = get_doubts(findings)
+        return repeat
 
     def _note_unchecked_code(self, plan: Plan) -> None:
         """Note which of the user's code accord cannot check or restore, and warn once in each sweep."""
         self._lasting |= find_unrestorable_values(self._manifest, plan)
         if str(self.folder) in plan.history.opened:
             # a sweep with several rounds repeats runs only in the first
-            latest = self._manifest["sessions"][-1:]
-            self._has_differed = any(session.get("repeat_differed") for session in latest)
+            sessions = self._manifest["sessions"]
+            self._doubts = get_doubts(sessions[-1]) if sessions else {}
             return
 
         self._log_search_errors()
@@ -301,7 +307,7 @@ class Store:
             "started": now("microseconds"),
             "finished": None,
             "found": int(self.done.sum()),
-            **({"repeat_differed": True} if self._has_differed else {}),
+            **self._doubts,
             **get_command_and_platform(),
             "git": git(),
             "versions": read_package_versions(),
@@ -316,6 +322,17 @@ class Store:
         if not self.done[self._layout.wanted].all():
             for frame, columns in self._layout.described.items():
                 self._manifest["plan"]["columns"][frame].update(columns)
+
+    def _record_choices(self) -> None:
+        """Store the assumptions of a user's model for readers without its class. This can read the copies of files."""
+        if ":" not in self._layout.model:
+            return
+        choices = {}
+        with suppress(Exception):  # the user's validators can raise any error for the text of an object
+            choices = serialise_choices(self.folder, self._layout)
+        if choices != self._manifest.get("choices", {}):
+            self._manifest["choices"] = choices
+            write_manifest(self.folder, self._manifest)
 
     def _write_manifest_and_copies(self) -> None:
         """Write the manifest with the origins of the user's code, and then copies of the user's files and code."""
@@ -374,10 +391,7 @@ class Store:
         if self._changed or self._lasting:
             self._manifest["unrestorable"] = sorted(self._lasting)
 
-        files = (f"{INPUT}the file ", f"{VALUE}the file ")  # a file that the runs write is no input
-        keys = [
-            key for key, text in later.checksums.items() if key.startswith(files) and before.get(key) != text
-        ]
+        keys = self._values.list_written_files(later)  # a file that the runs write is no input
         for origin in (self._manifest["identity"], *self._manifest["sessions"]):
             origin["code"] |= dict.fromkeys(
                 [*keys, *(f"{VALUE}{name}" for name in self._changed)], INCOMPLETE
@@ -390,7 +404,7 @@ class Store:
         found: Any = self._session["found"]
         has_new_runs = self.done.sum() > max(found, 1)
         # if the stored runs differed from the start, another repeat would wrongly blame the user's values
-        can_compare = has_new_runs and not self._has_differed
+        can_compare = has_new_runs and "repeat_differed" not in self._doubts
         if is_finished and (self._changed or self._lasting) and can_compare:
             with self._writing():
                 write_manifest(self.folder, self._manifest)  # it tells the repeats which files the runs write
