@@ -34,7 +34,7 @@ from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
 from .repeated_sweeps import claim, notes_once, overwritable
-from .response import Response
+from .response import Response, counts_deadlocks
 from .society_lies import drop_idle_conducts
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
@@ -144,7 +144,7 @@ def attack(
                 for each in (prefers_inconclusive, False)
             )
             ties = not all(map(is_, best, earlier))  # earlier versions did not break ties
-            name = f"selection-{last}{'-ties' * ties}"
+            name = f"selection-{last}{'-ties' * ties}{stages.suffix}"
             again = runs.simulate([each.strategy for each in best], name, checks, stage=1)
             (winner, usual), earlier = (
                 [_worst_first(some, sign, each)[0] for some in (again, again[: min(FINALISTS, len(known))])]
@@ -154,9 +154,8 @@ def attack(
             control = {**winner.strategy, "conduct": Honest()}
             if not last.endswith("-decided") and any(count_undecided(each.tally) for each in again):
                 last += "-decided"
-            final = runs.simulate(
-                [winner.strategy, usual.strategy, control], f"check-{last}{'-ties' * ties}", checks, stage=2
-            )
+            name = f"check-{last}{'-ties' * ties}{stages.suffix}"
+            final = runs.simulate([winner.strategy, usual.strategy, control], name, checks, stage=2)
     except KeyboardInterrupt:
         way_out = f"the same call continues the search in {out}" if folder else "to keep runs, give a folder"
         raise KeyboardInterrupt(f"stopped after {len(tried)} of {budget} strategies; {way_out}") from None
@@ -223,6 +222,8 @@ class _Runs:
         self.last = self.stages.sweep(strategies, name, replicates, stage)
         runs = self.last.runs
         self._compare(runs[runs["status"] == "ok"], name)
+        if counts_deadlocks(runs, self.response.name):
+            self.stages.suffix = "-deadlocks"
         outcome = self.response.outcome(runs)
         values, marks = np.asarray(outcome.values, dtype=np.float64), marks_of(runs, outcome)
         places = (slice(first, first + replicates) for first in range(0, len(runs), replicates))

@@ -2,7 +2,8 @@
 
 A *statistic* is a column of the frame of runs, such as "final_mean", or the value of a column of the frame of steps at
 one step, such as "disagreement@4". `accord.analysis.statistics.endings` says which runs have no result. A share is
-that among the runs that decided the response, according to their stored verdicts.
+that among the runs that decided the response. As in a summary, a negotiation that ended without a deal counts as no
+agreement.
 """
 
 import re
@@ -26,6 +27,7 @@ from ...experiments.frames.outcomes import (
     issues,
     marks,
     outcome_values,
+    with_failed_negotiations,
 )
 from ...experiments.frames.padding import CHANGE, SHARE
 from ...experiments.frames.quantities import UNRESERVED
@@ -47,6 +49,7 @@ __all__ = [
     "Response",
     "check_response",
     "check_statistic",
+    "counts_deadlocks",
     "is_condition",
     "list_derived_responses",
     "needed_record",
@@ -160,8 +163,8 @@ class Response(NamedTuple):
     def outcome(self, runs: pd.DataFrame) -> Outcome:
         """Return the value of each run, and the reasons why some runs have none."""
         if not self.is_property:
-            return read_outcome(runs, self.name, keep_stored_verdicts=True)
-        found = judge_properties(runs, self.name)
+            return read_outcome(runs, self.name)
+        found = judge_properties(with_failed_negotiations(runs), self.name)
         return found._replace(values=1 - found.values)
 
     def values(self, runs: pd.DataFrame) -> "pd.Series[float]":
@@ -282,7 +285,19 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
     runs = add_needed_trade_names(runs, [name])
     name = issues(runs.columns).get(name, name)
     outcome_values(runs, name)  # this refuses unknown names and texts
-    return read_outcome(runs, name, keep_stored_verdicts=True)
+    return read_outcome(runs, name)
+
+
+def counts_deadlocks(runs: pd.DataFrame, response: str) -> bool:
+    """Return whether a response counts some of these runs as failures, because they ended without a deal.
+
+    Versions up to 0.7 left such runs out, so their searches took another path from there on. The later sweeps of a
+    search therefore need other names than those that its folder may already have.
+    """
+    if response not in ("agreement", "agreement_held", "tolerated") or with_failed_negotiations(runs) is runs:
+        return False
+    stored = read_outcome(runs, response, keep_stored_verdicts=True)
+    return not stored.values.equals(read_outcome(runs, response).values)
 
 
 def is_condition(response: str) -> bool:
@@ -353,7 +368,7 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
         return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
     runs = add_needed_trade_names(runs, _list_names(response))
     if _is_named(runs, response):
-        return read_outcome(runs, response, keep_stored_verdicts=True)
+        return read_outcome(runs, response)
     found, ok = _evaluate_condition(runs, response), is_ok(runs)
     is_open = pd.Series(False, index=runs.index)
     for later in _extend_unfinished_durations(runs, response):

@@ -23,7 +23,7 @@ from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from .crossing import Crossing
 from .repeated_sweeps import round_seed
-from .response import needed_record, success_of, with_steps
+from .response import counts_deadlocks, needed_record, success_of, with_steps
 from .tally import count_undecided, marks_of, tally_of
 
 __all__ = ["Search", "are_numbers", "run_searches", "searches_of"]
@@ -100,6 +100,7 @@ def run_searches(
 ) -> Iterator[int]:
     """Run the searches. After each round, yield the number of runs so far."""
     done = number = 0
+    suffix = ""
     while True:
         active = [each for each in searches if not each.crossing.is_settled][: budget - done]
         if not active:
@@ -108,7 +109,7 @@ def run_searches(
         chosen = [each.crossing.choose() for each in active]
         points = [plan.design.point(each.points[level]) for each, level in zip(active, chosen, strict=True)]
         # earlier versions chose other levels after a run without a result, and their rounds stay in the folder
-        name = f"{number:03}"
+        name = f"{number:03}{suffix}"
         if any(search.crossing.skipped.any() for search in searches):
             name += "-decided"
         result = sweep(
@@ -122,6 +123,8 @@ def run_searches(
             **options,
         )
         _learn(result, response, active, chosen, together)
+        if counts_deadlocks(result.runs, response):
+            suffix = "-deadlocks"
         done += len(active) * together
         number += 1
         yield done

@@ -61,6 +61,7 @@ class Stages:
     time_limit: float | None
     record: Sequence[str] = ()
     _seconds: float = np.inf  # for one run
+    suffix: str = ""  # of the names of the next sweeps
 
     def __post_init__(self) -> None:
         if self.space.candidates:  # fixed menus need no optimiser
@@ -79,7 +80,7 @@ class Stages:
         ) as show:
             for first in range(0, budget, _TOGETHER):
                 size = min(_TOGETHER, budget - first)
-                name = f"search/{first + 1:04}-{first + size:04}"
+                name = f"search/{first + 1:04}-{first + size:04}{self.suffix}"
                 file = None if self.folder is None else self.folder / f"{name}.json"
                 yield name, self.optimiser.propose(size, file)
                 show({"ok": first + size})

@@ -14,8 +14,8 @@ QUESTION: Final = "search.json"
 """The file with the question."""
 
 SWEEP: Final = re.compile(
-    r"rounds/\d+(?:-decided|-[0-9a-f]{8})?|catalogue|search/\d+-\d+"
-    r"|(?:selection|check|curve)(?:-\d+)*(?:-decided)?(?:-ties)?"
+    r"rounds/\d+(?:-deadlocks)?(?:-decided|-[0-9a-f]{8})?|catalogue|search/\d+-\d+(?:-deadlocks)?"
+    r"|(?:selection|check|curve)(?:-\d+)*(?:-decided)?(?:-ties)?(?:-deadlocks)?"
 )
 """The path of a sweep in the folder of a question. Other names, such as those of copies, do not belong to it."""
 

@@ -22,7 +22,7 @@ _RESULT: Final = re.compile(
     |report\.(md|html)|citations\.bib|odd\.md|references\.bib|estimates\.csv|sensitivity-[-.\w]+\.(md|html)
     |tables/[^/]+\.(csv|tex)|figures/[^/]+\.(png|pdf)|shrunk/[^/]+\.(json|svg)
     |answers/(packed\.txt|[0-9a-f]{{64}}\.txt|[0-9a-f]{{32}}\.tmp|set-aside-[0-9a-f]+\.txt|\.lock)
-    |search\.json|search/\d+-\d+\.json|strategies\.csv|worst-run\.json|\.gitattributes
+    |search\.json|search/\d+-\d+(?:-deadlocks)?\.json|strategies\.csv|worst-run\.json|\.gitattributes
     |networks/\w+\.npz|files/[0-9a-f]+/.+
     |README\.md|constraints\.txt|study\.toml
     )(\.tmp)?""",

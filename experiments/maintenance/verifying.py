@@ -167,7 +167,9 @@ def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
 def _faults_of_question(folder: Path) -> list[Fault]:
     """Return the faulty JSON files of a question, and the sweeps that are missing before later ones."""
     found = [] if (folder / QUESTION).exists() else [Fault(-1, QUESTION, "missing")]
-    proposals = sorted(each for each in folder.glob("search/*.json") if re.fullmatch(r"\d+-\d+", each.stem))
+    proposals = sorted(
+        path for path in folder.glob("search/*.json") if re.fullmatch(r"\d+-\d+(-deadlocks)?", path.stem)
+    )
     for path in (*folder.glob(QUESTION), *proposals):
         try:
             is_intact = isinstance(read_search_file(path), dict if path.name == QUESTION else list)

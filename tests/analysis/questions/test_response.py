@@ -15,7 +15,7 @@ from accord.analysis.questions.response import (
 )
 from accord.core.errors import InputError
 from accord.experiments.designs.plan import Plan
-from accord.models import Averaging, Generals
+from accord.models import Averaging, Generals, Negotiation
 
 RUNS = pd.DataFrame(
     {
@@ -151,3 +151,11 @@ ENDINGS = pd.DataFrame(
 def test_only_runs_that_decided_a_response_count(response: str, expected: list[object]) -> None:
     assert successes(ENDINGS, response).tolist() == expected
     assert sum(success_of(ENDINGS, response).gaps.values()).tolist() == [each is pd.NA for each in expected]
+
+
+def test_all_searches_count_a_deadlock_as_no_agreement() -> None:
+    result = sweep("negotiation", {"break_off": [0, 0.9], "max_steps": [1000, 50]}, seed=1)
+    expected = pytest.approx([1, float("nan"), 0, 0], nan_ok=True)  # the second run was cut
+    assert success_of(result.runs, "agreement").values.tolist() == expected
+    assert statistic_values(result, ["agreement"])["agreement"].tolist() == expected
+    assert (1 - Response.of(Negotiation, "agreement").values(result.runs)).tolist() == expected
