@@ -46,11 +46,20 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
         all_runs = frame if whole is result else _join_factors(whole, whole, table, carry=carry)
         # a trade has the column `price` even if no deal was honoured
         further = add_trade_names(whole.runs).columns.difference(whole.runs.columns)
-        kept = {*_drop_empty_columns(all_runs).columns, *further}
+        declared = whole.manifest["plan"].get("headlines", ())
+        kept = {*_drop_empty_columns(all_runs).columns, *further, *declared, *_list_headline_columns(whole)}
         return frame.reindex(columns=[name for name in all_runs.columns if name in kept])
     if whole is result:
         return _drop_empty_columns(frame)
     return frame.drop(columns=_find_columns_empty_in_sweep(whole, table, frame))
+
+
+def _list_headline_columns(result: Result) -> list[str]:
+    """Return the columns with the numbers of the headline results."""
+    return [
+        f"{name}_held" if f"{name}_held" in result.runs else name
+        for name in find_frame_headlines(result).names
+    ]
 
 
 def _drop_empty_columns(frame: pd.DataFrame) -> pd.DataFrame:
@@ -79,7 +88,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     )
     renamed = _RENAMED.get(result.model, {})
     factors = factors.rename(columns=renamed)
-    first = [f"{name}_held" if f"{name}_held" in runs else name for name in find_frame_headlines(whole).names]
+    first = _list_headline_columns(whole)
 
     if table == "runs":
         runs = add_trade_names(runs)

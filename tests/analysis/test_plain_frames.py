@@ -94,3 +94,8 @@ def test_only_a_copy_of_affected_is_left_out() -> None:
     names = {"affected", "witnesses"}
     assert names & {*accord.sweep(Court, max_steps=1).to_pandas()} == {"affected"}
     assert names <= {*sweep_model("price-ledger").to_pandas()}
+
+
+@pytest.mark.parametrize(("model", "headline"), [("averaging", "tolerated"), ("servers", "latency_median")])
+def test_a_headline_without_values_keeps_its_column(model, headline):
+    assert accord.sweep(model, max_steps=1).to_pandas()[headline].isna().all()
