@@ -263,6 +263,11 @@ def _fix_loss(kind: type[ScenarioLike], value: Any, settings: Mapping[str, Any])
     network = find_part(kind, "network", settings) if "network" in kind.__pydantic_fields__ else None
     loss = state_loss(kind, 0.1 if probability is None else probability, {"network": network or "..."})
     reason = "" if "channel" in loss else "this model loses messages without a channel"
+    if "network" in loss:
+        reason = (
+            "this model has only failing links, which are cut in both directions and therefore conserve the mean "
+            "(with the default rule and weights), whereas lost messages would bias it"
+        )
     return Fix("", loss, reason)
 
 

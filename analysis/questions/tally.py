@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from ...experiments.frames.outcomes import is_cut, is_ok
+from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok
 from ..statistics.ending_notes import describe_endings
 from ..statistics.endings import GAPS, Outcome
 
@@ -15,11 +15,12 @@ __all__ = ["count_undecided", "describe_tally", "has_gaps", "marks_of", "tally_o
 def marks_of(runs: pd.DataFrame, outcome: Outcome) -> pd.DataFrame:
     """Return a column of marks for the runs that are "ok", "failed" or "cut", and for each gap of an outcome.
 
-    The column "too_short" marks the cut runs that have a gap. The sums of the columns are a tally.
+    The column "too_short" marks the cut runs that have a gap which more steps could close. The sums of the columns are
+    a tally.
     """
     ok, cut = is_ok(runs), is_cut(runs)
     gaps = pd.DataFrame({gap: outcome.gaps.get(gap, False) for gap in GAPS}, index=runs.index)
-    return gaps.assign(ok=ok, failed=~ok, cut=cut, too_short=cut & gaps.any(axis=1))
+    return gaps.assign(ok=ok, failed=~ok, cut=cut, too_short=cut & gaps.any(axis=1) & ~has_lost_quorum(runs))
 
 
 def tally_of(marks: pd.DataFrame) -> Counter[str]:

@@ -17,6 +17,7 @@ from numpy.typing import NDArray
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import escape_control_characters
 from ...experiments.designs.run_cautions import merge_run_cautions
+from ...experiments.designs.setting_cautions import is_about_network_sizes
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, list_seed_cautions
 from ...experiments.folders.sessions import describe_differing_repeat
 from ...experiments.folders.shards import read_run_numbers_and_statuses, read_table
@@ -27,7 +28,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.stored_files import without_folders
 from .frame_cautions import find_explained_cuts, list_frame_cautions
 from .setting_columns import find_model_class
-from .stored_scenarios import list_setting_cautions
+from .stored_scenarios import have_one_network_size, list_setting_cautions
 
 __all__ = ["format_caution", "list_caption_cautions", "list_cautions"]
 
@@ -117,7 +118,10 @@ def _list_plan_cautions(result: Result, run_numbers: NDArray[np.int64]) -> list[
     if not is_selection:
         return read_plan_cautions(result.manifest, None)  # those of all settings
     setting_numbers = run_numbers // result.replicates  # the replicates of a setting have consecutive numbers
-    return read_plan_cautions(result.manifest, setting_numbers)
+    cautions = read_plan_cautions(result.manifest, setting_numbers)
+    if any(map(is_about_network_sizes, cautions)) and have_one_network_size(result.runs):
+        return [caution for caution in cautions if not is_about_network_sizes(caution)]
+    return cautions
 
 
 def _generate_folder_cautions(result: Result, run_numbers: NDArray[np.int64]) -> Iterator[Caution]:

@@ -12,9 +12,9 @@ from collections.abc import Collection, Mapping
 import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
-from ...experiments.frames.outcomes import is_cut, is_ok
+from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok
 from ...models.agreement import AgreementModel
-from ...models.declarations import Feature
+from ...models.declarations import Feature, Theory
 
 __all__ = ["find_explained_cuts", "list_frame_cautions"]
 
@@ -35,27 +35,28 @@ def list_frame_cautions(
         The frame of runs.
     earlier
         The cautions found so far. If one says that a setting is *idle* (has no effect), the model's cautions about this
-        setting are dropped. Plain strings are ignored, because they have no kind or subject.
+        setting are dropped. So is the caution about `shouts` if one blames the price range. Plain strings are
+        ignored, because they have no kind or subject.
     explained
-        The numbers of the runs whose model has already said why they were cut. If these include all cut runs, no
-        caution about the limit is added.
+        The numbers of the runs whose model has already said why they were cut. The caution about the limit leaves
+        them out, and also the runs that have lost their quorum.
     """
     cautions = []
     finished = runs[is_ok(runs)]
     if model is not None and len(finished):
-        idle_settings = _find_idle_settings(earlier)
+        blameless = _find_blameless_settings(earlier)
         cautions = [
-            caution
-            for caution in model.list_outcome_cautions(finished)
-            if caution.subject not in idle_settings
+            caution for caution in model.list_outcome_cautions(finished) if caution.subject not in blameless
         ]
 
     cut = runs[is_cut(runs)]
     if cut.empty:
         return cautions
-    are_all_explained = bool(explained) and cut["run"].isin(explained).all()
-    if not are_all_explained:
-        cautions.append(_describe_cut_runs(model, cut, len(runs)))
+    is_explained = has_lost_quorum(cut)
+    if explained:
+        is_explained = is_explained | cut["run"].isin(explained)
+    if not is_explained.all():
+        cautions.append(_describe_cut_runs(model, cut[~is_explained], len(runs), int(is_explained.sum())))
     return cautions
 
 
@@ -68,21 +69,29 @@ def find_explained_cuts(runs_by_caution: Mapping[Caution, set[int]]) -> set[int]
     return explained
 
 
-def _find_idle_settings(sentences: Collection[str]) -> set[str]:
-    """Return the settings that have no effect, according to the cautions among the sentences."""
-    cautions = [sentence for sentence in sentences if isinstance(sentence, Caution)]
-    return {
-        caution.subject
-        for caution in cautions
-        if caution.kind == CautionKind.IDLE_SETTING and caution.subject
-    }
+def _find_blameless_settings(sentences: Collection[str]) -> set[str]:
+    """Return the settings that are not the cause of a problem, according to the cautions among the sentences."""
+    cautions = [sentence for sentence in sentences if isinstance(sentence, Caution) and sentence.subject]
+    blameless = {caution.subject for caution in cautions if caution.kind == CautionKind.IDLE_SETTING}
+    if any(
+        caution.subject == "valuation" for caution in cautions
+    ):  # too wide a price range wastes the shouts
+        blameless.add("shouts")
+    return blameless
 
 
-def _describe_cut_runs(model: type[AgreementModel] | None, cut: pd.DataFrame, total: int) -> Caution:
+def _describe_cut_runs(
+    model: type[AgreementModel] | None, cut: pd.DataFrame, total: int, explained_count: int
+) -> Caution:
     units = _list_reached_limits(cut)
     limits = [f"max_{unit}" for unit in units]
     finding = f"{len(cut):,} of {total:,} runs reached a limit of {' or '.join(units)}"
+    if explained_count:
+        finding += f" (not counting {explained_count:,} that a higher limit would not help)"
+
     fix = f"if they were only slow, raise {' and '.join(limits)}"
+    if model is not None and Theory.PROTOCOLS in (model.theory or ()):
+        fix = f"the runs were slow, or without a quorum; if they were slow, raise {' and '.join(limits)}"
     is_replicated_store = model is not None and Feature.STORE in (model.has or ())
     if not is_replicated_store:
         return Caution(f"{finding}; {fix}", CautionKind.CUT_RUNS, subject=limits[0])

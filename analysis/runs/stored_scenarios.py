@@ -22,6 +22,7 @@ from .stored_fields import find_stored_files
 from .stored_levels import build_from_cells
 
 __all__ = [
+    "have_one_network_size",
     "list_price_ranges",
     "list_setting_cautions",
     "read_scenario",
@@ -102,6 +103,16 @@ def list_setting_cautions(runs: pd.DataFrame) -> list[Caution]:
         collector.add(scenario)
     levels = {factor: runs[factor].unique() for factor in list_settings(model_class, runs.columns)}
     return collector.of_sweep(levels)
+
+
+def have_one_network_size(runs: pd.DataFrame) -> bool:
+    """Return whether the networks of all runs are known to have the same number of nodes."""
+    if "nodes" in runs.columns:
+        return runs["nodes"].nunique() == 1
+    model_class = find_model_class(runs)
+    if model_class is None:
+        return False
+    return len({scenario.count_parties() for scenario in sample_scenarios(model_class, runs)}) == 1
 
 
 def list_price_ranges(runs: pd.DataFrame) -> list[str]:

@@ -16,7 +16,7 @@ from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
 
-__all__ = ["SettingCautions", "describe_unmatched_texts"]
+__all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_sizes"]
 
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")
 _TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
@@ -156,6 +156,12 @@ class SettingCautions:
                 if name in named and self._most.get(count) == 0
             ),
         ]
+
+
+def is_about_network_sizes(caution: Caution) -> bool:
+    """Return whether a caution says that the networks of a sweep have different sizes."""
+    has_default_sizes = caution.kind == CautionKind.DECISIVE_SETTING and caution.subject == "network"
+    return has_default_sizes or caution.startswith("network.n does not apply")
 
 
 def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[str]:

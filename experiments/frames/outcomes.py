@@ -32,6 +32,7 @@ __all__ = [
     "find_quantity",
     "gaps_of",
     "has_lists",
+    "has_lost_quorum",
     "has_status",
     "has_verdicts",
     "is_count",
@@ -193,6 +194,13 @@ def is_cut(runs: "pd.DataFrame") -> "Marks":
     [False, True, False]
     """
     return _is_interrupted(runs) & ~_has_planned_length(runs)
+
+
+def has_lost_quorum(runs: "pd.DataFrame") -> "Marks":
+    """Mark the runs of a store that are known to have lost their quorum for good, so that more steps cannot help."""
+    import pandas as pd
+
+    return marks(runs["quorum_lost"]) if "quorum_lost" in runs.columns else pd.Series(False, index=runs.index)
 
 
 def _has_planned_length(runs: "pd.DataFrame") -> "Marks":

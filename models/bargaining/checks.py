@@ -15,7 +15,7 @@ from .seating import Seating
 if TYPE_CHECKING:
     from .scenario import NegotiationScenario
 
-__all__ = ["check_scenario", "collect_tactics"]
+__all__ = ["check_scenario", "collect_tactics", "suggest_roles"]
 
 
 def check_scenario(scenario: "NegotiationScenario", seating: Seating) -> None:
@@ -137,13 +137,18 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used:
         _check_equal_seats(scenario, given)
 
 
+def suggest_roles(scenario: "NegotiationScenario") -> str:
+    """Return an example of the setting `roles`, for a domain that names its roles."""
+    first, second = map(written, scenario.domain.role_names[:2])
+    return f"roles=\"{{0: {second}, '*': {first}}}\""
+
+
 def _check_equal_seats(scenario: "NegotiationScenario", given: str) -> None:
     """Check that the two seats of a session do not differ. Without roles, a coin sets the seats."""
     if scenario.domain.role_names:
-        first, second = map(written, scenario.domain.role_names[:2])
         raise InputError(
             f"{given} needs to know who plays which party of domain={scenario.domain}; add "
-            f"roles=\"{{0: {second}, '*': {first}}}\", or roles=attribute(name=COLUMN)"
+            f"{suggest_roles(scenario)}, or roles=attribute(name=COLUMN)"
         )
     if "rivals" in scenario.find_changed() and scenario.rivals != scenario.tactic:
         raise InputError(

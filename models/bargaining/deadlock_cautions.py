@@ -33,7 +33,9 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
         late = _find_deadlocked_settings(runs, factors, Ending.DEADLINE)
         sizes = [int(setting["outcome_count"].max()) for setting in late if _concede_stepwise(setting)]
         if sizes:
-            cautions.append(_describe_early_deadline(max(sizes)))
+            default_limit = scenario_class.model_fields["max_steps"].default
+            step_limit = runs["max_steps"].min() if "max_steps" in runs.columns else default_limit
+            cautions.append(_describe_early_deadline(max(sizes), step_limit))
 
     if "procedure" in chosen and not chosen & {"tactic", "rivals", "tactics"}:
         stuck = _find_deadlocked_settings(runs, factors, Ending.STUCK)
@@ -71,8 +73,11 @@ def _concede_stepwise(setting: "pd.DataFrame") -> bool:
     return has_offers and bool(names & _STEPWISE_TACTICS) and names <= {*_STEPWISE_TACTICS, "tit-for-tat"}
 
 
-def _describe_early_deadline(outcome_count: int) -> Caution:
-    fix = f"deadline={2 * outcome_count}"
+def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:
+    rounds = 2 * outcome_count
+    fix = f"deadline={rounds}"
+    if rounds > step_limit:
+        fix += f" and max_steps={rounds}"
     return Caution(
         "the default deadline stopped parties that concede step by step, although a deal was possible; to give each "
         f"party time to offer every outcome, use {fix}",

@@ -27,7 +27,7 @@ from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, list_agent_calls, list_hook_calls
 from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
-from .checks import check_scenario, collect_tactics
+from .checks import check_scenario, collect_tactics, suggest_roles
 from .domains import Domain, domains
 from .domains.trade import Trade
 from .procedures import Procedure, procedures
@@ -322,11 +322,14 @@ class NegotiationScenario(DealingScenario):
         if isinstance(self.procedure, DeferredAcceptance):
             sentences += self.procedure.idle_settings(self, seating)
         elif self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
+            fix = "capacity=1"
+            if seating.roles is None and self.domain.role_names:
+                fix += f" with roles, such as {suggest_roles(self)}"
             sentences.append(
                 Caution.idle(
                     "rival_offers",
                     f"rival_offers={self.rival_offers} has no effect, "
-                    "because a party that can sign all its deals has no rival offers; use capacity=1",
+                    f"because a party that can sign all its deals has no rival offers; use {fix}",
                 )
             )
 

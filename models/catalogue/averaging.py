@@ -28,6 +28,7 @@ from ...agents.opinions.rules import Contact, Coordinates, Rule, rules
 from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.traitor import Traitor
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
 from ..deals.quotes import average_quotes
@@ -66,6 +67,8 @@ __all__ = ["Averaging"]
 
 # Maximum number of opinions in one batch, so that a batch fits in a processor's cache. More runs need more batches.
 _MAX_OPINIONS_PER_BATCH = 600_000
+
+_SETTLES_ADVICE = "if an agent stays at rest once it is at rest, give its class the attribute settles = True"
 
 
 class AveragingScenario(PartyScenario):
@@ -254,8 +257,8 @@ class AveragingScenario(PartyScenario):
             return notes
 
         return notes + [
-            f"{kind.__name__}: runs that rest without agreement go on to max_steps, and are inconclusive; if the class "
-            "has no memory, clock or chance, give it the attribute settles = True, and otherwise settles = False"
+            f"{kind.__name__}: runs that rest without agreement go on to max_steps, and are inconclusive; "
+            f"{_SETTLES_ADVICE}, and otherwise settles = False"
             for kind in classes
             if kind.settles is None
         ]
@@ -467,7 +470,19 @@ class Averaging(AgreementModel[AveragingScenario]):
         return judge(account)
 
     def cautions_of_run(self) -> tuple[str, ...]:
-        return () if self.stage is None else self.stage.cautions
+        return () if self.stage is None else (*self.stage.cautions, *self._list_rest_cautions(self.stage))
+
+    def _list_rest_cautions(self, stage: Stage["Averaging"]) -> list[Caution]:
+        """Return a caution if the run reached its limit only because some classes do not say that they settle."""
+        run = self._simulation
+        if not (isinstance(run, SteppedRun) and run.was_cut_at_rest):
+            return []
+        may_move_again = stage.has_fixed_steps or any(kind.settles is False for kind in stage.classes)
+        undeclared = sorted({kind.__name__ for kind in stage.classes if kind.settles is None})
+        if may_move_again or not undeclared or self.verdict.termination is not Status.INCONCLUSIVE:
+            return []
+        finding = f"{', '.join(undeclared)}: runs reached the step limit although the opinions were at rest"
+        return [Caution(f"{finding}; {_SETTLES_ADVICE}", CautionKind.CUT_RUNS)]
 
     def outcome(self) -> dict[str, Any]:
         return self.add_reporter_means(

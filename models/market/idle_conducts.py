@@ -75,10 +75,13 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
         is_known = scenario.remembers and is_of_accord(type(rule))  # a user's rule can refuse for any reason
         if is_known and not any(conduct.defines("accuses") for conduct in active):
             yield Caution.idle("reputation", f"reputation has no effect if nobody breaks a deal; {fix}")
+    network = ""
+    if scenario.topology is None:  # a reputation system needs one
+        network = f' with network="complete(n={scenario.count_parties()})"'
     if not rule.takes_accusations and any(isinstance(conduct, Slander) for conduct in singles):
         yield Caution.idle(
             "conduct=slander",
-            "conduct=slander has no effect without accusations; use reputation=accusers or conduct=breach",
+            f"conduct=slander has no effect without accusations; use reputation=accusers{network} or conduct=breach",
         )
     is_unlimited = isinstance(rule, Accusers) and rule.quota is None
     for option in ("prey", "careful", "defenceless", "drain"):
@@ -86,7 +89,7 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
             if not rule.takes_accusations:
                 yield Caution.idle(
                     option,
-                    f"{option} has no effect without accusations; use reputation=accusers, or omit {option}",
+                    f"{option} has no effect without accusations; use reputation=accusers{network}, or omit {option}",
                 )
             elif is_unlimited and option in ("defenceless", "drain"):
                 yield Caution.idle(
@@ -108,7 +111,8 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
         isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles
     ):
         yield Caution.idle(
-            "rename", "rename has no effect if traders remember nothing; use reputation=own, or omit rename"
+            "rename",
+            f"rename has no effect if traders remember nothing; use reputation=own{network}, or omit rename",
         )
 
 

@@ -31,6 +31,7 @@ import numpy as np
 
 from ...agents.market.traders import ROUNDING
 from ...agents.market.traders.truthful import Truthful
+from ...core.cautions import Caution, CautionKind
 from ..deals.ranges import range_text
 from ..networks.built import Same, build
 from .supply_demand import Schedules
@@ -137,10 +138,12 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
     for stage in stages:
         low, high = _find_permitted_range(scenario, stage)
         if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
-            yield (
+            yield Caution(
                 f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the price range "
                 f"from {low:.12g} to {high:.12g}; traders start from its ends, so the range can decide the "
-                f"results; {_narrower(scenario.valuation, tick)}"
+                f"results; {_narrower(scenario.valuation, tick)}",
+                CautionKind.DECISIVE_SETTING,
+                subject="valuation",
             )
             return
 

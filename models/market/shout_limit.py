@@ -90,13 +90,12 @@ def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenari
     units = int(runs["market_units"][is_judged][is_cut[settings]].max())
     fix = f"use shouts={count_ample_shouts(units)}"
     finding = f"the default limit of {default} shouts ended periods while traders were still making deals"
-    loss = f"{100 * missed[is_cut].max():.0f} % of the possible surplus was not realised"
     if is_cut.sum() > 1:
-        loss = f"in {is_cut.sum():,} settings, up to {loss}"
+        finding = f"in {is_cut.sum():,} settings, {finding}"
     elif numbers.max() > 0:
-        loss = f"in one setting, {loss}"
+        finding = f"in one setting, {finding}"
     caution = Caution(
-        f"{finding}, and {loss}; {fix}",
+        f"{finding}; {fix}",
         CautionKind.DECISIVE_SETTING,
         subject="shouts",
         results=["honest_gain", "clearing", *(name for name in OUTCOMES if name not in _OF_THEORY)],

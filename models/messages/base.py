@@ -234,6 +234,8 @@ class MessageModel(AgreementModel[_Scenario_co]):
         corrupted = sum(traitor < servers for traitor in self._traitors)  # faulty clients do not count
         if node in self._traitors or node >= servers or corrupted >= scenario.traitors:
             return None
+        if node == 0 and scenario.placement.spares_sender:
+            return None
         if not scenario.conduct.tempted(node, self.network.n, effects, self._traitors):
             return None
 

@@ -29,6 +29,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
+from ..placements.last import Last
 from ..seeds import UNUSED, Seed
 from .channels.constant import Constant
 from .schedulers.earliest import Earliest
@@ -51,12 +52,10 @@ def idle_traitors(scenario: MessageScenario) -> Iterator[str]:
     if not scenario.traitors:
         return
     conduct, is_known = scenario.conduct, is_of_accord(type(scenario.protocol))
-    # a party that is corrupted during the run starts its conduct later, and can be at any node
-    is_alone = len(conduct.singles) == 1 and not conduct.adaptive
     for single in conduct.singles:
         yield from misread("conduct", single, scenario)
         reason = _never(single, scenario) if is_known else ""
-        if not reason and is_known and is_alone:
+        if not reason and is_known and _is_alone(conduct):
             reason = _not_alone(single, scenario)
         if reason:
             yield Caution.idle("conduct", f"conduct={single} has no effect, because {reason}")
@@ -109,6 +108,11 @@ def _never(conduct: Conduct, scenario: MessageScenario) -> str:
     protocol = scenario.protocol
     if type(conduct) is Hunting and protocol.problem is not Problem.LEDGER:
         return f"protocol={protocol} has no terms or views with a leader; use conduct='crash(at=0)'"
+    if type(conduct) in _TWINS and protocol.problem is Problem.BROADCAST and _has_honest_sender(scenario):
+        return (
+            "it changes only a party's input, only party 0 has an input, and this party is honest with "
+            f"placement={scenario.placement}; use conduct=corrupting"
+        )
     if protocol.problem not in _ANSWERING:
         return ""
     servers = scenario.network.size[0] if scenario.network.size else None
@@ -135,11 +139,6 @@ def _not_alone(conduct: Conduct, scenario: MessageScenario) -> str:
     """Return why the only conduct of the traitors cannot act at their nodes or at its time; empty if it can act."""
     protocol = scenario.protocol
     is_broadcast = protocol.problem is Problem.BROADCAST
-    if type(conduct) in _TWINS and is_broadcast and _has_honest_sender(scenario):
-        return (
-            "it changes only a party's input, only party 0 has an input, and this party is honest with "
-            f"placement={scenario.placement}; use conduct=corrupting"
-        )
     if type(conduct) is Stubborn:
         # in a treaty, every input is 0, which stands for the proposer's draft
         is_agreed = is_broadcast and not hasattr(scenario, "initial") and conduct.value in (None, 0)
@@ -155,9 +154,18 @@ def _not_alone(conduct: Conduct, scenario: MessageScenario) -> str:
     return ""
 
 
+def _is_alone(conduct: Conduct) -> bool:
+    """Return whether all traitors have one conduct from the start. Adaptive ones begin later, and at any node."""
+    return len(conduct.singles) == 1 and not conduct.adaptive
+
+
 def _has_honest_sender(scenario: MessageScenario) -> bool:
-    """Return whether the placement leaves party 0 honest in every run."""
+    """Return whether party 0 is known to be honest in every run."""
     if scenario.placement.spares_sender:
+        return True
+    if not _is_alone(scenario.conduct):
+        return False
+    if type(scenario.placement) is Last:  # also on a random network
         return True
     nodes = _nodes(scenario)
     return nodes is not None and 0 not in nodes

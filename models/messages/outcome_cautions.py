@@ -12,48 +12,130 @@ if TYPE_CHECKING:
 __all__ = ["list_tolerance_cautions", "list_validity_cautions"]
 
 _REQUIRED = ["agreement", "validity", "integrity", "termination"]
-_REASONS_AND_FIXES: dict[Problem | None, tuple[str, str]] = {
-    Problem.CONSENSUS: ("mixed inputs permit any decision", 'initial="bits(p=1)"'),
-    Problem.BROADCAST: ("the sender was a traitor", 'placement="last"'),
-    Problem.COMMIT: ("a fault permits an abort", 'initial="bits(p=0.5)"'),
-}
-_OF_OWN_PROTOCOL = ("any decision was permitted", 'initial="bits(p=1)" with placement="last"')
+_ALL_ONES = 'initial="bits(p=1)"'
+_DRAWN_PLACEMENTS = r"(?:random|worst|highest-degree\(ties=random\))(?:\(.*)?"
+_CONDUCTS_WITH_OWN_NODES = r"\{|\b(?:named|attribute|adaptive)\b"
 
 
 def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution for each problem with successes that neither a proof nor a test of validity supports.
 
-    A user who lists the inputs has asked for such runs.
+    A user who lists the inputs, or who makes the sender a traitor, has asked for such runs.
     """
-    if "initial" in runs.columns:
-        runs = runs[~runs["initial"].astype(str).str.startswith("given")]
-    if not {*_REQUIRED, "decided", "covered", "vacuous"} <= set(runs.columns):
+    if not {*_REQUIRED, "decided", "covered", "vacuous", "value", "traitor_nodes"} <= set(runs.columns):
         return []
     has_succeeded = runs[_REQUIRED].isin(["held"]).all(axis=1) & runs["decided"].gt(0)
-    is_untested = runs["vacuous"].astype(str).str.contains(r"\bvalidity\b")
-    unsupported = runs[has_succeeded & is_untested & runs["covered"].eq(False)]
-    if "protocol" not in runs.columns:
-        default = scenario_class.model_fields["protocol"].get_default(call_default_factory=True)
-        unsupported = unsupported.assign(protocol=str(default))
+    is_unproven = (has_succeeded & runs["covered"].eq(False)).astype(bool)
+    if not is_unproven.any():
+        return []
 
-    counts: dict[tuple[str, str], int] = {}
-    for protocol, count in unsupported["protocol"].astype(str).value_counts().items():
-        advice = _REASONS_AND_FIXES.get(_find_problem(str(protocol)), _OF_OWN_PROTOCOL)
-        counts[advice] = counts.get(advice, 0) + count
+    cases = _tabulate_cases(runs, scenario_class, is_unproven)
+    problems = cases["problem"]
+    return [
+        *_list_consensus_cautions(cases[problems == Problem.CONSENSUS]),
+        *_list_broadcast_cautions(cases[problems == Problem.BROADCAST]),
+        *_list_commit_cautions(
+            cases[problems == Problem.COMMIT], is_alone=problems.nunique(dropna=False) == 1
+        ),
+        *_list_own_protocol_cautions(cases[problems.isna()]),
+    ]
 
-    cautions = []
-    for (reason, fix), count in counts.items():
-        successes = "1 success" if count == 1 else f"{count:,} successes"
-        finding = f"{successes} outside the proven bounds did not test validity"
-        cautions.append(
-            Caution(
-                f"{finding}, because {reason}; to test it, use {fix}",
-                CautionKind.UNTESTED_VALIDITY,
-                results=("succeeded", "solved"),
-                caption=f"{finding}; try {fix}",
-            )
-        )
-    return cautions
+
+def _tabulate_cases(
+    runs: "pd.DataFrame", scenario_class: type[Scenario], is_unproven: "pd.Series[bool]"
+) -> "pd.DataFrame":
+    """Return the settings of the runs as strings, with each protocol's `problem` and three columns of marks.
+
+    Of the unproven successes, `vacuous` marks those in which any decision was valid, and `fallback` those in which the
+    valid decision was the protocol's fallback. `drawn` marks all runs in which chance could make the sender a traitor.
+    """
+    cases = runs.filter(["initial.p"]).copy()
+    for name in ("protocol", "initial", "placement", "conduct"):
+        default = scenario_class.model_fields[name].get_default(call_default_factory=True)
+        cases[name] = runs[name].astype(str) if name in runs.columns else str(default)
+
+    # a user's class is not imported for this, so its problem and its fallback are missing
+    names = cases["protocol"].str.partition("(")[0]
+    built_in = {name: protocols[name] for name in set(names) & set(protocols)}
+    cases["problem"] = names.map({name: protocol.problem for name, protocol in built_in.items()})
+    fallbacks = names.map({name: protocol.fallback for name, protocol in built_in.items()})
+
+    is_vacuous = runs["vacuous"].astype(str).str.contains(r"\bvalidity\b")
+    cases["vacuous"] = is_unproven & is_vacuous
+    cases["fallback"] = is_unproven & ~is_vacuous & runs["value"].astype(float).eq(fallbacks.astype(float))
+    cases["drawn"] = (
+        runs["traitor_nodes"].astype(str).ne("")
+        & cases["placement"].str.fullmatch(_DRAWN_PLACEMENTS)
+        & ~cases["placement"].str.contains("spare-witnesses")
+        & ~cases["conduct"].str.contains(_CONDUCTS_WITH_OWN_NODES)
+    )
+    return cases[~cases["initial"].str.startswith("given")]
+
+
+def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
+    return _describe_untested_successes(cases["vacuous"], "mixed inputs permit any decision", _ALL_ONES)
+
+
+def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
+    has_faulty_sender = cases["vacuous"] & cases["drawn"]
+    reasons = []
+    if has_faulty_sender.any():
+        reasons.append("the sender was a traitor")
+    if cases["fallback"].any():
+        reasons.append("the sender's input was the fallback, which parties decide even if nothing arrives")
+    fix = " and ".join([_ALL_ONES, *_list_sender_fixes(cases)])
+    return _describe_untested_successes(has_faulty_sender | cases["fallback"], " or ".join(reasons), fix)
+
+
+def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caution]:
+    """Advise random votes, unless the runs have them. Other problems need equal inputs, and thus their own sweep."""
+    has_random_votes = cases["initial"].eq("bits") & (cases.get("initial.p", 0.5) == 0.5)
+    fix = (
+        'initial="bits(p=0.5)"'
+        if is_alone
+        else "a separate sweep of the commit protocol with the default inputs"
+    )
+    return _describe_untested_successes(cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix)
+
+
+def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
+    fix = _ALL_ONES
+    if sender_fixes := _list_sender_fixes(cases):
+        fix += f", and in a broadcast also {' and '.join(sender_fixes)}"
+    can_be_fixed = cases["drawn"] | cases["initial"].ne("bits(p=1.0)")
+    return _describe_untested_successes(cases["vacuous"] & can_be_fixed, "any decision was permitted", fix)
+
+
+def _list_sender_fixes(cases: "pd.DataFrame") -> list[str]:
+    """Return the settings that keep the sender of a broadcast honest, and still let the traitors act."""
+    fixes = []
+    drawn = set(cases.loc[cases["drawn"], "placement"])
+    if "random" in drawn:
+        fixes.append('placement="spare-witnesses"')
+    elif drawn:
+        fixes.append(f'placement="spare-witnesses(of={min(drawn)})"')
+
+    # these conducts lie only about their own input, and only the sender has one
+    used = {conduct.partition("(")[0] for conduct in cases.loc[cases["drawn"] | cases["fallback"], "conduct"]}
+    if idle := sorted(used & {"colluding", "equivocating"}):
+        fixes.append(f'conduct="corrupting" in place of {" or ".join(idle)}')
+    return fixes
+
+
+def _describe_untested_successes(is_untested: "pd.Series[bool]", reason: str, fix: str) -> list[Caution]:
+    """Return a caution about the marked runs, if there are any."""
+    count = int(is_untested.sum())
+    if not count:
+        return []
+    successes = "1 success" if count == 1 else f"{count:,} successes"
+    finding = f"{successes} outside the proven bounds did not test validity"
+    caution = Caution(
+        f"{finding}, because {reason}; to test it, use {fix}",
+        CautionKind.UNTESTED_VALIDITY,
+        results=("succeeded", "solved"),
+        caption=f"{finding}; try {fix}",
+    )
+    return [caution]
 
 
 def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
@@ -82,9 +164,3 @@ def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]
         caption="f varies, but no run has traitors",
     )
     return [caution]
-
-
-def _find_problem(protocol: str) -> Problem | None:
-    """Return the problem that a protocol solves; None for a user's class, which is not imported for this."""
-    name = protocol.partition("(")[0]
-    return protocols[name].problem if name in set(protocols) else None

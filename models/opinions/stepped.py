@@ -68,6 +68,7 @@ class _Engine(Opinions):
         self._weights: dict[int, dict[int, float]] = {}  # by node
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
+        self.has_new_quotes = False
         super().__init__(settings, rule, conduct)
 
     def _arrange_runs(self, now: Values, mass: Values | None = None) -> None:
@@ -109,6 +110,7 @@ class _Engine(Opinions):
 
     def _update_quotes(self, clock: int) -> None:
         super()._update_quotes(clock)
+        self.has_new_quotes = bool(self.restless.any())
         self.restless |= not self.settles
 
     def leap(self, clock: int, steps: int) -> None:
@@ -191,6 +193,8 @@ class SteppedRun(Batch):
     """One run with the agents of a stage. `Batch` explains the other parameters."""
 
     opinions: _Engine
+    was_cut_at_rest = False
+    """Whether the run reached its limit although opinions, lies and links no longer changed."""
 
     def __init__(
         self,
@@ -233,6 +237,13 @@ class SteppedRun(Batch):
             self._reports.append(self._stage.read_reporters())
         if not self.running:
             self._check_agents_after_run()
+
+    def _retire_runs(self, reasons: dict[int, str], last_steps: NDArray[np.intp]) -> None:
+        engine = self.opinions
+        if reasons[0] == "limit" and not (engine.is_changing or engine.has_new_quotes):
+            (move,) = engine.measure_moves(last_steps, self._columns)
+            self.was_cut_at_rest = bool(move <= self._thresholds.move_without_agreement)
+        super()._retire_runs(reasons, last_steps)
 
     def _check_agents_after_run(self) -> None:
         """Warn if agents have overwritten reserved attributes, and note whether a lie reached anybody."""

@@ -46,7 +46,7 @@ class Placement(Parameters, ABC):
 
     @property
     def spares_sender(self) -> bool:
-        """Whether the sender of a broadcast is honest on every network."""
+        """Whether the sender of a broadcast must stay honest, even if a conduct corrupts parties during the run."""
         return False
 
     def fixed(self, network: Network, traitors: int) -> list[int] | None:

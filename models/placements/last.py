@@ -22,10 +22,6 @@ class Last(Placement):
 
     is_fixed: ClassVar[bool] = True
 
-    @property
-    def spares_sender(self) -> bool:
-        return True
-
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one placement."""
         return np.arange(network.n - traitors, network.n, dtype=np.intp)[None, :]

@@ -17,6 +17,7 @@ __all__ = ["count_slow_seconds", "describe_noisy_ending"]
 _MAX_SECONDS_WITHOUT_NOTE = 5.0
 
 _slow_seconds = 0.0  # of all runs of this process
+_MIN_ROUNDS_TO_SEE_NOISE = 200
 
 
 def count_slow_seconds(seconds: float, scenario: PriceLedgerScenario, record: Collection[Detail]) -> None:
@@ -54,9 +55,9 @@ def _describe_slow_setting(scenario: PriceLedgerScenario, record: Collection[Det
 
 
 def describe_noisy_ending(scenario: PriceLedgerScenario, history: History) -> list[Caution]:
-    """Return a caution if the default of `max_steps` has ended a run whose opinions only fluctuate."""
+    """Return a caution if `max_steps` has ended a run whose opinions only fluctuate."""
     is_cut = history.ending is None and history.clock == scenario.max_steps
-    if not (is_cut and scenario.mechanism.converges) or "max_steps" in scenario.model_fields_set:
+    if not (is_cut and scenario.mechanism.converges) or history.clock < _MIN_ROUNDS_TO_SEE_NOISE:
         return []
 
     # opinions that converge slowly need more rounds; their movements shrink, and rarely grow again
@@ -67,8 +68,8 @@ def describe_noisy_ending(scenario: PriceLedgerScenario, history: History) -> li
         return []
     return [
         Caution(
-            f"max_steps: the opinions kept fluctuating, so the run used all {history.clock:,} rounds; if the error "
-            "levels off early, a limit such as max_steps=200 saves time",
+            f"max_steps: the opinions kept fluctuating, so the run used all {history.clock:,} rounds; they may "
+            "never come to rest, so check in a plot over the steps that the error has levelled off",
             CautionKind.CUT_RUNS,
             subject="max_steps",
         )

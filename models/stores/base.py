@@ -243,14 +243,18 @@ class StoreModel(MessageModel[_Scenario_co]):
 
     def answers(self) -> Account:
         """Return the data of the run that the judges of all stores need."""
+        waiting = self._find_waiting_clients()
+        return Account(self.returned, waiting, self.over, self._explain_missing_guarantee(waiting))
+
+    def _find_waiting_clients(self) -> tuple[int, ...]:
+        """Return the honest clients that have unanswered commands."""
         setup, returned = self.party_setup, self.returned
         liars = setup.liars
-        waiting = tuple(
+        return tuple(
             client
             for client, commands in zip(setup.clients, setup.work, strict=True)
             if client not in liars and any(command not in returned for command in commands)
         )
-        return Account(returned, waiting, self.over, self._explain_missing_guarantee(waiting))
 
     def _explain_missing_guarantee(self, waiting: tuple[int, ...]) -> str:
         """Return why the waiting clients may never get their answers; empty if termination is guaranteed."""
@@ -291,6 +295,7 @@ class StoreModel(MessageModel[_Scenario_co]):
             "events": simulation.events,
             "accusations": honest_accusations,
             "traitor_nodes": self.format_party_names(self._traitors),
+            "quorum_lost": bool(explain_blockage(self, self._find_waiting_clients())),
         }
 
     def _measure_performance(self) -> dict[str, float]:

@@ -16,7 +16,7 @@ __all__ = ["explain_blockage"]
 def explain_blockage(model: MessageModel, waiting: Sequence[int]) -> str:
     """Return why one of the waiting clients can never reach a quorum; empty if all of them still may."""
     silent = _find_silent_servers(model)
-    if not silent:
+    if not (silent and waiting):
         return ""
 
     network, protocol = model.network, model.scenario.protocol

@@ -63,6 +63,11 @@ OUTCOMES = {
         "names of the faulty servers and clients, or their node ids if the servers have no names; empty if there "
         "are none",
     ),
+    "quorum_lost": Column(
+        "bool",
+        "1",
+        "whether a waiting client cannot reach a quorum without the servers that are silent or have crashed for good",
+    ),
 }
 
 STEP_OUTCOMES = {

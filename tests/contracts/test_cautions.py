@@ -133,6 +133,13 @@ def test_a_selection_has_only_the_cautions_of_its_settings():
     assert result.select(conduct="breach").cautions == []
 
 
+@pytest.mark.parametrize("model", ["averaging", "negotiation"])
+def test_a_selection_of_equal_networks_has_no_caution_about_sizes(model):
+    result = accord.sweep(model, network=["star", "ring(n=6)", "wheel(n=6)"])
+    assert list_kinds(result.select(network=["star", "ring(n=6)"])) == ["decisive-setting"]
+    assert result.select(network=["ring(n=6)", "wheel(n=6)"]).cautions == []
+
+
 def test_two_sweeps_with_the_same_mistake_both_warn():
     with warnings.catch_warnings(record=True, action="default") as caught:
         accord.sweep("market", conduct="breach", periods=1)

@@ -32,11 +32,105 @@ def test_equal_inputs_show_that_phase_king_fails_on_a_path():
     assert not advised.cautions
 
 
-def test_an_honest_sender_tests_the_validity_of_a_broadcast():
-    settings = {"protocol": "oral-messages", "traitors": 2, "placement": "first"}
-    (caution,) = sweep("generals", settings).cautions
-    assert "the sender was a traitor" in caution
-    assert sweep("generals", settings | read_advice(caution)).runs["validity_held"].notna().all()
+def follow_validity_advice(settings, replicates=8):
+    (caution,) = accord.sweep("generals", settings, replicates=8, seed=1, workers=1).cautions
+    assert caution.kind == "untested-validity"
+    advised = accord.sweep(
+        "generals", settings | read_advice(caution), replicates=replicates, seed=1, workers=1
+    )
+    assert not advised.cautions
+    return advised.runs
+
+
+def test_the_advice_on_a_broadcast_shows_which_placements_a_wheel_survives():
+    runs = follow_validity_advice({"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2}, 100)
+    by_placement = runs.groupby("traitor_nodes")["succeeded"].mean()
+    assert sorted(by_placement) == [0] * 9 + [1] * 6
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"network": "ring(n=7)", "traitors": [1, 2]},
+        {"network": "ring(n=7)", "traitors": 1, "placement": "last"},
+        {"network": "ring(n=7)", "traitors": 1, "placement": "worst(draws=2)"},
+        {"protocol": ["oral-messages", "signed-messages", "dolev-strong"], "channel": "loss(p=1)"},
+        # three generals cannot tolerate one traitor (Lamport, Shostak and Pease 1982)
+        {"network": "complete(n=3)", "traitors": 1, "conduct": "equivocating"},
+        {"network": "complete(n=3)", "traitors": 1, "conduct": "colluding"},
+    ],
+    ids=str,
+)
+def test_a_broadcast_that_cannot_deliver_fails_after_one_piece_of_advice(settings):
+    assert not follow_validity_advice({"protocol": "oral-messages", **settings})["succeeded"].any()
+
+
+def test_random_votes_test_the_validity_of_a_commit():
+    settings = {
+        "protocol": "two-phase-commit",
+        "traitors": 1,
+        "conduct": "corrupting",
+        "initial": "bits(p=1)",
+    }
+    assert follow_validity_advice(settings, 30)["validity"].eq("violated").any()
+
+
+@pytest.mark.parametrize(
+    "choice",
+    [
+        {"placement": "first", "conduct": "equivocating"},
+        {"placement": "given(nodes=[0])"},
+        {"conduct": {0: "silent"}},
+        {"conduct": "adaptive(conduct=silent)"},
+    ],
+    ids=str,
+)
+def test_a_chosen_traitorous_sender_gets_no_advice(choice):
+    result = sweep("generals", {"protocol": "oral-messages", "network.n": 3, "traitors": 1, **choice})
+    assert result.runs["succeeded"].all()
+    assert not result.cautions
+
+
+@pytest.mark.parametrize("conduct", ["silent", "crash"])
+def test_only_clusters_with_a_quorum_are_told_to_wait(conduct):
+    settings = {"network": "complete(n=5)", "traitors": [2, 3], "conduct": conduct, "commands": 1}
+    short = sweep("servers", settings | {"max_steps": 5})
+    assert short.runs["quorum_lost"].tolist() == [False] * 3 + [True] * 3
+    (caution,) = short.cautions
+    assert re.match("3 of 6 runs .*not counting 3 .*slow, or without a quorum", caution)
+
+    long = sweep("servers", settings | {"max_steps": 150})
+    assert long.summary()[["served_share", "cut"]].to_numpy().tolist() == [[1, 0], [0, 3]]
+    assert not long.cautions
+
+
+def test_a_cluster_that_will_recover_is_told_to_wait():
+    settings = {"network": "complete(n=5)", "traitors": 3, "conduct": "crash(recover=60)", "commands": 1}
+    assert "raise max_steps" in sweep("servers", settings | {"max_steps": 50}).cautions[0]
+    assert sweep("servers", settings).runs["served_share"].eq(1).all()
+
+
+class Sceptic(accord.Negotiator):
+    def step(self):
+        near = [self.opinion, *(quote for quote in self.heard.values() if abs(quote - self.opinion) < 3)]
+        self.opinion = sum(near) / len(near)
+
+
+class SettlingSceptic(Sceptic):
+    settles = True
+
+
+@pytest.mark.parametrize("traitors", [{}, {"traitors": 1, "conduct": "stubborn(value=50)"}])
+def test_a_resting_agent_is_told_to_settle(traitors):
+    settings = {"network": "complete(n=4)", "initial": "given(values=[0, 1, 7, 9])", **traitors}
+    (moving,) = sweep("averaging", settings | {"rule": Sceptic, "max_steps": 1}).cautions
+    assert moving.endswith("raise max_steps")
+    (resting,) = sweep("averaging", settings | {"rule": Sceptic, "max_steps": 20}).cautions
+    assert resting.endswith("settles = True")
+
+    advised = sweep("averaging", settings | {"rule": SettlingSceptic, "max_steps": 20})
+    assert advised.runs["agreement"].eq("violated").all()
+    assert not advised.cautions
 
 
 @pytest.mark.parametrize(

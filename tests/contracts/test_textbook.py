@@ -144,6 +144,13 @@ RESULTS = {
         {"issue_share": [0.5]},
         ("deadline",),
     ),
+    "two MiCRO agents agree on a fine grid": Known(
+        "negotiation",
+        {"domain": "pie(steps=1100)", "tactic": "micro", "rivals": "micro"},
+        1,
+        {"issue_share": [0.5]},
+        ("deadline", "max_steps"),
+    ),
     "the proposer has an advantage (Baron and Ferejohn)": Known(
         "legislature",
         {"network.n": [3, 5, 51]},

@@ -83,7 +83,7 @@ def test_a_corrected_folder_opens_but_does_not_grow(name, caplog):
 @pytest.mark.parametrize("name", KEPT)
 def test_other_folders_keep_their_rows_and_grow(name):
     old, new = Result.open(name).runs, sweep_faults(name).runs
-    added = ["late_surplus", "market_units"] if name == "smith" else []  # markets have gained these columns
+    added = {"smith": ["late_surplus", "market_units"], "complete": ["quorum_lost"]}.get(name, [])
     assert old.drop(columns="seconds").equals(new.drop(columns=["seconds", *added]))
     assert sweep_faults(name, 3, name).runs["replicate"].max() == 2
 

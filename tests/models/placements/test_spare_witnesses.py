@@ -62,3 +62,8 @@ def test_equivocators_cannot_act_if_the_sender_is_spared(placement):
             Generals(traitors=2, conduct="equivocating", placement=placement, rng=seed) for seed in range(8)
         ]
     assert {node for model in models for node in model.traitors} == {1, 2, 3}
+
+
+def test_an_adaptive_adversary_spares_the_sender_too():
+    model = Generals(traitors=1, conduct="adaptive(conduct=silent)", placement="spare-witnesses", rng=1)
+    assert model.run().traitors.tolist() == [1]

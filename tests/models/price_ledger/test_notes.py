@@ -57,6 +57,8 @@ def test_noisy_opinions_get_a_note_on_max_steps(caplog):
     noisy = {"mechanism": "averaging", "network": "ring(n=5)", "pairs": 1, "traitors": 1, "conduct": "random"}
     accord.sweep("price-ledger", noisy | {"witnesses": 1}, seed=1)
     assert caplog.text.count("all 2,000 rounds") == 1
+    (caution,) = accord.sweep("price-ledger", noisy | {"witnesses": 1, "max_steps": 200}, seed=1).cautions
+    assert "kept fluctuating" in caution
     assert not PriceLedger(**noisy, witnesses=1, max_steps=100, rng=1).run().cautions_of_run()
 
 

@@ -1,0 +1,112 @@
+"""A caution disappears if the user types one of the fixes that it names, and no other caution takes its place.
+
+`test_textbook.py` and `test_flat_lines.py` follow the remaining advice, and compare the results with theory.
+"""
+
+import re
+
+import accord
+import networkx as nx
+import pytest
+from accord.core.text_form import text_to_value
+from accord.models import Market
+from accord.models.market.supply_demand import Schedules
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+
+SLOW_LINKS = nx.Graph([(*link, {"weight": 2 + sum(link)}) for link in nx.complete_graph(4).edges])
+LIAR = {"traitors": 1}
+MISTAKES = {
+    "generals": [
+        {**LIAR, "conduct": "hunting"},
+        {**LIAR, "conduct": "equivocating", "placement": "last"},
+        {**LIAR, "conduct": "stubborn", "placement": "first"},
+        {**LIAR, "conduct": "crash(at=30)"},
+        {**LIAR, "conduct": "stale(at=30)"},
+        {"conduct": "corrupting"},
+        {"protocol": "flood-set", "pace": 1200},
+        {"protocol": "oral-messages", "initial": "bits(p=1)", "network": SLOW_LINKS, "channel": "link-delay"},
+    ],
+    "servers": [
+        {"protocol": "pbft", "commands": 1, "clients": 2, "liars": 1, "client_conduct": "equivocating"},
+        {"commands": 1, "network": SLOW_LINKS, "channel": "link-delay"},
+    ],
+    "averaging": [{"network": ["complete", "hypercube"]}],
+    "price-ledger": [
+        {"guess_error": 0.2},
+        {"mechanism": ["quorum", "averaging"], "channel": "loss(p=0.1)", "pairs": 1},
+    ],
+    "negotiation": [
+        {"deadline": 1200},
+        {"procedure": "monotonic-concession"},
+        {"procedure": "sealed-offers"},
+        {"procedure": "single-text", "tactic": "micro"},
+        {**LIAR, "procedure": "single-text", "conduct": "extreme"},
+        {"network": "star(n=4)", "domain": "trade", "rival_offers": "told"},
+        {"domain": "trade(value=8, cost=3)"},
+    ],
+    "market": [
+        {**LIAR, "conduct": "ring"},
+        {**LIAR, "conduct": "slander"},
+        {**LIAR, "conduct": "crash(at=30)"},
+        {**LIAR, "conduct": "stubborn", "trader": "truthful"},
+        {**LIAR, "conduct": "bluff", "trader": "zero-intelligence(constrained=false)"},
+        {**LIAR, "conduct": "breach(rename=true)"},
+        {"institution": "call-auction", "shouts": 300},
+        {"mix_side": "buyers"},
+        {"tick": 1},
+        {**LIAR, "conduct": "breach(prey=true)", "valuation": "smith(buyers=4, sellers=3)"},
+        {"valuation": "smith(buyers=5, sellers=1)", "trader": "truthful", "mix": {"zip": 0.6}},
+    ],
+}
+SETTING = re.compile(r"""(?<![(\w.])([\w.]+)=["']?(\{.*?\}|[\w.-]+(?:\(.*?\))?)""")
+
+
+def read_fixes(caution):
+    """Return the settings of each alternative that a caution names after its last semicolon."""
+    alternatives = [SETTING.findall(text) for text in caution.rpartition("; ")[2].split(" or ")]
+    return [{name: text_to_value(value) for name, value in found} for found in alternatives if found]
+
+
+@pytest.mark.parametrize(
+    ("model", "settings"), [(model, settings) for model in MISTAKES for settings in MISTAKES[model]], ids=str
+)
+def test_each_named_fix_ends_the_cautions(model, settings):
+    caution, *_ = accord.sweep(model, settings, replicates=2, seed=1, workers=1).cautions
+    fixes = read_fixes(caution)
+    assert fixes, caution
+    for fix in fixes:
+        assert not accord.sweep(model, settings | fix, replicates=2, seed=1, workers=1).cautions, caution
+
+
+@pytest.mark.parametrize(
+    ("model", "parameter", "settings"),
+    [
+        ("generals", "placement", {**LIAR, "network": "ring(n=5)", "placement": "highest-degree"}),
+        ("market", "institution", {"network": "complete(n=22)", "institution": "call-auction"}),
+        (
+            "market",
+            "reputation",
+            {
+                **LIAR,
+                "conduct": "breach",
+                "network": "complete(n=22)",
+                "reputation": "accusers(forfeit=accuser)",
+            },
+        ),
+    ],
+)
+def test_each_named_entry_ends_the_caution(model, parameter, settings):
+    (caution,) = accord.sweep(model, settings, seed=1).cautions
+    entries = re.findall(r"[\w-]+\(.*?\)", caution.rpartition("; ")[2])
+    assert not accord.sweep(model, settings | {parameter: entries}, seed=1).cautions
+
+
+def test_a_wide_price_range_is_not_blamed_on_the_shouts():
+    values = [100 + step for step in range(11)]
+    settings = {
+        "valuation": Schedules([[value] for value in values], [[value] for value in values], low=0, high=200)
+    }
+    result = accord.sweep("market", settings, replicates=5, seed=1)
+    assert [caution.subject for caution in Market.list_outcome_cautions(result.runs)] == ["shouts"]
+    assert [caution.subject for caution in result.cautions] == ["valuation"]
