@@ -249,7 +249,5 @@ def _list_circumstances(result: Result, summarised_columns: Sequence[str]) -> li
     lines = [line.replace("`", "") for line in circumstances]
     if lines and can_test_assumptions(result):
         lines[-1] += f' {_INVITATION}result.robustness("{summarised_columns[0]}")'
-    for name in summarised_columns:
-        if counts_lies_in_deals(name, list(result.runs.columns)):
-            lines.append(f"The result {name} counts only lies and breaches in deals.")
-    return lines
+    counts = [name for name in summarised_columns if counts_lies_in_deals(name, list(result.runs.columns))]
+    return lines + [f"The result {name} counts only lies and breaches in deals." for name in counts]
