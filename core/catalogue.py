@@ -301,11 +301,19 @@ class Catalogue(Mapping[str, T], Generic[T]):
             return self._made(choice["name"], **named)
         if self._given is not None and isinstance(choice, self._type) and not isinstance(choice, Mapping):
             return self._made(self._own_object, **{self._given: choice})
-        own_code = f"; for your own {self.noun}, {self._instead}" if self.noun in _OWN_CLASSES else ""
-        raise InputError(
+        raise InputError(self._describe_invalid_choice(choice))
+
+    def _describe_invalid_choice(self, choice: Any) -> str:
+        """Return the forms in which an entry can be given."""
+        message = (
             f"{quote_value(choice)} is not a valid {self.noun}: give its name, name(key=value, ...), "
-            f"a mapping with 'name', or the {self.noun} itself{own_code}"
+            f"a mapping with 'name', or the {self.noun} itself"
         )
+        if isinstance(choice, Mapping):
+            message += "; to label the levels of a sweep, wrap the dict in accord.named(...)"
+        if self.noun in _OWN_CLASSES:
+            message += f"; for your own {self.noun}, {self._instead}"
+        return message
 
     def _require_classes(self, choice: Any) -> None:
         """Raise InputError if a mapping from parties to classes of agents also has an entry of the catalogue."""

@@ -13,12 +13,13 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from ...core.display import FRAME_WORDS
-from ...core.errors import InputError
+from ...core.errors import InputError, UnknownNameError
 from ...core.notebook_errors import mark_as_refusal
 from ...core.printing import escape_unprintable_text
 from ...experiments.frames.interval_choice import use_interval
 from ...experiments.frames.summary_names import summary_names
 from ...experiments.result import Result
+from ..measures import measures
 from ..plain_frames import build_summary_frame, describe_plain_factor
 from ..robustness.variants import can_test_assumptions
 from ..runs.cautions import format_caution
@@ -209,8 +210,12 @@ def build_printed_summary(
     """Summarise the `columns` of a sweep, by default the model's main results. This implements `Result.summary`."""
     # a user's column is stored under another name if its own collides with one of accord's
     stored_names = [find_meant_column(result, name) for name in list_column_names(columns)]
-    with use_interval(interval):
-        table = summarise_result(result, stored_names, against, versus)
+    try:
+        with use_interval(interval):
+            table = summarise_result(result, stored_names, against, versus)
+    except UnknownNameError as error:
+        error.args = (f"{error}{_refer_to_measure(result, stored_names)}",)
+        raise
     summarised_columns = list_column_names(stored_names) or find_headlines(result).names
     table = apply_level_names(result, table, summarised_columns)  # the names given with `accord.named`
 
@@ -251,3 +256,18 @@ def _list_circumstances(result: Result, summarised_columns: Sequence[str]) -> li
         lines[-1] += f' {_INVITATION}result.robustness("{summarised_columns[0]}")'
     counts = [name for name in summarised_columns if counts_lies_in_deals(name, list(result.runs.columns))]
     return lines + [f"The result {name} counts only lies and breaches in deals." for name in counts]
+
+
+def _refer_to_measure(result: Result, names: Sequence[str]) -> str:
+    """Return a clause on how to compute the first of the names that is a measure of this model; usually empty."""
+    for name in names:
+        key = str(name).replace("_", "-")
+        if name in result.runs.columns or key not in measures:
+            continue
+        measure = measures[key]
+        if set(measure.features) <= result.features and set(measure.theory) <= result.theory:
+            record = f'sweep with record=("{measure.beside}",), and ' if measure.beside else ""
+            return (
+                f'; {name} is a measure, so {record}use accord.analysis.measures.measures["{key}"].of(result)'
+            )
+    return ""

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import accord
 import pytest
 from accord import InputError, sweep
 from accord.__main__ import main
@@ -242,3 +243,25 @@ def test_the_name_of_a_figure_or_a_factor_can_be_plotted() -> None:
 
     assert titles(result.plot("reputation")) == titles(result.plot(figure="reputation"))
     assert titles(result.plot("traitors")) == titles(result.plot(x="traitors"))
+
+
+def test_a_dict_of_labels_leads_to_named_levels() -> None:
+    domains = {"small": "pie(steps=4)", "large": "pie(steps=8)"}
+    with pytest.raises(InputError, match=r"accord\.named"):
+        sweep("negotiation", domain=domains)
+    assert sweep("negotiation", domain=accord.named(domains)).to_pandas()["domain"].tolist() == [*domains]
+
+
+def test_the_summary_of_a_measure_leads_to_its_table() -> None:
+    result = sweep("averaging", record=("parties",))
+    with pytest.raises(InputError, match=r'record=."parties",.*accord.analysis.measures.measures."clusters"'):
+        result.summary("clusters")
+    assert accord.analysis.measures.measures["clusters"].of(result)["clusters"].tolist() == [1]
+
+
+def test_failing_links_conserve_the_mean_as_the_advice_says() -> None:
+    with pytest.raises(InputError, match="both directions and therefore conserve the mean") as refusal:
+        sweep("averaging", channel="loss(p=0.3)")
+    (network,) = re.findall('network="(.*?)"', str(refusal.value))
+    (run,) = sweep("averaging", network=network).runs.itertuples()
+    assert run.final_mean == pytest.approx(run.initial_mean)
