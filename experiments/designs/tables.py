@@ -11,8 +11,8 @@ import numpy as np
 from pydantic import TypeAdapter, ValidationError
 
 from ...core.errors import InputError, UnknownNameError, quote_value, shorten_text
-from ...core.parameter_names import remove_suffix
 from ...core.hints import find_similar_names
+from ...core.parameter_names import remove_suffix
 from ...core.permissions import is_existing_permitted_file
 from ...core.text_form import parse_text_form, text_to_value
 from ...models.files import Encoding, use_encoding
