@@ -155,7 +155,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
     """
 
     Scenario = BiasedAveragingScenario
-    headlines = ("final_disagreement", "mean_error")
+    headlines = ("final_disagreement", "mean_error", "drift")
     reported_assumptions = Assumptions(choices=("controller", "kind"))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
     theory: ClassVar[Collection[str]] = (Theory.INTEGRAL_ACTION,)

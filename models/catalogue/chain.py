@@ -16,6 +16,8 @@ worked in vain more often than the attacker.
 **Objectives.** Miners want blocks in the longest chain. An attacker also wants to remove the blocks of others.
 **Adaptation.** If the difficulty adjusts, it returns the growth of the chain to the intended speed.
 **Sensing.** A miner knows the blocks that have reached it. An attacker also knows its secret blocks.
+
+**Names.** Blockchain, Bitcoin.
 """
 
 from bisect import bisect_left

@@ -27,6 +27,8 @@ Snowball needs one that gets enough answers. Miners that are cut off build their
 **Emergence.** The network, the number of nodes and the protocol determine the speed of the ledger.
 **Objectives.** Honest nodes follow the protocol. Liars try to break it.
 **Sensing.** A node knows only the messages that it received.
+
+**Names.** Blockchain scalability.
 """
 
 from math import ceil, nan

@@ -13,6 +13,8 @@ next entry, including the next one. With n threads, it is therefore n if all thr
 caches exchange.
 **Objectives.** Each thread wants to enter the critical section as often as possible.
 **Sensing.** A thread knows only what it read from the shared memory.
+
+**Names.** Mutual exclusion, mutex, spinlock (spin lock).
 """
 
 from collections import deque

@@ -9,6 +9,8 @@ when it reaches the limit of steps or events.
 **Emergence.** The protocol and the faults determine together which values clients read.
 **Objectives.** Parties pursue no goal. Clients send random commands, and honest servers follow the protocol.
 **Sensing.** A party knows only the messages that it received. It does not know which parties are faulty.
+
+**Names.** Replicated database, key-value store.
 """
 
 from collections import Counter

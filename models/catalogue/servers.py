@@ -9,7 +9,7 @@ or when it reaches the limit of steps or events.
 **Objectives.** Parties pursue no goal. Clients send random commands, and honest servers follow the protocol.
 **Sensing.** A party knows only the messages that it received. It does not know which parties are faulty.
 
-**Names.** Replicated log with PBFT, Raft or HotStuff.
+**Names.** Replicated log with PBFT, Raft or HotStuff; replicated database.
 """
 
 from typing import TYPE_CHECKING, Any, ClassVar
