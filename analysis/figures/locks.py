@@ -15,6 +15,7 @@ from . import Overview, figure
 __all__ = ["locks"]
 
 _VARIANCE, _TRAFFIC = "variance_of_waiting_time", "transfers_or_messages_per_turn"
+_APART = 1.07  # locks with equal results would otherwise hide each other
 
 
 def _cases(result: Result) -> DataFrame:
@@ -48,9 +49,10 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
     table = measured(runs)
     table = table.assign(traffic=table["transfers"] + table["messages"])
     column = "variance_wait" if shown == _VARIANCE else "traffic"
-    for place, (lock, label) in enumerate(level_labels(table["lock"]).items()):
+    labels = level_labels(table["lock"])
+    for place, (lock, label) in enumerate(labels.items()):
         part = table[table["lock"] == lock].sort_values("threads")
-        at = part["threads"]
+        at = part["threads"].astype(float) * _APART ** (place - (len(labels) - 1) / 2)
         colour, marker = colour_of(place), marker_of(place)
         line = "" if shown == _VARIANCE else "-"  # the dashed lines of the theory connect the variances
         ax.plot(at, part[column], marker + line, color=colour, linewidth=0.6, markersize=3.4, label=label)
@@ -59,7 +61,7 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
     log_axis(ax, table["threads"])
     ax.set_yscale("symlog", linthresh=1)  # fair locks have the variance 0
     ax.yaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
-    ax.set_ylim(bottom=-0.1)
+    ax.set_ylim(-0.1, 2 * max(ax.get_ylim()[1], 1))
     ax.set_xlabel("Threads")
     if "shown" not in runs.columns:  # otherwise the panel's title names the quantity
         ax.set_ylabel(heading(shown))

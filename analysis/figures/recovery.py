@@ -19,6 +19,12 @@ __all__ = ["recovery"]
 _APART = 1.05
 
 
+def _find_greatest_failure_share(runs: DataFrame) -> float:
+    """Return the greatest share of failed recoveries for any number of processes. A cut run has not failed."""
+    has_failed = runs["recovery_time"].isna() & ~is_cut(runs)
+    return float(has_failed.groupby(runs["processes"]).mean().max())
+
+
 @figure(
     theory=("deadlock",),
     needs=("recovery", "processes", "recovery_time"),
@@ -29,7 +35,8 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
     """Mean number of rounds until a deadlock ended, with 95 % intervals, by number of processes.
 
     Dashed lines show theoretical means. Recoveries that never end the deadlock have no marks. A mark is open if the
-    deadlock did not end in some runs. Its mean is then a lower bound.
+    deadlock did not end in some runs. Its mean is then a lower bound, and the legend says how often the recovery
+    failed.
 
     Parameters
     ----------
@@ -44,6 +51,8 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
         at = points["processes"].astype(float) * _APART ** (place - (len(levels) - 1) / 2)
         if points["recovery_time"].isna().all():
             label += " (not within the limit)" if is_cut(part).any() else " (never)"
+        elif failures := _find_greatest_failure_share(part):
+            label += f": fails in up to {100 * failures:.3g} %"
         draw_means(ax, at, points, "recovery_time", place, label)
         is_open = (count_gaps(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
         mark_undecided(ax, at[is_open], points["recovery_time"][is_open], True, marker, colour)

@@ -105,17 +105,7 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     .. [1] D. K. Gode, S. Sunder, "Allocative efficiency of markets with zero-intelligence traders: market as a partial
            substitute for individual rationality", Journal of Political Economy 101 (1993) 119-137, doi:10.1086/261868.
     """
-    runs = select_honest_runs(described(runs))
-    kinds = [
-        each.market if isinstance(each, GodeSunder) else nan for each in read_field_values(runs, "valuation")
-    ]
-    markets = Series(kinds, index=runs.index, dtype=float)
-    runs = runs[markets.notna()].assign(market=markets[markets.notna()].astype(int))
-    if runs.empty:
-        raise InputError(
-            "the measure gode-sunder needs runs of the paper's markets without traitors, but there are none; "
-            "sweep valuation='gode-sunder(market=1)' and traitors=0"
-        )
+    runs = select_paper_markets(runs)
     by = factors(runs, "market", "trader", named=["valuation"], pooled=ATTACK_FACTORS)
     table = summarise(
         runs,
@@ -140,6 +130,23 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
         dispersion_paper=[each.dispersion for each in printed],
         slope_paper=[each.slope for each in printed],
     )
+
+
+def select_paper_markets(runs: DataFrame) -> DataFrame:
+    """Return the runs without traitors in the markets of the paper, with their number in the column `market`."""
+    runs = select_honest_runs(described(runs))
+    kinds = [
+        valuation.market if isinstance(valuation, GodeSunder) else nan
+        for valuation in read_field_values(runs, "valuation")
+    ]
+    markets = Series(kinds, index=runs.index, dtype=float)
+    runs = runs[markets.notna()].assign(market=markets[markets.notna()].astype(int))
+    if runs.empty:
+        raise InputError(
+            "the measure gode-sunder needs runs of the paper's markets without traitors, but there are none; "
+            "sweep valuation='gode-sunder(market=1)' and traitors=0"
+        )
+    return runs
 
 
 def _is_constrained(runs: DataFrame) -> bool | None:

@@ -23,7 +23,15 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from scipy.optimize import isotonic_regression
 
-MECHANISMS = ("averaging", "trimmed-averaging", "quorum", "signed-quorum", "merkle")
+# the colour and the marker of each mechanism, as in the figure of the study `mechanisms`
+LOOKS = {
+    "averaging": ("#D55E00", "v"),
+    "trimmed-averaging": ("#E69F00", "^"),
+    "quorum": ("#009E73", "s"),
+    "signed-quorum": ("#0072B2", "D"),
+    "merkle": ("#000000", "o"),
+}
+MECHANISMS = tuple(LOOKS)
 DIFFERENCE = "averaging minus quorum"
 NETWORK = "torus(rows=6, columns=6)"
 WITNESSES = 13
@@ -160,8 +168,7 @@ def measure_false_share(visits: Visits) -> float:
 
 def draw_panel(ax: Axes, table: pd.DataFrame) -> None:
     """Draw a line with its interval for each mechanism."""
-    colours = sns.color_palette("colorblind", len(MECHANISMS))
-    for name, colour, marker in zip(MECHANISMS, colours, "^XsPD", strict=True):
+    for name, (colour, marker) in LOOKS.items():
         line = table[table["mechanism"] == name]
         label = "merkle (trusted root)" if name == "merkle" else name
         ax.plot(line["traitors"], line["worth"], color=colour, marker=marker, markersize=5, label=label)

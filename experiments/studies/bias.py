@@ -26,8 +26,8 @@ bias = Study(
     figures=("bias",),
     answer=Answer(
         "Every controller except the proportional one removes the disagreement caused by a constant bias, but only the "
-        "double integrator copes with a growing bias. None can correct a faulty sensor, which leaves a disagreement of "
-        "at least {sensor:.2g}.",
+        "double integrator copes with a growing bias. None can correct a sensor that misreads the opinion itself, "
+        "which leaves a disagreement of at least {sensor:.2g}.",
         constant=cell("agreed", kind="constant", where="controller != 'proportional'", of_rows="least"),
         two=cell("agreed", kind="growing", controller="double-integral", of_rows="least"),
         others=cell("agreed", kind="growing", where="controller != 'double-integral'", of_rows="greatest"),

@@ -32,6 +32,7 @@ consensus_time = Study(
     seed=1,
     record=(),
     measures=("agreement-time",),
+    figures=("condition-number",),
     answer=Answer(
         "With Metropolis weights, 16 parties need on average {cube:.0f} steps to agree on a hypercube, {star:.0f} on a "
         "star and {ring:.0f} on a ring. The largest ring needs {large:,.0f} steps on average, or {fastest:,.0f} with "

@@ -29,8 +29,8 @@ flocks = Study(
     figures=("flock-order",),
     answer=Answer(
         "The flock keeps a common direction (an order above 0.5) at a noise of {survived} radians, but loses it at "
-        "{lost}, the next level tested. Uncoordinated traitors do less harm: without noise, the order stays at "
-        "{order:.2f} or more with up to {traitors} of them.",
+        "{lost}, the next level tested. Uncoordinated traitors disturb the alignment less: without noise, the "
+        "order stays at {order:.2f} or more with up to {traitors} of them, but they can still turn the flock.",
         survived=cell("noise", traitors=0, where="order > 0.5", of_rows="greatest"),
         lost=cell("noise", traitors=0, where="order <= 0.5", of_rows="least"),
         order=cell("order", noise=0, of_rows="least"),

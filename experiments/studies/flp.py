@@ -39,6 +39,6 @@ flp = Study(
     seed=1,
     record=(),
     measures=("decision-time",),
-    figures=(),
+    figures=("safety-liveness",),
     small=Small(factors={"scheduler": ["earliest", "random"]}, replicates=10),
 )

@@ -25,7 +25,7 @@ gode_sunder = Study(
     replicates=20,
     seed=1,
     measures=("gode-sunder", "market"),
-    figures=("supply-demand",),
+    figures=("gode-sunder", "supply-demand"),
     answer=Answer(
         "Given 2,000 quotes per period, they are almost fully efficient as long as they may not trade at a loss, "
         "and then realise on average at "

@@ -364,6 +364,16 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "connectivity-threshold": ("generals", {"relay": (True, False)}),
     "coordinated-attack": ("two-generals", {}),
     "decision-time": ("generals", {"channel": ("stabilisation(at=1)", "stabilisation(at=5)")}),
+    "safety-liveness": ("generals", {}),
+    "condition-number": ("averaging", {"weights": ("best-constant", "metropolis"), "traitors": (0, 1)}),
+    "gode-sunder": (
+        "market",
+        {
+            "valuation": ("gode-sunder", "gode-sunder(market=2)"),
+            "network": (None, "complete(n=12)"),
+            "traitors": (0, 1),
+        },
+    ),
     "defences": ("settlement", {}),
     "disagreement": ("averaging", {}),
     "dispatch-rounds": ("dispatch", {}),
@@ -444,6 +454,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
     "wrong-reads": ("registers", {}),
 }
 """The model that a test draws with each figure, and levels that this figure needs."""
+WITH_HORIZONTAL_INTERVALS = ("deterrence", "lie-effects", "safety-liveness")
 
 
 @cache
@@ -516,12 +527,12 @@ def marks(page: Page, name: str) -> Counter[float]:
             if each.get_linestyle() in ("-", "None") and str(each.get_color()) != GREY
         ]
         values += [
-            each.get_xdata() if name in ("nemesis", "deterrence", "lie-effects") else each.get_ydata()
+            each.get_xdata() if name in ("nemesis", *WITH_HORIZONTAL_INTERVALS) else each.get_ydata()
             for each in lines
         ]
         if name == "price-averaging":
             values += [bars.datavalues for bars in ax.containers]
-        if name in ("deterrence", "lie-effects"):  # their segments are horizontal error bars
+        if name in WITH_HORIZONTAL_INTERVALS:
             continue
         many = [each for each in ax.collections if isinstance(each, LineCollection)]
         segments = [line for each in many for line in each.get_segments()]

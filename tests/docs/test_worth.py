@@ -3,6 +3,7 @@
 import accord
 import numpy as np
 import pytest
+from accord.analysis.figures.ledger_entries import _LOOKS
 from accord.docs.examples import worth
 
 from .copies import ROOT, code_of
@@ -67,3 +68,8 @@ def test_a_small_study_shows_the_reversal_and_has_a_figure():
         differences[worth.DIFFERENCE, "wary", "harm"] < 0 < differences[worth.DIFFERENCE, "wary", "sellers"]
     )
     assert len(worth.draw_figure(table).axes) == 3
+
+
+def test_each_mechanism_looks_as_in_the_main_figure():
+    for mechanism, look in worth.LOOKS.items():
+        assert look == _LOOKS[mechanism][:2]

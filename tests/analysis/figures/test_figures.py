@@ -114,6 +114,10 @@ def own(
         return markets
     if figure is figures["deterrence"]:
         return sweep("market", {"traitors": [0, 1], "periods": 1, "conduct": "breach"}, replicates=2)
+    if figure is figures["condition-number"]:
+        return sweep("averaging", {"network": ["ring(n=5)", "star(n=6)"], "weights": "best-constant"})
+    if figure is figures["gode-sunder"]:
+        return sweep("market", {"valuation": "gode-sunder", "periods": 1}, replicates=2)
     if figure is figures["price-averaging"]:
         return settlements
     if figure is figures["clusters"]:

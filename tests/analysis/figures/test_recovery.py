@@ -19,3 +19,10 @@ def test_marks_are_means_and_lines_are_theory() -> None:
     assert next(line.get_ydata().tolist() for line in ax.lines if line.get_linestyle() == "--") == [2, 4 / 3]
     labels = [text.get_text() for text in ax.get_legend().get_texts()]
     assert labels == ["Random back off", "Equal back off (never)"]
+
+
+def test_the_legend_says_how_often_a_recovery_fails() -> None:
+    times = {"processes": [2, 2, 2, 2, 3], "recovery_time": [1.0, 1.0, 1.0, None, 1.0]}
+    runs = pd.DataFrame({"model": "deadlock", "recovery": "agreement", **times})
+    ax = recovery(runs, ax=Figure().add_subplot())
+    assert ax.get_legend().get_texts()[0].get_text() == "Agreement: fails in up to 25 %"

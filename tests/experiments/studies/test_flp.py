@@ -11,3 +11,13 @@ def test_each_protocol_fails_as_expected(small) -> None:
     blocked = (crashed["ended"] == "blocked").groupby(crashed["protocol"]).any()
     assert blocked.to_dict() == {protocol: protocol == "minimum" for protocol in blocked.index}
     assert set(runs.loc[runs["protocol"].isin(["ben-or", "paxos", "flood-set"]), "termination"]) == {"held"}
+
+
+def test_the_figure_separates_safety_from_liveness(small) -> None:
+    result = small("flp").select(protocol=["minimum", "minimum(missing=1)"])
+    without_crash, with_crash = result.plot(figure="safety-liveness").axes
+    safe, decided = (line.get_xdata().tolist() for line in without_crash.lines)
+    assert safe[0] == 1 > safe[1]  # only the worse scheduler splits the parties
+    assert decided == [1, 1]
+    assert with_crash.lines[1].get_xdata().tolist() == [0, 1]
+    assert [text.get_text() for text in with_crash.texts] == ["Safe: not tested"]

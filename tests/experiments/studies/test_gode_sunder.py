@@ -22,3 +22,10 @@ def test_its_small_size_is_near_the_papers_numbers(small) -> None:
     random = table[table["trader"] == "zero-intelligence"]
     # with many runs of 2,000 shouts, each mean was within 1.2 points; the small size adds random errors of this order
     assert random["efficiency"].tolist() == pytest.approx(random["efficiency_paper"].tolist(), abs=3)
+
+
+def test_the_figure_shows_the_efficiency_beside_that_of_the_paper(small) -> None:
+    result = small("gode-sunder").select(trader="zero-intelligence(constrained=false)")
+    simulated, published = result.plot(figure="gode-sunder").axes[0].lines
+    assert simulated.get_ydata().round(1).tolist() == [90, 90, 76.7, 48.8, 86.7]
+    assert published.get_ydata().tolist() == [90, 90, 76.7, 48.8, 86]
