@@ -81,13 +81,16 @@ class Bazaar(accord.Society):
 
 
 def find_majority(votes):
+    """Return the value that more than half of the nodes name, or None."""
     return accord.Votes(votes).quorum(len(votes) // 2 + 1)
 
 
 def measure_bias(bazaar):
+    """Return by how much the honest traders overrate the good."""
     opinions = [trader.opinion for trader in bazaar.traders if not trader.is_traitor]
     return mean(opinions) - WORTH if opinions else None
 
 
 def get_price(agent):
+    """Return the price that an agent holds, by which the browser colours it."""
     return agent.claim if isinstance(agent, Notary) else agent.opinion

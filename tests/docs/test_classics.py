@@ -8,7 +8,6 @@ import pytest
 from accord.__main__ import main
 from accord.analysis.reports.explaining import show
 from accord.experiments.studies import studies
-from pytest import approx
 
 from .copies import ROOT
 
@@ -19,18 +18,18 @@ OTHERS = {command[1]: command for command in COMMANDS if command[0] != "sweep"}
 
 # for each folder, the means of some results in the order of the settings
 MEANS = {
-    "spinlocks": {"exclusive": [1, 1], "longest_wait": [approx(70, abs=30), 8]},
+    "spinlocks": {"exclusive": [1, 1], "longest_wait": [pytest.approx(70, abs=30), 8]},
     "handshake": {"attacks_alone": [1, 1, 1]},
-    "recovery": {"termination": [approx(0.9, abs=0.06), 1]},
+    "recovery": {"termination": [pytest.approx(0.9, abs=0.06), 1]},
     "replicas": {"served_share": [1, 1, 1]},
     "majority": {"served_share": [0, 1]},
     "byzantine": {"succeeded": [0, 1]},
-    "speed": {"steps": approx([6.7 * condition for condition in (4, 16, 26)], rel=0.1)},
-    "weights": {"steps": approx([260, 170], rel=0.1)},
-    "optimum": {"distance": [approx(0.5, abs=0.3), approx(0, abs=1e-4)]},
-    "integrator": {"agreement": [0, 1], "drift": approx([0.01, 0.01])},
-    "database": {"consistent": [approx(0.8, abs=0.15), 1]},
-    "flock": {"order": approx([1, 0.6, 0.1], abs=0.1)},
+    "speed": {"steps": pytest.approx([6.7 * condition for condition in (4, 16, 26)], rel=0.1)},
+    "weights": {"steps": pytest.approx([260, 170], rel=0.1)},
+    "optimum": {"distance": [pytest.approx(0.5, abs=0.3), pytest.approx(0, abs=1e-4)]},
+    "integrator": {"agreement": [0, 1], "drift": pytest.approx([0.01, 0.01])},
+    "database": {"consistent": [pytest.approx(0.8, abs=0.15), 1]},
+    "flock": {"order": pytest.approx([1, 0.6, 0.1], abs=0.1)},
 }
 PHRASES = {
     "flp": "block or disagree",
