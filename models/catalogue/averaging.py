@@ -273,7 +273,7 @@ class AveragingScenario(PartyScenario):
         return [
             *super().idle_settings(),
             "the weights and the directions of links have no effect, because the rule divides all parties into random "
-            "groups; use rule=galam with shared=false",
+            "groups; use rule='galam(shared=false)'",
         ]
 
     def _derive_default_network(self) -> Topology | None:

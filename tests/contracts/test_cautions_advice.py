@@ -14,6 +14,15 @@ from accord.models.market.supply_demand import Schedules
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
+
+class Believer(accord.Server):
+    settles = True
+
+    def step(self):
+        if self.inbox and self.decision is None:
+            self.decide(self.inbox[0].value)
+
+
 SLOW_LINKS = nx.Graph([(*link, {"weight": 2 + sum(link)}) for link in nx.complete_graph(4).edges])
 LIAR = {"traitors": 1}
 MISTAKES = {
@@ -31,9 +40,13 @@ MISTAKES = {
         {"protocol": "pbft", "commands": 1, "clients": 2, "liars": 1, "client_conduct": "equivocating"},
         {"commands": 1, "network": SLOW_LINKS, "channel": "link-delay"},
     ],
-    "averaging": [{"network": ["complete", "hypercube"]}],
+    "averaging": [
+        {"network": ["complete", "hypercube"]},
+        {"network": SLOW_LINKS, "rule": "galam(shared=true)"},
+    ],
     "price-ledger": [
         {"guess_error": 0.2},
+        {"mechanism": ["quorum", Believer]},
         {"mechanism": ["quorum", "averaging"], "channel": "loss(p=0.1)", "pairs": 1},
     ],
     "negotiation": [
@@ -55,6 +68,12 @@ MISTAKES = {
         {"institution": "call-auction", "shouts": 300},
         {"mix_side": "buyers"},
         {"tick": 1},
+        {
+            **LIAR,
+            "conduct": "misreport",
+            "placement": "last",
+            "valuation": Schedules([[3], [2]], [[0]], low=0, high=4),
+        },
         {**LIAR, "conduct": "breach(prey=true)", "valuation": "smith(buyers=4, sellers=3)"},
         {"valuation": "smith(buyers=5, sellers=1)", "trader": "truthful", "mix": {"zip": 0.6}},
     ],
@@ -69,7 +88,7 @@ def read_fixes(caution):
 
 
 @pytest.mark.parametrize(
-    ("model", "settings"), [(model, settings) for model in MISTAKES for settings in MISTAKES[model]], ids=str
+    ("model", "settings"), [(model, settings) for model in MISTAKES for settings in MISTAKES[model]]
 )
 def test_each_named_fix_ends_the_cautions(model, settings):
     caution, *_ = accord.sweep(model, settings, replicates=2, seed=1, workers=1).cautions

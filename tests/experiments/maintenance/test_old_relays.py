@@ -51,4 +51,4 @@ def test_a_folder_keeps_its_limits():
 
 def test_finished_runs_keep_their_rows():
     old, new = Result.open("finished").runs, sweep_relay("finished").runs
-    assert old.drop(columns="seconds").equals(new.drop(columns="seconds"))
+    assert old.drop(columns="seconds").equals(new.drop(columns=["seconds", "quorum_lost"]))
