@@ -51,9 +51,10 @@ class Caution(str):
     subject : str
         The parameter that causes the problem; empty if there is no single one.
     results : tuple of str
-        The results whose means could mislead. A plot of one of them has the caution in its caption.
+        The results whose means could mislead. Their plots and LaTeX tables show the caution. If there are none, it
+        concerns the whole sweep, and all plots and LaTeX tables show it.
     caption : str
-        A shorter text for captions; empty if they show the whole caution.
+        A shorter text for plots and LaTeX tables. Without it, they show a long caution up to its first semicolon.
 
     Examples
     --------

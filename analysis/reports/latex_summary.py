@@ -73,7 +73,6 @@ def format_latex_table(
     sentences = [
         _describe_numbers(result, table, names),
         *filter(None, warnings),
-        *list_caption_cautions(result, names),
         *describe_circumstances(result),
     ]
     caption = " ".join(sentences)
@@ -83,7 +82,8 @@ def format_latex_table(
 
     table_name = "differences" if table.attrs.get("against") else "means"
     labelled = label_summary(result, table, names)
-    return typeset_table(labelled, caption, table_name, equal_decimals=True, label=label)
+    cautions = list_caption_cautions(result, names)
+    return typeset_table(labelled, caption, table_name, equal_decimals=True, label=label, cautions=cautions)
 
 
 def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from matplotlib import pyplot as plt
 
 from ...core.errors import InputError
+from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..runs.frames import select_finished_runs
@@ -51,7 +52,8 @@ def draw_outcomes(result: Result, outcomes: Sequence[str], folder: Path) -> Iter
         # factors that the figure cannot show separately are fixed at their first level
         selected, fixed_levels = without_pooling(result, view.x)
         try:
-            grid: Any = draw(selected, outcome, x=view.x, shows_cautions=False)
+            with watch_padding() as padding:
+                grid: Any = draw(selected, outcome, x=view.x, shows_cautions=False)
         except InputError:  # for example, a column that has only missing values
             continue
 
@@ -60,7 +62,7 @@ def draw_outcomes(result: Result, outcomes: Sequence[str], folder: Path) -> Iter
         used_stems.append(stem)
 
         title = f"{find_result_title(outcome, result.runs)}{view.title_suffix}".strip()
-        caption = _compose_caption(result, outcome, view, fixed_levels)
+        caption = padding.extend_caption(_compose_caption(result, outcome, view, fixed_levels))
         saved = save_figure(grid.figure, title, caption, folder / "figures" / f"{stem}.png")
         plt.close(grid.figure)
         yield saved
@@ -76,6 +78,8 @@ def _compose_caption(result: Result, outcome: str, view: _View, fixed_levels: st
         sentences.append("Each setting has only one run.")
     else:
         sentences.append(f"Means with 95 % intervals, from {describe_replicates(result)}.")
+    if view is _OVER_TIME:
+        sentences.append("A run that has ended keeps its last value.")
     if fixed_levels:
         sentences.append(f"Shown for {format_code(fixed_levels)}.")
     return " ".join(sentences)

@@ -112,11 +112,18 @@ def format_markdown_row(cells: Iterable[str]) -> str:
 
 
 def typeset_table(
-    table: pd.DataFrame, caption: str, name: str, *, equal_decimals: bool = False, label: str | None = None
+    table: pd.DataFrame,
+    caption: str,
+    name: str,
+    *,
+    equal_decimals: bool = False,
+    label: str | None = None,
+    cautions: Iterable[str] = (),
 ) -> str:
     r"""Return the excerpt of a table in LaTeX, with its caption. The document needs the package booktabs.
 
     With `equal_decimals`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
+    The caption ends with the `cautions`, in bold.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> print(typeset_table(table, "Share of runs that agreed.", "agreement"))
@@ -138,6 +145,7 @@ def typeset_table(
     if any(f"{column}_low" in table.columns for column in columns):
         caption += " Brackets contain 95 % confidence intervals."
     caption = f"{caption} {describe_excerpt(table)}".rstrip()
+    bold_cautions = "".join(rf" \textbf{{{escape_latex(caution)}}}" for caution in cautions)
     label = label or f"tab:{name}"
 
     alignments = ""
@@ -155,7 +163,7 @@ def typeset_table(
         [
             r"\begin{table}",
             r"\centering",
-            rf"\caption{{{escape_latex(caption)}}}",
+            rf"\caption{{{escape_latex(caption)}{bold_cautions}}}",
             rf"\label{{{label}}}",
             rf"\begin{{tabular}}{{{alignments}}}",
             r"\toprule",

@@ -31,7 +31,13 @@ from .endings import Outcome, read_outcome
 from .pairs import Pairs, list_varied_factors, pair_with_baseline
 from .summary import summarise
 
-__all__ = ["describe_versus", "list_column_names", "summarise_changes", "summarise_result"]
+__all__ = [
+    "describe_versus",
+    "has_built_in_covered_column",
+    "list_column_names",
+    "summarise_changes",
+    "summarise_result",
+]
 
 
 class _Summary(NamedTuple):
@@ -218,7 +224,7 @@ def _add_share_within_proven_bounds(table: pd.DataFrame, runs: pd.DataFrame, by:
     """
     if "covered" not in runs.columns or "covered" in table.columns:
         return
-    if not _has_built_in_covered_column(runs):
+    if not has_built_in_covered_column(runs):
         return
 
     shares = as_floats(runs["covered"]).groupby(number_groups(runs, by)).mean()
@@ -226,7 +232,7 @@ def _add_share_within_proven_bounds(table: pd.DataFrame, runs: pd.DataFrame, by:
         table.insert(list(table.columns).index("failed") + 1, "covered", shares.to_numpy())
 
 
-def _has_built_in_covered_column(runs: pd.DataFrame) -> bool:
+def has_built_in_covered_column(runs: pd.DataFrame) -> bool:
     """Return whether `covered` comes from one of accord's models. A user's column can mean something else."""
     model_class = find_model_class(runs)
     if model_class is None:

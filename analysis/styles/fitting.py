@@ -6,6 +6,7 @@ decisions use the measured sizes of the texts, so they hold for every font.
 
 import math
 import re
+import warnings
 from collections.abc import Sequence
 from functools import partial
 from itertools import pairwise
@@ -24,9 +25,13 @@ from matplotlib.ticker import FixedLocator, MaxNLocator
 from matplotlib.transforms import ScaledTranslation
 
 from ...core.errors import InputError, quote_value
+from .lettering import keep_as_text
+from .margins import EDGE, make_room, measure_with_texts
+from .style import font_size
 
 __all__ = [
     "NARROWEST",
+    "add_cautions",
     "check_place",
     "fit",
     "fit_axes",
@@ -34,6 +39,7 @@ __all__ = [
     "panels_across",
     "spread_apart",
     "wrap_rows",
+    "wrap_titles",
 ]
 
 NARROWEST = 1.2
@@ -89,7 +95,7 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
     cell: Any = panels[0].get_subplotspec()
     down, across = cell.get_gridspec().get_geometry()
     engine: Any = page.get_layout_engine()
-    whole = page.bbox.width - 0.12 * page.dpi
+    whole = page.bbox.width - 2 * EDGE * page.dpi
     texts = {text: text.get_text() for ax in panels for text in _titles(ax)}
     for text in page.texts:
         _wrap(text, text.get_text().replace("\n", " "), whole)
@@ -116,9 +122,7 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
         engine.execute(page)
         height = max(aspect * _box(panels[0]).width, page.dpi)
         for text, words in upright.items():
-            _wrap(
-                text, words, (height + (0.25 * page.dpi if down == 1 else 0)) * (down if text in bars else 1)
-            )
+            _wrap(text, words, height * (down if text in bars else 1))
     for axis in hidden:
         axis.set_visible(True)
     for ax in panels:
@@ -142,25 +146,68 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
     keep_width(page)
 
 
-def fit_axes(ax: Axes) -> None:
-    """Arrange the texts of the user's Axes. The legend gets free space above the data; the figure stays as it is."""
-    box = ax.get_window_extent()
+def add_cautions(drawn: Figure | Axes, cautions: Sequence[str]) -> None:
+    """Begin the note above a figure or a panel with some cautions, and make it bold. Call it in `style()`.
+
+    A figure grows by the new lines, whereas a panel still needs `wrap_titles` or `fit_axes`. The note has no colour,
+    because a title that the user sets later would inherit it.
+    """
+    if not cautions:
+        return
+    earlier = drawn.get_title("left") if isinstance(drawn, Axes) else drawn.get_suptitle()
+    words = "\n".join([*cautions, earlier.replace("\n", " ")]).strip()
+    font: dict[str, Any] = {"fontsize": font_size(6.5), "fontweight": "bold"}
+    if isinstance(drawn, Axes):
+        keep_as_text(drawn.set_title(words, loc="left", **font))
+        return
+
+    earlier_height = sum(
+        text.get_window_extent().height for text in drawn.texts if text.get_text() == earlier
+    )
+    note = drawn.suptitle(words, **font)
+    keep_as_text(note)
+    _wrap(note, words, drawn.bbox.width - 2 * EDGE * drawn.dpi)
+    drawn.set_figheight(
+        drawn.get_figheight() + (note.get_window_extent().height - earlier_height) / drawn.dpi
+    )
+
+
+def wrap_titles(ax: Axes) -> None:
+    """Break the horizontal texts around the user's Axes into lines. A later layout may narrow the Axes a little."""
     for text in _titles(ax):
-        _wrap(text, text.get_text(), box.width)
-    _wrap(ax.yaxis.label, ax.get_ylabel(), box.height)
+        _wrap(text, text.get_text(), 0.95 * ax.bbox.width)
+
+
+def fit_axes(ax: Axes) -> None:
+    """Arrange the texts of the user's Axes, with the legend below. The figure's size and the ranges stay as they are.
+
+    Call it outside `style()`, because the user's settings decide how many ticks these Axes get.
+    """
+    originals = {text: text.get_text() for text in (*_titles(ax), ax.yaxis.label)}
+    for _ in range(4):  # further lines make the Axes smaller, so that other texts may need further lines too
+        earlier_size = ax.bbox.size
+        for text, words in originals.items():
+            text.set_text(words)
+        _arrange_texts(ax)
+        # matplotlib warns if its layout fails, but the figure is not finished yet
+        with warnings.catch_warnings(action="ignore", category=UserWarning):
+            make_room(ax)
+        if np.allclose(ax.bbox.size, earlier_size, rtol=0.02):
+            return
+
+
+def _arrange_texts(ax: Axes) -> None:
+    wrap_titles(ax)
     _separate_ticks(ax)
-    legend = ax.get_legend()
-    if legend is None:
-        return
-    _reflow(legend, 0.9 * box.width)
-    # the user's layout can still make the Axes smaller
-    share = 1.3 * legend.get_window_extent().height / box.height + 0.04
-    if share > 0.55:
-        _move_below(ax, legend, box.width)
-        return
-    legend.set_loc("upper center")
-    top = ax.transData.inverted().transform(ax.transAxes.transform((0, 1 / (1 - share))))[1]
-    ax.set_ylim(top=top)
+    if legend := ax.get_legend():
+        _move_below(ax, legend, ax.bbox.width)
+    # the label is centred, and may reach beside the texts above and below the Axes
+    whole = measure_with_texts(ax)
+    overhang = min(whole.y1 - ax.bbox.y1, ax.bbox.y0 - whole.y0)
+    room = ax.bbox.height + overhang
+    if len(ax.figure.axes) > 1:  # the texts of later panels can make this one lower
+        room *= 0.8
+    _wrap(ax.yaxis.label, ax.get_ylabel(), room)
 
 
 def keep_width(page: Figure) -> None:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ...experiments.frames.bounds import find_bounds, find_declaration, is_declared_share
@@ -16,6 +17,7 @@ from ..runs.reporter_names import find_reporters
 from ..runs.reporters import average_reporters
 from ..statistics.ending_notes import describe_endings, describe_violation_steps
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, is_cut, read_outcome
+from ..statistics.of_result import has_built_in_covered_column
 from ..statistics.pairs import Pairs
 from ..statistics.result_titles import find_result_title
 from ..statistics.step_values import read_values_at_steps
@@ -42,7 +44,8 @@ class Estimates(NamedTuple):
     numbers
         For each point: `mean`, `low` and `high`, which are NaN if there is none, and `is_bound` for a lower bound.
         With inconclusive runs, the mean is a range that ends at `mean_upper`. Shares also have `among`, a text with the
-        number of runs that tested them, if these are not all.
+        number of runs that tested them, if these are not all. `is_uncovered` marks the points with a run outside the
+        proven bounds.
     values
         The value of each run. For curves, there is a column for each step.
     label
@@ -83,6 +86,7 @@ def by_setting(
     if not outcome.is_share:  # equal values have a bar without length
         numbers = numbers.fillna({"low": numbers["mean"], "high": numbers["mean_upper"]})
     numbers["is_bound"] = table.get(f"{_NAME}_unfinished", 0) > 0
+    numbers["is_uncovered"] = _mark_uncovered_groups(runs, groups)
     if outcome.is_share:
         counts = zip(table["runs"] - count_gaps(table, _NAME, "untested"), table["runs"], strict=True)
         numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
@@ -145,14 +149,12 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     is_shown = (wanted[np.newaxis] <= ends[:, np.newaxis]).ravel()
     numbers = pd.DataFrame(
         {end: table[[each + suffix for each in outcomes]].to_numpy().ravel() for end, suffix in _ENDS.items()}
-    ).assign(is_bound=False)
+    ).assign(is_bound=False, is_uncovered=np.repeat(_mark_uncovered_groups(runs, groups), len(wanted)))
     levels = runs.loc[~groups.duplicated(), list(factors)]
     levels = levels.iloc[np.repeat(np.arange(len(levels)), len(wanted))]
     levels = levels.assign(**{STEP: np.tile(wanted, len(table))})
 
     sentences = [describe_endings(table)]
-    if (last[~is_cut(runs)] < ends[groups[~is_cut(runs)]].clip(max=every[-1])).any():
-        sentences.append("A run that has ended keeps its last value.")
     if (last[is_cut(runs)] < every[-1]).any():
         sentences.append("A run that hit the step limit has no later values.")
     if len(wanted) < len(every):
@@ -163,6 +165,13 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         label = _label_share(heading(name))
         return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1))
     return Estimates(levels, numbers, values, heading(name), note)
+
+
+def _mark_uncovered_groups(runs: pd.DataFrame, groups: "pd.Series[int]") -> NDArray[np.bool_]:
+    """Return for each group whether one of its runs lies outside the proven bounds of its protocol."""
+    if "covered" not in runs.columns or not has_built_in_covered_column(runs):
+        return np.zeros(groups.nunique(), dtype=bool)
+    return runs["covered"].eq(False).groupby(groups).any().to_numpy(dtype=bool)
 
 
 def _is_reporter(runs: pd.DataFrame, name: str) -> bool:

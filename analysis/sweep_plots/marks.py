@@ -13,10 +13,22 @@ from matplotlib.transforms import ScaledTranslation
 from ..styles.style import GREY, font_size, marker_of
 from ..styles.undecided import mark_range
 
-__all__ = ["Group", "curve", "dots", "drop_crowded_annotations", "points", "single_runs"]
+__all__ = [
+    "Group",
+    "curve",
+    "dots",
+    "draw_rings",
+    "drop_crowded_annotations",
+    "explain_rings",
+    "points",
+    "single_runs",
+]
 
 _DASHES = ("-", "--", "-.", ":")
 _ANNOTATION = "runs that tested a share"  # the label by which annotations are found
+_RING = "_ring"  # the label by which rings are found
+_RING_SIZE = 9  # diameter in points
+_RINGS_ON_CURVE = 15  # more rings would merge
 _RUNS = 500  # largest number of single runs that are drawn
 
 
@@ -58,6 +70,7 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
         ax.plot(
             x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look, **mark
         )
+    draw_rings(ax, x, numbers, group.colour, transform=look["transform"])
     if "among" in numbers and len(x) <= 15:
         for at, height, text in zip(x[known], mean[known], numbers["among"][known], strict=True):
             if text:
@@ -114,6 +127,7 @@ def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
         low, high = (numbers[end].fillna(numbers["mean"]) for end in ("low", "high"))
         ax.fill_between(x, low, high, color=group.colour, alpha=0.2, linewidth=0)
     mark_range(ax, x, numbers, "mean", group.colour)
+    draw_rings(ax, x, numbers, group.colour, is_curve=True)
     return line
 
 
@@ -130,11 +144,45 @@ def dots(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Any:
         look = {"transform": ax.get_xaxis_transform(), "clip_on": False, "markersize": 4}
         ax.plot(x[lacks], np.zeros(lacks.sum()), "x", color=group.colour, **look)
         ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
+    draw_rings(ax, x, numbers, group.colour)
     return drawn
 
 
-def single_runs(ax: Axes, values: "pd.Series[float]") -> None:
+def draw_rings(
+    ax: Axes, x: Any, numbers: pd.DataFrame, colour: Any, *, is_curve: bool = False, **look: Any
+) -> None:
+    """Draw a ring around each mean that has a run outside the proven bounds. A curve gets only some of these rings."""
+    places = np.flatnonzero(numbers["mean"].notna() & numbers.get("is_uncovered", False))
+    if not len(places):
+        return
+    if is_curve:
+        evenly_spaced = np.linspace(x[places[0]], x[places[-1]], _RINGS_ON_CURVE)
+        places = np.unique(places[np.searchsorted(x[places], evenly_spaced)])
+    ax.margins(0.09, tight=None)  # room for the rings at the edges
+    means = numbers["mean"].iloc[places]
+    ax.scatter(
+        x[places],
+        means,
+        s=_RING_SIZE**2,
+        facecolors="none",
+        edgecolors=[colour],
+        linewidths=0.7,
+        label=_RING,
+        **look,
+    )
+
+
+def explain_rings(ax: Axes) -> dict[str, Line2D]:
+    """Return the legend's entry for the rings of a panel; empty if it has none."""
+    if not any(drawn.get_label() == _RING for drawn in ax.collections):
+        return {}
+    ring = Line2D([], [], linestyle="none", marker="o", markersize=_RING_SIZE, fillstyle="none")
+    ring.set(color=ax.xaxis.label.get_color(), markeredgewidth=0.7)
+    return {"Outside the proven bounds": ring}
+
+
+def single_runs(ax: Axes, values: "pd.Series[float]") -> Any:
     """Draw the values of single runs in ascending order, around the place 0. Of many runs, quantiles are drawn."""
     known = values.dropna().to_numpy()
     shown = np.quantile(known, np.linspace(0, 1, min(len(known), _RUNS)), method="nearest")
-    ax.scatter(np.linspace(-0.3, 0.3, len(shown)), shown, s=6, color=GREY, linewidths=0, zorder=1)
+    return ax.scatter(np.linspace(-0.3, 0.3, len(shown)), shown, s=6, color=GREY, linewidths=0, zorder=1)

@@ -12,13 +12,12 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError, quote_value
-from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names, add_trade_names
 from ...experiments.result import Result
 from ...models.records import choose_unused_column_names
 from ..figures import figures
-from ..labels import heading
+from ..labels import heading, plural
 from ..runs.cautions import list_caption_cautions
 from ..runs.frames import number_groups, require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_frame_headlines, find_headlines
@@ -31,14 +30,14 @@ from ..statistics.endings import read_outcome
 from ..statistics.of_result import list_column_names
 from ..statistics.pairs import Pairs, list_varied_factors, pair_with_baseline
 from ..statistics.result_titles import find_result_title
-from ..styles.fitting import check_place, fit_axes
+from ..styles.fitting import add_cautions, check_place, fit_axes, wrap_titles
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import GREY, font_size, style
 from . import marks
 from .estimates import STEP, Estimates, by_setting, over_time
 from .factor_labels import run_labels, setting_name
 from .panels import GRID_OPTIONS, RESULT, Factor, Panels, colours
-from .seaborn_marks import KINDS, observations, seaborn_marks
+from .seaborn_marks import KINDS, can_draw_rings, observations, seaborn_marks
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -50,6 +49,7 @@ __all__ = ["draw", "without_pooling"]
 _COLOURS = 7  # largest number of levels that different colours can show
 _LEVELS = 24  # largest number of levels that have a panel each, or an entry in the legend
 _BARS = 30  # largest number of levels whose intervals are bars
+_MIN_RANGE = 0.05  # smallest range of a vertical axis, as a share of the value in its middle
 _FACTOR_OPTIONS = ("hue", "col", "row")
 
 
@@ -111,7 +111,8 @@ def draw(
     A report switches `shows_cautions` off, because it lists them above its figures.
     """
     check_place(ax, width)
-    names = [name for name in list_column_names([] if y is None else [y]) if name]
+    given = [] if y is None else list_column_names([y])
+    names = [name for name in given if name]
     if len(names) > 1 and ax is not None:
         raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
     has_options = any((x, by, against, options))
@@ -120,33 +121,39 @@ def draw(
             raise InputError(
                 f"figure {figure} chooses its own columns; give either figure or the other arguments"
             )
-        return figures[figure](result, ax=ax, width=width)
+        return _draw_from_catalogue(result, figure, ax=ax, width=width, shows_cautions=shows_cautions)
 
     choice = _choose_factors(x, by, options)
     if not x and _may_name_figure_or_factor(result, names):
         is_factor = names[0] in list_varied_factors(result)
         if figures.get(names[0]) and not has_options:
             with suppress(InputError) if is_factor else nullcontext():
-                return figures[names[0]](result, ax=ax, width=width)
+                return _draw_from_catalogue(
+                    result, names[0], ax=ax, width=width, shows_cautions=shows_cautions
+                )
         if is_factor:
             choice = choice._replace(x=names.pop())
 
-    with watch_padding() as padding:
-        picture = _plan_picture(result, names, choice, against, has_one_panel=ax is not None)
+    picture = _plan_picture(result, names, choice, against, has_one_panel=ax is not None)
     cautions = list_caption_cautions(result, picture.estimates) if shows_cautions else []
-    caption = [*cautions, *_describe_numbers(picture, padding.note, options)]
     with style():
-        return _draw_picture(picture, caption, ax=ax, width=width, options=options)
+        drawn = _draw_picture(picture, cautions, ax=ax, width=width, options=options)
+    if ax is not None:
+        fit_axes(ax)
+        marks.drop_crowded_annotations([ax])
+    return drawn
 
 
-def _describe_numbers(picture: _Picture, padding: str, options: Mapping[str, Any]) -> list[str]:
-    """Return the sentences about missing results, the baseline and padded intervals."""
-    sentences = [picture.note]
-    if picture.baseline:
-        sentences.append(f"Paired differences to {picture.baseline}.")
-    if "errorbar" not in options and options.get("kind", "line") in ("line", "point", "bar"):
-        sentences.append(padding)
-    return sentences
+def _draw_from_catalogue(
+    result: Result, name: str, *, ax: "Axes | None", width: float | None, shows_cautions: bool
+) -> "Figure | Axes":
+    drawn = figures[name](result, ax=ax, width=width)
+    cautions = list_caption_cautions(result, figures[name].needs) if shows_cautions else []
+    with style():
+        add_cautions(drawn, cautions)
+    if cautions and ax is not None:
+        wrap_titles(ax)
+    return drawn
 
 
 def _may_name_figure_or_factor(result: Result, names: Sequence[str]) -> bool:
@@ -234,7 +241,8 @@ def _list_shown_factors(
 def _list_separated_factors(roles: _Roles) -> list[str]:
     """Return the columns whose levels have separate points. Without a factor, the model is the only level."""
     placed = dict.fromkeys([roles.x, roles.by, *roles.panels])
-    return [name for name in placed if name not in ("", STEP)] or ["model"]
+    factors = [name for name in placed if name not in ("", STEP)]
+    return factors or ["model"]
 
 
 def _require_one_panel(runs: pd.DataFrame, roles: _Roles) -> None:
@@ -428,7 +436,7 @@ def _list_with_few_levels(runs: pd.DataFrame, factors: Sequence[str], most: int)
 
 def _draw_picture(
     picture: _Picture,
-    caption: Sequence[str],
+    cautions: Sequence[str],
     *,
     ax: "Axes | None",
     width: float | None,
@@ -436,7 +444,7 @@ def _draw_picture(
 ) -> "FacetGrid | Axes":
     look = _choose_look(picture, options)
     frames = {y: _tabulate_points(picture, y, look) for y in picture.estimates}
-    note = " ".join(filter(None, [*caption, *_describe_estimates(picture, look)]))
+    note = " ".join(filter(None, [picture.note, *_describe_estimates(picture, look)]))
     first = next(iter(frames))
     x_label = heading(picture.roles.x)
     y_label = picture.estimates[first].label if len(frames) == 1 else ""
@@ -446,6 +454,7 @@ def _draw_picture(
         with _close_after_refusal(grid):
             key = _fill_grid(grid, picture, look, frames)
         grid.finish(x_label, y_label, note, _choose_entries(key, look.hue, options), picture.roles.by)
+        add_cautions(grid.figure, cautions)
         marks.drop_crowded_annotations(grid.figure.axes)
         return grid
 
@@ -456,10 +465,11 @@ def _draw_picture(
     if note:
         ax.set_title(note, loc="left", fontsize=font_size(6.5))
     if entries := _choose_entries(key, look.hue, options):
-        ax.legend(entries.values(), entries.keys(), title=heading(picture.roles.by))
+        ax.legend(
+            entries.values(), entries.keys(), title=heading(picture.roles.by), columnspacing=1, borderpad=0
+        )
     keep_as_text(ax, but=formulas)
-    fit_axes(ax)
-    marks.drop_crowded_annotations([ax])
+    add_cautions(ax, cautions)
     return ax
 
 
@@ -544,8 +554,21 @@ def _fill_panel(
         key = _by_accord(ax, estimates, rows, look, is_sample=picture.roles.is_sample)
         _scale_axes(ax, estimates, look.along)
     if picture.baseline:
-        ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
-    return key
+        key[f"Baseline: {picture.baseline}"] = ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
+    else:
+        _widen_narrow_range(ax)
+    return key | marks.explain_rings(ax)
+
+
+def _widen_narrow_range(ax: "Axes") -> None:
+    """Keep a tiny change, such as one from 0.4998 to 0.4991, from filling the vertical axis."""
+    low, high = ax.dataLim.intervaly
+    if low > high:  # the panel is empty
+        return
+    middle = (low + high) / 2
+    reach = _MIN_RANGE * abs(middle) / 2
+    ax.update_datalim([(1, middle - reach), (1, middle + reach)], updatex=False)
+    ax.autoscale_view(scalex=False)
 
 
 def _choose_entries(key: Mapping[str, Any], hue: Factor | None, options: Mapping[str, Any]) -> dict[str, Any]:
@@ -563,6 +586,11 @@ def _describe_estimates(picture: _Picture, look: _Look) -> Iterator[str]:
     """Yield the note on each result. If there are several results, it begins with the label."""
     for estimates in picture.estimates.values():
         sentences = [estimates.note, *_explain_marks(picture.roles, estimates, bool(look.seaborn_options))]
+        is_uncovered = estimates.numbers["is_uncovered"]
+        if is_uncovered.any() and not can_draw_rings(look.seaborn_options):
+            sentences.append(
+                f"Outside the proven bounds: {is_uncovered.sum():,} of {plural(len(is_uncovered), 'point')}."
+            )
         note = " ".join(filter(None, sentences))
         yield f"{estimates.label}: {note}" if note and len(picture.estimates) > 1 else note
 
@@ -582,12 +610,8 @@ def _explain_marks(roles: _Roles, estimates: Estimates, by_seaborn: bool) -> lis
         among = [each for each in estimates.numbers[means.notna()].get("among", ()) if each]
         if len(among) > 1:  # their labels may have no room
             sentences.append(f"One share rests on only {min(among, key=lambda text: int(text.split()[0]))}.")
-        if _shows_runs(roles.x, estimates):
-            sentences.append("Grey dots are single runs, in ascending order.")
     if roles.combined and roles.is_sample:
-        sentences.append(
-            f"Each dot is a point of the sample. The points also differ in {', '.join(roles.combined)}."
-        )
+        sentences.append(f"The points of the sample also differ in {', '.join(roles.combined)}.")
     elif roles.combined:
         sentences.append(f"Means over all levels of {', '.join(roles.combined)}.")
     return sentences
@@ -633,7 +657,7 @@ def _by_accord(
         if hue is not None:
             key[hue.labels[place]] = mark
     if along is not None and _shows_runs(along.name, estimates):
-        marks.single_runs(ax, estimates.values.iloc[:, 0])
+        key["Single runs, in ascending order"] = marks.single_runs(ax, estimates.values.iloc[:, 0])
     return key
 
 

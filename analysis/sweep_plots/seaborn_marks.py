@@ -12,12 +12,15 @@ from matplotlib.axes import Axes
 from ...core.errors import InputError, quote_value
 from ..runs.frames import number_groups
 from .estimates import STEP, Estimates
+from .marks import draw_rings
 from .panels import Factor
 
-__all__ = ["KINDS", "observations", "seaborn_marks"]
+__all__ = ["KINDS", "can_draw_rings", "observations", "seaborn_marks"]
 
 KINDS = ("line", "scatter", "point", "bar", "box", "boxen", "violin", "strip", "swarm")
 """The values of the option `kind`."""
+
+_DODGE = 0.3  # distance between the first and the last group at one level, with kind="point"
 
 
 def observations(runs: pd.DataFrame, y: str, estimates: Estimates) -> pd.DataFrame:
@@ -31,14 +34,43 @@ def observations(runs: pd.DataFrame, y: str, estimates: Estimates) -> pd.DataFra
     return means.set_axis([y], axis=1).reset_index()
 
 
-def _find_intervals(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
-    """Return for each observation the ends of the interval at its point, so that seaborn draws those of a summary."""
+def can_draw_rings(options: Mapping[str, Any]) -> bool:
+    """Return whether seaborn draws the means as points, at places that accord knows."""
+    moves_points = {"estimator", "dodge", "native_scale", "orient"} & {*options}
+    return options.get("kind", "line") in ("line", "point") and not moves_points
+
+
+def _ring_means(
+    ax: Axes,
+    frame: pd.DataFrame,
+    numbers: pd.DataFrame,
+    along: Factor | None,
+    hue: Factor | None,
+    shades: Sequence[Any],
+    kind: str,
+) -> None:
+    """Draw the rings of a line plot or a point plot. `numbers` has a row for each observation in the frame."""
+    if along is None or (along.is_numeric and kind == "line"):
+        x = frame[STEP if along is None else along.name]
+    else:
+        x = pd.Series(along.places(frame), index=frame.index).replace(-1, np.nan)
+    points = numbers.assign(x=x, group=0 if hue is None else hue.places(frame))
+    points = points.dropna(subset=["x", "mean"]).drop_duplicates(["x", "group"]).sort_values("x")
+
+    dodge = _DODGE if kind == "point" and len(shades) > 1 else 0
+    for place, offset in enumerate(np.linspace(-dodge / 2, dodge / 2, len(shades))):
+        own = points[points["group"] == place]
+        draw_rings(ax, own["x"].to_numpy(dtype=float) + offset, own, shades[place], is_curve=along is None)
+
+
+def _find_numbers(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
+    """Return for each observation the numbers of its point, so that seaborn draws the intervals of a summary."""
     factors = list(estimates.levels.columns)
     points = number_groups(
         pd.concat([estimates.levels, frame[factors]], ignore_index=True), factors
     ).to_numpy()
-    ends = estimates.numbers[["low", "high"]].set_axis(points[: len(estimates.levels)])
-    return ends.reindex(points[len(estimates.levels) :]).set_axis(frame.index)
+    numbers = estimates.numbers.set_axis(points[: len(estimates.levels)])
+    return numbers.reindex(points[len(estimates.levels) :]).set_axis(frame.index)
 
 
 def _refuse_unknown_option(error: Exception, options: Mapping[str, Any], kind: str) -> None:
@@ -62,7 +94,8 @@ def seaborn_marks(
     options: Mapping[str, Any],
 ) -> dict[str, Any]:
     """Draw observations with a function of seaborn, and return the mark of each group by its label."""
-    intervals = _find_intervals(frame, estimates)
+    numbers = _find_numbers(frame, estimates)
+    intervals = numbers[["low", "high"]]
 
     def interval(values: Any) -> tuple[float, float]:
         low, high = intervals.loc[values.index[0]]
@@ -77,14 +110,15 @@ def seaborn_marks(
     if kind == "line" and along is not None:
         look |= {"marker": "o", "err_style": "bars"}
     if kind == "point":
-        look |= {"linestyle": "none", "dodge": 0.3 if len(shades) > 1 else False}
+        look |= {"linestyle": "none", "dodge": _DODGE if len(shades) > 1 else False}
     if hue is not None:
         look |= {"hue": hue.name, "hue_order": hue.labels, "palette": list(shades)}
     else:
         look["color"] = shades[0]
     has_names = along is not None and not (along.is_numeric and kind in ("line", "scatter"))
+    labelled = frame
     for factor in filter(None, (hue, along if has_names else None)):
-        frame = frame.assign(
+        labelled = labelled.assign(
             **{factor.name: pd.Categorical.from_codes(factor.places(frame), pd.Index(factor.labels))}
         )
     if frame.empty:
@@ -93,10 +127,12 @@ def seaborn_marks(
     if is_log:  # on such an axis, seaborn would take the mean of the logarithms
         ax.set_yscale("linear")
     try:
-        getattr(sns, f"{kind}plot")(frame, ax=ax, **(look | given))
+        getattr(sns, f"{kind}plot")(labelled, ax=ax, **(look | given))
     except (AttributeError, TypeError) as error:
         _refuse_unknown_option(error, given, kind)
         raise
+    if can_draw_rings(options):
+        _ring_means(ax, frame, numbers, along, hue, shades, kind)
     if is_log:
         ax.set_yscale("log")
     if (legend := ax.get_legend()) is None:

@@ -27,7 +27,7 @@ def test_runs_that_ended_keep_their_last_value() -> None:
     found = over_time(result, "range", ["model"])
     expected = result.steps.pivot(index="step", columns="run", values="range").ffill().mean(axis=1)
     assert found.numbers["mean"].tolist() == pytest.approx(expected.tolist())
-    assert found.note == "A run that has ended keeps its last value."
+    assert not found.note
 
 
 def test_a_curve_ends_where_its_runs_were_cut() -> None:

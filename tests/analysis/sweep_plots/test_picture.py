@@ -127,7 +127,9 @@ def test_the_default_is_the_first_headline_with_the_numbers_of_the_summary() -> 
 def test_cut_runs_are_counted_and_marked() -> None:
     cut = accord.sweep("averaging", {"network": "petersen", "max_steps": [2, 500]}, replicates=3)
     grid = cut.plot("steps")
-    assert _note(grid).startswith("Of 6 runs, 3 hit the step or event limit.")
+    assert _note(grid).startswith(
+        "Caution: the results include runs that were cut short. Of 6 runs, 3 hit the step or event limit."
+    )
     assert _note(grid).endswith("are lower bounds. They have open marks.")
     assert grid.ax.lines[1].get_xydata().tolist() == [[2, 2]]
     grid = cut.plot()
@@ -141,7 +143,7 @@ def test_cut_runs_are_counted_and_marked() -> None:
 
 def test_a_missing_headline_is_named(result: Result, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(accord.models.Averaging, "headlines", ("later", "steps"))
-    assert _note(result.select(rule="linear", network="karate").plot()).startswith(
+    assert _note(result.select(rule="linear", network="karate").plot(shows_cautions=False)).startswith(
         "These runs lack the result later,"
     )
 
@@ -151,7 +153,7 @@ def test_without_a_factor_the_runs_stand_behind_their_mean() -> None:
     ax = voters.plot("steps").ax
     assert ax.lines[0].get_ydata() == pytest.approx([voters.runs["steps"].mean()])
     assert ax.collections[-1].get_offsets()[:, 1].tolist() == sorted(voters.runs["steps"])
-    assert voters.plot().ax.get_ylabel() == "Share of runs: agreed and stayed valid"
+    assert voters.plot("tolerated").ax.get_ylabel() == "Share of runs: agreed and stayed valid"
 
 
 def test_only_samples_are_scattered() -> None:
@@ -173,8 +175,7 @@ def test_one_panel_is_drawn_on_given_axes(result: Result) -> None:
     assert result.select(network="petersen").plot("steps", ax=ax) is ax
     assert len(plt.get_fignums()) == 1
     ax.figure.canvas.draw()
-    highest = ax.transData.transform((0, 60))[1]
-    assert ax.get_legend().get_window_extent().y0 > highest
+    assert ax.get_legend().get_window_extent().y1 < ax.bbox.y0
 
 
 def test_four_factors_with_long_labels_fit_a_column(flaws: Callable[[Any], list[str]]) -> None:

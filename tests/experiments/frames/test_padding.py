@@ -185,8 +185,9 @@ def test_plain_intervals_equal_those_of_scipy_and_only_padded_ones_have_a_note(c
             some.select(traitors=0), some.select(traitors=3), interval=interval
         )
         assert compared.set_index("column").loc["true_share", ["low", "high"]].tolist() == expected
-        for text in (repr(table), some.latex("true_share", **options), ax.get_title("left"), caplog.text):
+        for text in (repr(table), some.latex("true_share", **options), caplog.text):
             assert (PADDED in " ".join(text.split())) == (interval == "auto")
+        assert not ax.get_title("left")
 
 
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
@@ -194,6 +195,8 @@ def test_plain_intervals_equal_those_of_scipy_and_only_padded_ones_have_a_note(c
 def test_a_report_has_the_chosen_intervals(result, tmp_path, interval):
     text = result.report(tmp_path, interval=interval).read_text(encoding="utf-8")
     assert (PADDED in text) == (interval == "auto")
+    caption = next(line for line in text.splitlines() if "figures/true-share.pdf" in line)
+    assert (PADDED in caption) == (interval == "auto")
     assert ("plain t intervals" in text) == (interval == "t")
     expected = result.summary("true_share", interval=interval)[ENDS].to_numpy()
     written = pd.read_csv(tmp_path / "tables" / "means.csv")[ENDS].to_numpy()
