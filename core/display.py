@@ -211,8 +211,8 @@ class Summarised(Displayed):
     ) -> "FacetGrid | Figure | Axes":
         """Draw the means of a result with their 95 % intervals against the factors. The numbers are those of `summary`.
 
-        A note above the panels counts the runs that did not end normally. Fonts, sizes and colours that you have set in
-        matplotlib or seaborn are used.
+        A note above the panels has the cautions, and counts the runs that did not end normally. A ring marks a point
+        outside the proven bounds. Fonts, sizes and colours that you have set in matplotlib or seaborn are used.
 
         Parameters
         ----------
@@ -241,6 +241,7 @@ class Summarised(Displayed):
             Options of `seaborn.relplot` or `seaborn.catplot`, such as `aspect`, `palette`, `order` or `col_wrap`. With
             options that change the marks, such as ``kind="box"``, seaborn draws the values of the replicates.
             `hue` means the same as `by`, and `col` and `row` name the factors of the panels.
+            ``shows_cautions=False`` leaves out the cautions.
 
         Returns
         -------

@@ -32,7 +32,13 @@ from .stored_scenarios import have_one_network_size, list_setting_cautions
 
 __all__ = ["format_caution", "list_caption_cautions", "list_cautions"]
 
-_KINDS_IN_EVERY_CAPTION = (CautionKind.NO_LIES, CautionKind.SHARED_SEEDS)
+_MAX_WHOLE_LENGTH = 60  # a caption leaves out the fix of a caution with more characters
+_CAPTIONS_BY_KIND: dict[str, str] = {
+    # figures and tables count the cut runs themselves
+    CautionKind.CUT_RUNS: "the results include runs that were cut short",
+    CautionKind.DIFFERING_REPEAT: "earlier and later runs of this folder may not be comparable",
+    CautionKind.OUTDATED_RUNS: "these runs may have an error that accord has since corrected",
+}
 
 
 def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution]:
@@ -73,14 +79,22 @@ def format_caution(caution: str) -> str:
 
 
 def list_caption_cautions(result: Result, names: Collection[str]) -> list[str]:
-    """Return the sentences that belong in the caption of a figure or table that shows the columns `names`."""
+    """Return the short forms of the cautions about the columns `names`, and of those about the whole sweep."""
     sentences = []
     for caution in result.cautions:
         concerns_shown_column = not set(caution.results).isdisjoint(names)
-        if concerns_shown_column or caution.kind in _KINDS_IN_EVERY_CAPTION:
-            short_wording = escape_control_characters(caution.caption)  # empty if the caution has none
-            sentences.append(format_caution(short_wording or caution))
-    return sentences
+        if concerns_shown_column or not caution.results:
+            sentences.append(format_caution(_shorten_caution(caution)))
+    return list(dict.fromkeys(sentences))
+
+
+def _shorten_caution(caution: Caution) -> str:
+    if caution.caption:
+        return escape_control_characters(caution.caption)
+    if caution.kind in _CAPTIONS_BY_KIND:
+        return _CAPTIONS_BY_KIND[caution.kind]
+    finding, _, _ = caution.partition("; ")
+    return finding if len(caution) > _MAX_WHOLE_LENGTH else caution
 
 
 class _RunColumns(NamedTuple):
