@@ -16,7 +16,9 @@ BANK = {"bank": {"rate": 1}, "bank.fee": 0}
 def released(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     with tarfile.open(Path(__file__).with_name("released_070_entries.tar.xz")) as archive:
-        archive.extractall(filter="data")
+        for member in filter(tarfile.TarInfo.isfile, archive):
+            Path(member.name).parent.mkdir(exist_ok=True, parents=True)
+            Path(member.name).write_bytes(archive.extractfile(member).read())
 
 
 def sweep_town(out, factors, **options):
