@@ -185,7 +185,7 @@ class MessageScenario(PartyScenario):
             notes.append(
                 Note(
                     "the protocol assumes a complete network, so parties relay messages where links are missing "
-                    "(relay=True)",
+                    "(relay=True); each hop is a message, which can make a run ten times as long",
                     is_general=True,
                 )
             )
