@@ -80,7 +80,11 @@ class FirstScreen:
     def to_markdown(self) -> list[str]:
         """Return the lines of Markdown, from the question to the notes."""
         lines = [f"# {escape_markdown(self.question)}", "", Heading("Answer"), ""]
-        bullet = "- " if len(self.answer) > 1 else ""
+        figure = self.figure.to_markdown() if self.figure else []
+        is_list = len(self.answer) > 1
+        if is_list:  # a figure is quicker to read than a list of comparisons
+            lines += figure
+        bullet = "- " if is_list else ""
         lines += [bullet + escape_markdown(line) for line in self.answer]
         lines.append("")
 
@@ -90,8 +94,8 @@ class FirstScreen:
         for paragraph in (*self.measure_answers, *cautions, *map(escape_markdown, self.circumstances)):
             lines += [paragraph, ""]
 
-        if self.figure:
-            lines += self.figure.to_markdown()
+        if not is_list:
+            lines += figure
         if len(self.table):
             lines += [escape_markdown(self.table_caption), "", *format_markdown_table(self.rows), ""]
         notes = " ".join(map(escape_markdown, [*self.notes, *self.explain_symbols()]))

@@ -28,7 +28,8 @@ def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path,
 def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     result = accord.sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=5, record=())
     report = result.report(tmp_path).read_text()
-    assert "## Answer\n\n- Efficiency with `traitors = 8`, compared with `traitors = 0`: lower" in report
+    assert "## Answer\n\n![Efficiency]" in report
+    assert "\n\n- Efficiency with `traitors = 8`, compared with `traitors = 0`: lower" in report
     assert re.findall(r"!\[(.+?)\]", report) == ["Efficiency", "Honest gain", "Price"]
     assert "- **Price (money)**: mean price of the deals" in report
     assert (tmp_path / "tables" / "means.tex").read_text() == result.latex() + "\n"
