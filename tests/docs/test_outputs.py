@@ -14,8 +14,6 @@ WITH_EXAMPLES = {
 WITH_OWN_TESTS = ("README.md", "docs/tutorial.md", "docs/market-tutorial.md")
 
 
-# solara.md explains this warning. Mesa has no way to draw a space that is free of warnings in both 3.3 and 3.5.
-@pytest.mark.filterwarnings(r"ignore:make_space_component\(\) is deprecated:FutureWarning")
 @pytest.mark.parametrize("name", [name for name in WITH_EXAMPLES if name not in WITH_OWN_TESTS])
 def test_a_page_shows_the_outputs_of_its_examples(name, check_outputs):
     check_outputs(name)
