@@ -9,6 +9,7 @@ __all__ = ["Label", "label_places"]
 
 _SIDES = np.array([(0, 0), (0, 1), (0, -1), (1, 0), (-1, 0), (1, 1), (-1, 1), (1, -1), (-1, -1)])
 _LINKS = 150  # with more links, a label covers some of them on every side
+_MAX_LETTERS_ON_LINK = 5
 
 
 class Label(NamedTuple):
@@ -24,9 +25,9 @@ def label_places(
 ) -> dict[int, Any]:
     """Return the offset from its point to the centre of each text that has room, by the index of its label.
 
-    Earlier labels choose first: their point, or else the free side with the fewest links and numbers. The ends of
-    `links` and the two corners `limits` of the panel are points of the data. The `extents` of the texts and the `sizes`
-    of the panel are widths and heights, in the unit of the radii. The places suit all sizes between the given ones.
+    Earlier labels choose first: the free side with the fewest links and numbers, or for a short text its point. The
+    ends of `links` and the two corners `limits` of the panel are points of the data. The `extents` of the texts and the
+    `sizes` of the panel are widths and heights, in the unit of the radii. The places suit all sizes in between.
     """
     (low, high), sizes = np.asarray(limits), np.reshape(sizes, (-1, 1, 2))
     points, _, radii = map(np.array, zip(*labels, strict=True))
@@ -37,7 +38,9 @@ def label_places(
     ink = sizes[:1] * np.linspace(ends[:, 0], ends[:, 1], 12).reshape(-1, 2)
     costs = 6.0 * _covers(tried, reach, spots[:, ~is_node], halves[~is_node]).sum(axis=1)
     costs += _covers(tried[:1], reach, ink, np.zeros((1, 2))).sum(axis=1)
-    costs[:: len(_SIDES)] = -1  # the point itself is the best place
+    # the point itself is the best place for a short text, and the last resort for one that would hide its link
+    is_short = [len(label.text) <= _MAX_LETTERS_ON_LINK for label in labels]
+    costs[:: len(_SIDES)] = np.where(is_short, -1, costs.max() + 1)
     costs[((tried < reach) | (tried > sizes - reach)).any(axis=(0, 2))] = np.inf
     costs[_covers(tried, reach, spots[:, is_node], np.outer(radii[is_node], (1, 1))).any(axis=1)] = np.inf
     places = {}

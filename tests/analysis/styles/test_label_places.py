@@ -49,6 +49,12 @@ def test_the_later_label_is_dropped_if_only_one_has_room() -> None:
     assert label_places(labels, [(40, 10)] * 2, [], UNIT, [(50, 20)]) == {0: [0, 0]}
 
 
+@pytest.mark.parametrize(("text", "offset"), [("0.33", [0, 0]), ("price = 52", [0, 6])])
+def test_only_a_short_text_stands_on_its_link(text: str, offset: list[int]) -> None:
+    level = [[(0, 0.5), (1, 0.5)]]
+    assert label_places([Label((0.5, 0.5), text)], [(30, 10)], level, UNIT, [(99, 99)]) == {0: offset}
+
+
 def test_a_name_avoids_the_link_of_its_node() -> None:
     upwards = [[(0.5, 0.5), (0.5, 1)]]
     assert label_places([Label((0.5, 0.5), "name", 4)], [(30, 10)], upwards, UNIT, [(99, 99)]) == {
