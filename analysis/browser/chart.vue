@@ -225,12 +225,11 @@ module.exports = {
         pen.scale(ratio, ratio);
         return pen;
       };
-      const faint = this.$vuetify.theme.dark ? FAINT.dark : FAINT.light;
-      const state = [this.$refs.links, this.links, width, height, ratio, faint];
+      const state = [this.$refs.links, this.links, width, height, ratio];
       if (state.some((each, at) => !this.paintedLinks || each !== this.paintedLinks[at])) {
         this.paintedLinks = state;
         const { data, lineStyle } = JSON.parse(this.links);
-        const pen = Object.assign(cleared(this.$refs.links), { strokeStyle: faint, lineWidth: lineStyle.width });
+        const pen = Object.assign(cleared(this.$refs.links), { strokeStyle: lineStyle.color, lineWidth: lineStyle.width });
         for (let at = 0; at < data.length; at += 5) { // each link is the number 2, and its two ends
           pen.moveTo(...place(data[at + 1], data[at + 2]));
           pen.lineTo(...place(data[at + 3], data[at + 4]));

@@ -12,10 +12,12 @@ from ...experiments.user_code.model_types import has_network
 from ...models.mesa_model.society import Society
 from ...models.networks.network import Network
 from ..run_plots.diagrams import HEIGHT
+from ..run_plots.diagrams.plots import choose_link_size
 from ..styles.label_places import Label, label_places
 from ..styles.node_link import layout
 from ..styles.style import GREY, VERMILION
 from ..subjects.mesa_model import is_society
+from ..subjects.model_types import has_simulation
 from ..subjects.opinions import traitors_of
 
 if TYPE_CHECKING:
@@ -44,10 +46,10 @@ SIDE = 1_000  # side length of the plane; positions are integers, so that the pa
 
 _LINKS = 20_000  # largest number of links; more links would be a grey area and need megabytes in each step
 _REACH = 0.86  # share of an arc that is drawn, so that marks do not cover the arrowheads
-_THIN = 2_000  # smallest number of links that are drawn as thin lines, without arrowheads
+_THIN = 2_000  # smallest number of links that are drawn without arrowheads
 _EDGED = 400  # largest number of parties for which the marks of honest parties have an outline
 _WIDTHS = ((761, 1300), (481, 760), (310, 480))  # of a chart in pixels; each range has its own labels
-_SYMBOLS = ("circle", "rect", "triangle", "roundRect", "pin", "arrow")
+_SYMBOLS = ("circle", "rect", "triangle", "diamond", "pin", "arrow", "roundRect")
 
 
 class Party(NamedTuple):
@@ -73,9 +75,18 @@ def parties(model: "AgreementModel") -> list[Party]:
     assert has_network(model)
     net = model.network
     traitors = set(traitors_of(model).tolist())
-    agents = sorted(model.agents, key=lambda agent: agent.unique_id)  # the model may have shuffled them
-    agents = list(model.mesa_model.at) if is_society(model) else agents
-    kinds = [type(agent).__name__.lower() for agent in agents] or ["party"] * net.n
+    classes: Sequence[type]
+    if is_society(model):  # a traitor has the class that it would have if it were honest
+        classes = model.mesa_model._kinds_of_accord
+    else:
+        agents = sorted(model.agents, key=lambda agent: agent.unique_id)  # the model may have shuffled them
+        classes = [type(agent) for agent in agents]
+    kinds = [agent_class.__name__.lower() for agent_class in classes] or ["party"] * net.n
+    if has_simulation(model):  # a traitor keeps the shape of a server or a client
+        kinds = [
+            model.host(node).__name__.lower() if kind == "traitor" else kind
+            for node, kind in enumerate(kinds)
+        ]
     kinds = getattr(getattr(model, "seating", None), "node_roles", None) or kinds
     labels = net.node_labels
     return [
@@ -111,11 +122,12 @@ def symbols(roles: Iterable[str]) -> dict[str, str]:
     """Return the shape of each role. Traitors are last, so that they are drawn above the other parties."""
     kinds = sorted(roles, key=lambda role: ("traitor" in role, role))
     shapes: dict[str, str] = {}
-    for role in kinds:
-        kind = role.partition(",")[0]
-        shapes[kind] = (
-            "diamond" if kind == "traitor" else shapes.get(kind, _SYMBOLS[len(shapes) % len(_SYMBOLS)])
-        )
+    # a class keeps its shape, whichever of its members are traitors
+    classes = {role.partition(",")[0] for role in kinds}
+    for kind in sorted(classes, key=lambda kind: (kind == "traitor", kind)):
+        shapes.setdefault(kind, _SYMBOLS[len(shapes) % len(_SYMBOLS)])
+    if "traitor" in shapes and len(shapes) == 2:  # with one honest class, the ring alone marks a traitor
+        shapes["traitor"] = _SYMBOLS[0]
     return {role: shapes[role.partition(",")[0]] for role in kinds}
 
 
@@ -152,23 +164,29 @@ def links(net: Network, where: NDArray[np.int64]) -> dict[str, Any]:
     """
     none = np.empty(0, dtype=int)
     sources, targets = net.edge_list[:2] if net.m <= _LINKS else (none, none)
+    style = {"color": GREY, "width": 2 * choose_link_size(net.m), "opacity": 1}
     if net.directed and len(sources) < _THIN:
         tips = np.rint(where[sources] + _REACH * (where[targets] - where[sources])).astype(int)
         arcs = [
             {"coords": ends, "visualMap": False} for ends in np.stack([where[sources], tips], axis=1).tolist()
         ]
-        return segments(arcs, symbol=["none", "arrow"], symbolSize=7, lineStyle={"width": 1, "opacity": 1})
+        return segments(arcs, symbol=["none", "arrow"], symbolSize=7, lineStyle=style)
     ends = np.column_stack([np.full(len(sources), 2), where[sources], where[targets]])
-    style = {"width": 1 if len(ends) < _THIN else 0.5, "opacity": 1}
     # one flat list of numbers is the fastest form that ECharts can draw
     return segments(ends.ravel().tolist(), polyline=True, large=True, largeThreshold=0, lineStyle=style)
 
 
 def mark(number: int, *, is_traitor: bool) -> dict[str, Any]:
-    """Return the style of a party's mark. It is grey unless a colour scale colours it. Traitors have a red ring."""
+    """Return the style of the red ring around a traitor, or that of any party's own symbol, which is grey at first."""
     large = not is_crowd(number)
-    edge = (VERMILION, 3 if large else 2) if is_traitor else (GREY, 1 if large else 0)
-    return {"color": GREY, "opacity": 1, "borderColor": edge[0], "borderWidth": edge[1]}
+    if is_traitor:
+        return {
+            "color": "transparent",
+            "opacity": 1,
+            "borderColor": VERMILION,
+            "borderWidth": 3 if large else 2,
+        }
+    return {"color": GREY, "opacity": 1, "borderColor": GREY, "borderWidth": 1 if large else 0}
 
 
 def add_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> dict[str, Any]:

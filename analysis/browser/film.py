@@ -49,7 +49,12 @@ def film(playback: Playback) -> bytes:
         for view, drawn in zip(views, options, strict=True):
             drawn.append(view(run))
     shown = [
-        {"title": view.heading(run.model), "caption": view.caption, "height": view.height, "options": drawn}
+        {
+            "title": view.heading(run.model),
+            "caption": view.write_caption(run.model),
+            "height": view.height,
+            "options": drawn,
+        }
         for view, drawn in zip(views, options, strict=True)
     ]
     offers = [str(each) for each in said(run)]

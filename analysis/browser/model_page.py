@@ -33,7 +33,7 @@ from .settings import Habits, Settings
 from .site import SITE, purpose
 from .small_sweep import SmallSweep
 from .story import Answer, Changed, Cost, Happened, Question, Rule, Treachery, state_rule
-from .switches import Switches, list_switches
+from .switches import Switches, find_switched_scene, list_switches
 from .transcript import Transcript
 from .transport import Tools, Transport
 from .verdict_panel import VerdictPanel
@@ -114,7 +114,9 @@ def Run(
     has_words = solara.use_memo(lambda: bool(find_language_model_parts(playback.scenario)), [])
     # in a game, these sentences could reveal the secret preferences
     warned = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.list_all_cautions(), [])
-    seen = use_views(told[0] if told else scene, playback)
+    # a link to a switched run opens with the same picture
+    pictured = solara.use_memo(lambda: scene or find_switched_scene(playback), [])
+    seen = use_views(told[0] if told else pictured, playback)
     pinned = None if bench.pinned is playback or playback.is_secret else bench.pinned
     player = use_player(playback, pinned, scene, habits, bench.load_edits)
     frame = player.frame

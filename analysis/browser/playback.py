@@ -18,6 +18,7 @@ from typing import Any
 from ...agents.bargaining.turns import Reply, Turn, played_by
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
+from ...models.catalogue.generals import Generals
 from ...models.declarations import Feature, features
 from ...models.limits import DEALING_STEPS, STEPS
 from ...models.messages.base import MessageModel
@@ -26,7 +27,7 @@ from ...models.scenario import Scenario
 from ..subjects.held_values import Trail
 from .address import Address
 from .game import Script, Waiting, has_person
-from .own_runs import reserve_generators
+from .own_runs import reserve_generators, runs_user_code
 from .site import SITE
 
 __all__ = ["Playback", "Together"]
@@ -276,8 +277,16 @@ class Playback:
                 record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *more),
                 **traced,
             )
+        self._start_generals()
         self.trail = Trail()
         self.trail.note(self.model)
+
+    def _start_generals(self) -> None:
+        """Let built-in generals send their first messages, which would otherwise leave and arrive within step 1."""
+        model = self.model
+        if isinstance(model, Generals) and not runs_user_code(self.kind, self.scenario):
+            with self._answers():
+                model.simulation.drain(0)
 
 
 class Together:

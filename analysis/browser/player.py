@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from sys import maxsize
 from threading import Event
 from time import monotonic
@@ -20,6 +21,7 @@ from .transport import SPEEDS
 __all__ = ["Player", "use_player"]
 
 _FRAMES = 20  # largest number of frames per second; at higher speeds, several steps are made for each frame
+_LONGEST_FRAME = 1.0  # up to so many seconds per frame, a slow browser skips steps to keep the chosen speed
 _BURST = 0.25  # longest computing time for a frame, in seconds
 _BY_MESSAGE = 5  # largest speed at which a run is shown message by message
 _SCENE = 10  # seconds until a scene shows its idea
@@ -124,27 +126,36 @@ def use_player(
             set_trouble(f"Step {runs.step} failed: {message_of(error)}")
             return True
 
-    def compute_frame() -> bool:
-        """Advance by one frame, and return whether the runs are at their goal. A slow run shows each message."""
-        if not goal.fast and pace.current <= _BY_MESSAGE and runs.deliver():
-            return False
-        stop = goal.step if goal.fast else runs.step + max(1, pace.current // _FRAMES)
+    def compute_frame(stride: int) -> bool:
+        """Advance by some steps, and return whether the runs are at their goal. A slow run shows each message."""
+        if not goal.fast and _shows_single_messages(scene) and pace.current <= _BY_MESSAGE:
+            if runs.deliver():
+                return False
+            stride = 1
+        stop = goal.step if goal.fast else runs.step + stride
         return runs.go(min(stop, goal.step), _BURST) and (stop >= goal.step or not runs.running)
 
     def travel(cancelled: Event) -> None:
         halted = halt.current = Event()
         arrived = goal is _HERE
+        if not (arrived or goal.fast) and runs.step == 0:  # the start stays on the screen like any other step
+            drawn.wait(_PATIENCE)
+            halted.wait(1 / pace.current)
+
+        steps_due = 0.0
         while not (arrived or cancelled.is_set()):
-            next_frame = monotonic() + 1 / min(pace.current, _FRAMES)
+            began = monotonic()
+            next_frame = began + 1 / min(pace.current, _FRAMES)
             drawn.clear()
             with playback.lock:
                 if halted.is_set():  # the user has gone to another step
                     return
-                arrived = move(compute_frame)
+                arrived = move(partial(compute_frame, max(1, int(steps_due))))
             show()
             drawn.wait(_PATIENCE)
             if not goal.fast:
                 halted.wait(max(0.0, next_frame - monotonic()))
+            steps_due = steps_due % 1 + pace.current * min(monotonic() - began, _LONGEST_FRAME)
         if arrived and goal is not _HERE:
             set_goal(_HERE)
 
@@ -172,10 +183,16 @@ def _join_runs(playback: Playback, pinned: Playback | None) -> Together:
     return Together(playback, pinned)
 
 
+def _shows_single_messages(scene: Scene | None) -> bool:
+    """Return whether a slow run has a frame for each message. A network shows all messages of a step at once."""
+    return scene is None or scene.picture not in ("Network", "Messages in flight")
+
+
 def _choose_scene_speed(scene: Scene, model: AgreementModel) -> int:
     """Return the speed at which a scene shows its idea after about ten seconds. Short runs show each message."""
-    if Feature.MESSAGES in features(model) and Feature.STORE not in features(model):
-        return 10 if scene.picture == "Network" else _BY_MESSAGE  # the network shows no messages
+    is_short = Feature.MESSAGES in features(model) and Feature.STORE not in features(model)
+    if is_short and _shows_single_messages(scene):
+        return _BY_MESSAGE
     if isinstance(model, PriceLedger):  # a switch can change the length of the run a hundredfold
         return 10 if model.scenario.mechanism.converges else 1
     return next((speed for speed in SPEEDS if speed * _SCENE >= scene.step), SPEEDS[-1])

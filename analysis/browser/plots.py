@@ -128,8 +128,9 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
         ticks = {"axisTick": {"show": False}, "axisLine": {"show": False}, "axisLabel": labels}
         place = {"inverse": True} if is_upright else {"position": "top"}
         return {**shared, "type": "category", **place, "data": [*axis.names], **ticks}
-    # an axis of steps grows in large jumps, so that the picture stands still
-    high = upto(axis.high) if axis.counts and not is_upright and axis.high > 100 else axis.high
+    # an axis of steps grows in large jumps, so that the picture stands still; a window of the latest ones does not grow
+    is_growing = axis.counts and not is_upright and axis.low <= 1 and axis.high > 100
+    high = upto(axis.high) if is_growing else axis.high
     # ECharts leaves room for all digits of the ends, although it hides them
     digits = 2 - floor(log10(abs(high - axis.low) or 1))
     labels = {

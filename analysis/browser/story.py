@@ -203,7 +203,7 @@ def Answer(told: Told, is_known: bool, is_changed: bool = False) -> None:
         with rv.Html(tag="ul").key("changes"):
             if is_counterpart or is_changed:
                 _try(scene.path, "Back to the first run")
-            if not is_counterpart:
+            else:
                 _try(scene.changed_path, f"Change one thing: {scene.change}")
         if others:
             with rv.Html(tag="details").key("scenes"):

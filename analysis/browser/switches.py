@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import cache, partial
 from types import MappingProxyType
 from typing import NamedTuple
@@ -21,9 +22,10 @@ from .controls import changed
 from .error_messages import message_of
 from .game import has_person
 from .playback import Playback
+from .scenes import Scene, scenes_of
 from .traitor_settings import explain_idle_conduct
 
-__all__ = ["SWITCHES", "Switch", "Switches", "list_switches"]
+__all__ = ["SWITCHES", "Switch", "Switches", "find_switched_scene", "list_switches"]
 
 
 class Switch(NamedTuple):
@@ -147,6 +149,20 @@ def list_switches(playback: Playback) -> list[Switch]:
         sized = {text: value.format(n=model.network.n) for text, value in offered.items()}
         switches.append(Switch(label, field, sized))
     return switches
+
+
+def find_switched_scene(playback: Playback) -> Scene | None:
+    """Return the first scene of a model if switches and clicks on nodes lead from it to this run."""
+    switches = list_switches(playback)
+    scenes = scenes_of(playback.address.model)
+    if not (switches and scenes):
+        return None
+    fields = {"placement", *(switch.field for switch in switches)}
+    with suppress(Exception):  # a scene that fails shows its error on its own page
+        differences = scenes[0].side.address.settings.items() ^ playback.canonical.settings.items()
+        if all(field in fields for field, _ in differences):
+            return scenes[0]
+    return None
 
 
 @solara.component

@@ -36,14 +36,14 @@ def Seen(
         solara.Error(f"{title} cannot be drawn: {message_of(error)}")
         return
 
-    caption = view.caption
+    caption = view.write_caption(playback.model)
     if turn is None:
         option = {key: value for key, value in option.items() if key != "nodes"}
     elif "nodes" in option:
         caption += " Click a node to make it a traitor or honest."
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
         solara.HTML(tag="h3", unsafe_innerHTML=escape(f"{title} (pinned run)" if is_pinned else title))
-        solara.HTML(tag="p", unsafe_innerHTML=caption)
+        solara.HTML(tag="p", unsafe_innerHTML=escape(caption, quote=False))
         Drawing(
             option=with_earlier(option, before) if before else option,
             name=title,

@@ -24,11 +24,11 @@ __all__ = ["SHARE_TITLES", "TITLES", "collect_deal_numbers", "find_sides", "has_
 _MAX_SIDES = 4  # largest number of parties or roles whose gains are shown separately
 _MAX_SHORTAGE = 0.05  # largest unmet demand for power, in MW, at which the excess cost is shown
 
-# The title of each result, in the order of display. Models have different names for their efficiency.
+# The title of each result, in the order of display.
 SHARE_TITLES = {
     "efficiency": "Efficiency",
-    "realised_efficiency": "Efficiency",
-    "welfare": "Efficiency",
+    "realised_efficiency": "Realised efficiency",
+    "welfare": "Welfare",
     "excess_cost": "Excess cost",
     "due": "Share of predicted gains",
 }
@@ -38,7 +38,7 @@ TITLES = {
     **SHARE_TITLES,
     "stolen": "Stolen",
     "honest": "Gain per honest party",
-    "traitors": "Gain per liar",
+    "traitors": "Gain per traitor",
 }
 
 

@@ -50,8 +50,8 @@ def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[
     price_titles = {name: heading(name.removeprefix("issue_")) for name in find_price_column(results)}
     titles = TITLES | price_titles | side_titles
 
-    # The results "honest" and "traitors" are the gains per honest party and per liar. Without liars, the first covers
-    # everybody. The gains of the sides then replace it, or else it gets a plainer title and moves to the end.
+    # The results "honest" and "traitors" are the gains per honest party and per traitor. Without traitors, the first
+    # covers everybody. The gains of the sides then replace it, or else it gets a plainer title and moves to the end.
     is_everybody_honest = "traitors" not in results
     if is_everybody_honest:
         del titles["honest"]

@@ -1,4 +1,4 @@
-"""Take the screenshots of docs/browser.md again: python -m tests.browser.screenshots [FOLDER [NAME ...]]."""
+"""Take the screenshots of the manual again: python -m tests.browser.screenshots [FOLDER [NAME ...]]."""
 
 import sys
 from pathlib import Path
@@ -12,6 +12,7 @@ PICTURES = {  # by file name: the page, and the title of the only view to show, 
     "browser-averaging": (str(named("one-stubborn-family").side.address.at(50)), ""),
     "browser-market": (str(named("broken-deals").side.address.at(named("broken-deals").step)), ""),
     "browser-generals": (str(named("three-generals").side.address.at(6)), ""),
+    "browser-sender": (str(named("two-faced-sender").side.address.at(0)), ""),
     "browser-disks": ("/?model=disks&keys=1000&traitors=2&conduct=stale&step=36", "Merkle proof"),
 }
 MOST = 300_000  # largest size of a picture in bytes

@@ -28,6 +28,7 @@ OTHERS = {
     "Payoffs",
     "Supply and demand",
     "Who deals with whom",
+    "Who trades with whom",
     "Space",
     "Ledger",
     "Growth of the ledger",

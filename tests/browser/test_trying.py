@@ -44,7 +44,7 @@ def test_a_visitor_types_while_a_scene_plays_and_the_new_run_plays_too(visitor: 
     visitor.page.get_by_text("Your change to the scene").wait_for()
     visitor.wait_until_past(2)
     assert "seed=42" in visitor.page.url
-    assert visitor.page.get_by_role("link", name="Change one thing").count() == 1
+    assert visitor.page.get_by_role("link", name="Change one thing").count() == 0
     visitor.page.locator(".accord-more summary").click()  # the scene offers three other settings first
     assert "number of traitors" not in visitor.text
     visitor.button("Show descriptions").click()

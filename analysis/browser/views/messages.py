@@ -1,6 +1,7 @@
 """Messages in flight: sender, recipient, kind, progress and round of each message."""
 
-from itertools import count
+from collections import defaultdict
+from numbers import Real
 from typing import Any
 
 import numpy as np
@@ -8,38 +9,55 @@ import numpy as np
 from ...styles.style import BLACK
 from ...subjects.held_values import kind_of
 from ...subjects.model_types import has_simulation
-from ..diagram import foot, is_drawable, links, mark, parties, places, plane, segments, size, symbols
+from ...subjects.opinions import traitors_of
+from ..diagram import foot, is_drawable, parties, places, segments
+from ..node_colours import explain_colours
 from ..playback import Playback
 from . import Chart, view
+from .network import network
 
 __all__ = ["messages"]
 
 _DRAWN = 300  # largest number of arrows
 _NUMBERED = 24  # with more arrows, no arrow has a label with the round of its message
 _LISTED = 4  # largest number of rounds, views or terms that the text below the chart lists
-_NAMED = 40  # with more parties, the chart shows no names
 # of the kinds of messages; not the colours with which neighbouring charts show values, commands and traitors
 _COLOURS = ("#882255", "#999933", "#88CCEE", "#6A51C8", "#DDCC77", "#8C510A", BLACK)
 _AGES = ("round", "view", "term", "ballot", "height")
 
 
-@view("Messages in flight", features=("network", "messages"), fits=is_drawable, place=2)
+@view(
+    "Messages in flight", features=("network", "messages"), fits=is_drawable, place=2, colours=explain_colours
+)
 def messages(playback: Playback) -> Chart:
-    """Each arrow grows from sender to recipient until the message arrives. Its colour shows the kind of message."""
+    """Arrows are messages, and those of traitors are thick.
+
+    Each arrow grows from sender to recipient. If the message carries a value that parties can decide, it has the colour
+    of this decision. Otherwise, its colour shows the kind of message.
+    """
     model = playback.model
     assert has_simulation(model)
     everybody = parties(model)
     where = places(model, len(everybody))
     in_flight = sorted(each for each in model.simulation.pending() if each[3] >= 0 and each[3] != each[2])
     drawn = in_flight[:_DRAWN]
-    kinds = {kind: _COLOURS[place % len(_COLOURS)] for place, kind in enumerate(playback.trail.kinds)}
-    arrows: dict[str, list[Any]] = {kind: [] for kind in kinds}
-    lanes: dict[tuple[int, int], Any] = {}
+    chart = network(playback)
+    traitors = set(traitors_of(model).tolist())
+
+    colours = {kind: _COLOURS[place % len(_COLOURS)] for place, kind in enumerate(playback.trail.kinds)}
+    scale = chart["visualMap"]
+    for decision, colour in zip(scale.get("categories", ()), scale["inRange"]["color"], strict=False):
+        colours[f"says {decision}"] = colour
+    arrows: dict[str, list[Any]] = {name: [] for name in colours}
+    lanes: defaultdict[tuple[int, int], list[str]] = defaultdict(list)
     for arrival, _, to, sender, what in drawn:
-        # several messages from one party to another get arrows with different curves
-        lane = next(lanes.setdefault((sender, to), count()))
+        # each colour has its own curve between two parties
+        name = _name_arrow(what, colours)
+        if name not in lanes[sender, to]:
+            lanes[sender, to].append(name)
+        lane = lanes[sender, to].index(name)
         age = _age(what)
-        arrows[kind_of(what)].append(
+        arrows[name].append(
             {
                 "name": f"{everybody[sender].label} to {everybody[to].label}: {str(what)[:120]}"
                 f"{f', {age}' if age else ''}, arrives at time {arrival:g}",
@@ -47,49 +65,41 @@ def messages(playback: Playback) -> Chart:
                     where[sender].tolist(),
                     _locate_message(where[sender], where[to], arrival - model.clock),
                 ],
-                "lineStyle": {"curveness": 0.12 * lane},
+                "lineStyle": {"curveness": 0.12 * lane, "width": 4 if sender in traitors else 2},
+                "visualMap": False,
                 "label": {"formatter": age},
             }
         )
+
     ages = dict.fromkeys(_age(what) for *_, what in in_flight if _age(what))
     summary = [f"{len(in_flight)} in flight", *ages][: 1 + _LISTED]
     if len(drawn) < len(in_flight):
         summary.insert(1, f"{len(drawn)} drawn")
-    marks = symbols({party.role for party in everybody})
     label = {"show": len(ages) > 1 and len(drawn) <= _NUMBERED, "position": "end", "fontSize": 10}
-    look = {"symbol": ["none", "arrow"], "symbolSize": 9, "silent": False, "label": label}
-    line: dict[str, Any] = {"width": 2, "opacity": 1}
+    look = {"symbol": ["none", "arrow"], "symbolSize": 12, "silent": False, "label": label}
+    look |= {"z": 2, "tooltip": {"formatter": "{b}"}}
+    series = [
+        segments(
+            data, name=name, color=colours[name], lineStyle={"color": colours[name], "opacity": 1}, **look
+        )
+        for name, data in arrows.items()
+        if data
+    ]
+    key = [*chart["legend"]["data"], *(lines["name"] for lines in series)]
     return {
-        **plane(right=60),
-        "nodes": where[: model.network.n].tolist(),
-        "title": foot(", ".join(summary)),
-        "tooltip": {"confine": True, "formatter": "{b}"},
-        "legend": {"top": 0, "left": 0, "type": "scroll", "itemWidth": 14, "data": list(kinds)},
-        "series": [
-            links(model.network, where),
-            *(
-                {
-                    "type": "scatter",
-                    "name": role,
-                    "z": 3,
-                    "symbol": symbol,
-                    "symbolSize": 0.8 * size(len(everybody)),
-                    "itemStyle": mark(len(everybody), is_traitor="traitor" in role),
-                    "label": {"show": len(everybody) <= _NAMED, "formatter": "{b}", "position": "right"},
-                    "data": [
-                        {"name": party.label, "value": place}
-                        for party, place in zip(everybody, where.tolist(), strict=True)
-                        if party.role == role
-                    ],
-                }
-                for role, symbol in marks.items()
-            ),
-            *(
-                segments(arrows[kind], name=kind, color=colour, lineStyle=line | {"color": colour}, **look)
-                for kind, colour in kinds.items()
-            ),
-        ],
+        **chart,
+        "title": [foot(", ".join(summary)), *chart["title"][1:]],
+        "legend": {**chart["legend"], "type": "scroll", "data": key},
+        "series": [*chart["series"], *series],
     }
+
+
+def _name_arrow(what: Any, colours: dict[str, str]) -> str:
+    """Return the entry of a message in the key: its value if that has a colour, or else its kind."""
+    value = getattr(what, "about", None)
+    if isinstance(value, Real) and (name := f"says {float(value):.6g}") in colours:
+        return name
+    return kind_of(what)
 
 
 def _locate_message(sender: Any, to: Any, left: float) -> list[int]:

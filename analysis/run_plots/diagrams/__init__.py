@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "diagrams", "is_model", "main_diagrams"]
 
 
-_SHARED = ("dealings", "plots", "shares", "sketch", "traced_run")  # files without a diagram
+_SHARED = ("dealings", "incidents", "plots", "shares", "sketch", "traced_run")  # files without a diagram
 diagrams: Catalogue[Diagram] = Catalogue(__name__, "diagram", unlisted=_SHARED)
 
 

@@ -32,6 +32,7 @@ class Options(TypedDict, total=False):
     height: int
     over_time: bool
     heading: Callable[[Any], str] | None
+    colours: Callable[[Any], str] | None
 
 
 def is_model(model: "AgreementModel", name: str) -> bool:
@@ -66,6 +67,8 @@ class Declaration:
         Whether the horizontal axis is time. The page can then add the lines of an earlier run.
     heading
         A function that returns the title for a model. By default, all models have the same title.
+    colours
+        A function that returns what the colours mean for a model. The caption then begins with this text.
     """
 
     def __init__(
@@ -80,12 +83,14 @@ class Declaration:
         height: int = HEIGHT,
         over_time: bool = False,
         heading: Callable[[Any], str] | None = None,
+        colours: Callable[[Any], str] | None = None,
     ) -> None:
         update_wrapper(self, draw)
         self.features = parse_enum_members(Feature, features)
         self.model = model
         self.over_time = over_time
         self._heading = heading
+        self._colours = colours
         self._draw = draw
         self.title = title
         self._fits = fits
@@ -105,6 +110,10 @@ class Declaration:
     def heading(self, model: "AgreementModel") -> str:
         """Return the title above the chart of a model."""
         return self.title if self._heading is None else self._heading(model)
+
+    def write_caption(self, model: "AgreementModel") -> str:
+        """Return the caption, with the meaning of the colours for a model."""
+        return self.caption if self._colours is None else f"{self._colours(model)} {self.caption}"
 
     @property
     def caption(self) -> str:

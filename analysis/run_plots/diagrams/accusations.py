@@ -8,7 +8,7 @@ from ...labels import party_name, plural, shortened
 from ...styles.node_link import layout
 from ...styles.style import BLACK, BLUE, GREY, VERMILION
 from . import diagram
-from .plots import NAMED, Axis, Mark, Plot, ways
+from .plots import NAMED, Axis, Mark, Plot, choose_link_size, ways
 
 if TYPE_CHECKING:
     from ....models.catalogue.market import Market
@@ -85,7 +85,7 @@ def accusations(model: "Market") -> Plot:
     sources = targets = np.empty(0, dtype=int)
     if network.m <= _LINKS:
         sources, targets = network.edge_list[:2]
-    marks = [Mark("line", "", "#d8d8d8", ways(where[sources], where[targets]), size=0.3)]
+    marks = [Mark("line", "", GREY, ways(where[sources], where[targets]), size=choose_link_size(network.m))]
     for kind, pairs in made.arrows.items():
         marks.append(
             Mark(

@@ -7,13 +7,14 @@ import numpy as np
 
 from ...labels import shortened
 from ...styles.style import BLUE, GREY, VERMILION
-from .plots import NAMED, Axis, Kind, Mark, Plot, name_in_role, ways
+from .plots import NAMED, Axis, Kind, Mark, Plot, choose_link_size, mark_traitors, name_in_role, ways
 
 if TYPE_CHECKING:
+    from ....models.catalogue.market import Market
     from ....models.catalogue.matching import Matching
     from ....models.catalogue.negotiation import Negotiation
 
-__all__ = ["KINDS", "PARTIES", "TERMS", "has_sessions_on_links", "is_small", "on_network"]
+__all__ = ["KINDS", "PARTIES", "TERMS", "UNUSED", "has_sessions_on_links", "is_small", "on_network"]
 
 _NODES, _EDGES = 500, 3_000  # largest network that is drawn
 TERMS = 40  # largest number of lines for the terms of all deals
@@ -21,17 +22,17 @@ _LIARS = 3  # largest number of lies in the key
 PARTIES = 20  # largest number of parties between which terms fit
 _SHAPES: tuple[Kind, ...] = ("dot", "square", "triangle", "diamond")  # of the roles
 _LINKS: dict[str, Any] = {
-    "Link without a deal": ("line", "#c8c8c8", 0.5),
     "Open": ("line", GREY, 0.6),
     "No deal": ("dotted", GREY, 0.8),
     "Outbid": ("dashed", GREY, 0.6),
     "Broken deal": ("dashed", VERMILION, 1.6),
     "Deal": ("line", BLUE, 1.6),
 }
+UNUSED = "Link without a deal"
 KINDS = {None: "Open", "agreed": "Deal", "breached": "Broken deal", "outbid": "Outbid"}
 
 
-def is_small(model: "Matching | Negotiation") -> bool:
+def is_small(model: "Market | Matching | Negotiation") -> bool:
     """Return whether the deals on the network of a model can be drawn."""
     return bool(model.network.n <= _NODES and model.network.m <= _EDGES)
 
@@ -42,7 +43,7 @@ def has_sessions_on_links(model: "Negotiation") -> bool:
 
 
 def on_network(
-    model: "Matching | Negotiation",
+    model: "Market | Matching | Negotiation",
     title: str,
     where: Any,
     ends: Any,
@@ -55,8 +56,10 @@ def on_network(
     n = len(where)
     size = float(np.clip(6 / np.sqrt(n), 0.4, 1.4))
     lines = ways(where[ends[:, 0]], where[ends[:, 1]])
-    marks = [
-        Mark(line, kind, colour, lines[np.array(kinds, dtype=str) == kind], size=width * min(size, 1))
+    link_kinds = np.array(kinds, dtype=str)
+    marks = [Mark("line", UNUSED, GREY, lines[link_kinds == UNUSED], size=choose_link_size(len(ends)))]
+    marks += [
+        Mark(line, kind, colour, lines[link_kinds == kind], size=width * min(size, 1))
         for kind, (line, colour, width) in _LINKS.items()
     ]
     roles = np.array(model.node_roles or [""] * n)
@@ -67,13 +70,11 @@ def on_network(
         own = [names[node] for node in nodes if names]
         marks.append(Mark(shape, role.capitalize(), GREY, where[nodes], own, size, "around"))
     marks += [
-        Mark("ring", "Traitor", VERMILION, where[model.traitors], size=0.8 * size),
+        mark_traitors(where[model.traitors], size),
         Mark("text", "", "", [place for place, _ in terms], [text for _, text in terms], side="on"),
     ]
     if len(notes) <= _LIARS:
         for node, note in notes.items():
-            marks.append(
-                Mark("ring", f"{name_in_role(model, node)} {note}", VERMILION, where[node], size=0.8 * size)
-            )
+            marks.append(mark_traitors(where[node], size, f"{name_in_role(model, node)} {note}"))
     x, y = Axis.around("", where[:, 0], 0.16, 0.16), Axis.around("", where[:, 1], 0.1)
     return Plot(title, x, y, marks, nodes=where)

@@ -8,7 +8,7 @@ from ....models.deals.deal import Ending
 from ...labels import number, plural
 from ...styles.node_link import layout
 from . import diagram
-from .dealings import KINDS, PARTIES, TERMS, is_small, on_network
+from .dealings import KINDS, PARTIES, TERMS, UNUSED, is_small, on_network
 from .plots import Plot
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ def pairs(model: "Matching") -> Plot:
     ends = np.column_stack([links.sources, links.targets])[links.sources < links.targets]
     latest = {frozenset(deal.parties): deal for deal in model.latest_deals(_RECENT * len(ends))}
     deals = [latest.get(frozenset(pair)) for pair in ends.tolist()]
-    kinds = [KINDS[deal.ending] if deal else "Link without a deal" for deal in deals]
+    kinds = [KINDS[deal.ending] if deal else UNUSED for deal in deals]
     terms = [
         (0.7 * where[node] + 0.3 * where[other], number(round(share, 2), short=True))
         for deal in (latest.values() if n <= PARTIES and 2 * len(latest) <= TERMS else ())

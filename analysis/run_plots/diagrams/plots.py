@@ -8,12 +8,25 @@ import numpy as np
 
 from ...labels import number, party_name, shortened
 from ...styles.label_places import Label
+from ...styles.style import VERMILION
 from ...subjects.opinions import traitors_of
 
 if TYPE_CHECKING:
     from ....models.agreement import AgreementModel
 
-__all__ = ["NAMED", "Axis", "Mark", "Plot", "name_in_role", "names_of", "rows", "some", "ways"]
+__all__ = [
+    "NAMED",
+    "Axis",
+    "Mark",
+    "Plot",
+    "choose_link_size",
+    "mark_traitors",
+    "name_in_role",
+    "names_of",
+    "rows",
+    "some",
+    "ways",
+]
 
 NAMED = 30
 """The largest number of parties whose names fit a panel."""
@@ -123,6 +136,16 @@ def some(count: int, most: int) -> Any:
 def ways(starts: Any, ends: Any) -> Any:
     """Return the points of a line that consists of separate straight ways, given their starts and ends, (k, 2)."""
     return np.stack([starts, ends, np.full(np.shape(ends), np.nan)], axis=1)
+
+
+def mark_traitors(points: Any, size: float, name: str = "Traitor") -> Mark:
+    """Return the mark of traitors: a red ring around each of their nodes, whose own symbols have this size."""
+    return Mark("ring", name, VERMILION, points, size=size, side="tooltip")
+
+
+def choose_link_size(count: int) -> float:
+    """Return the size of the grey lines for a number of links. Many links are thinner, so that they hide nothing."""
+    return round(float(np.clip(45 / max(count, 1), 0.1, 0.6)), 2)
 
 
 def name_in_role(model: "AgreementModel", node: int, role: str = "party") -> str:

@@ -15,7 +15,7 @@ from ...styles.style import BLUE, GREY, ORANGE, PURPLE, VERMILION
 from ...subjects.ledger_reasons import Reasons, Vote
 from . import diagram
 from .entry_shares import MAX_DRAWN_SERVERS, entry_shares
-from .plots import Axis, Kind, Mark, Plot, ways
+from .plots import Axis, Kind, Mark, Plot, choose_link_size, ways
 
 if TYPE_CHECKING:
     from ....models.catalogue.price_ledger import PriceLedger
@@ -33,6 +33,7 @@ _STOP, _BAR = (
     0.022,
 )  # a failed claim ends at this share of its link, in a bar of twice this share of the picture
 _PALE = "#b4b4b4"
+_TRANSPARENT = "#00000000"
 _TRUE, _FALSE, _CLOSE, _NONE = "True price", "False price", "False by at most 10 %", "No price yet"
 _TRAITOR = "Traitor"
 _LOOKS: dict[str, tuple[Kind, str, float]] = {  # the shapes differ too, for a page that is printed in grey
@@ -40,7 +41,7 @@ _LOOKS: dict[str, tuple[Kind, str, float]] = {  # the shapes differ too, for a p
     _FALSE: ("triangle", ORANGE, 1.2),
     _CLOSE: ("triangle", ORANGE, 0.7),
     _NONE: ("dot", _PALE, 0.6),
-    _TRAITOR: ("cross", VERMILION, 0.75),
+    _TRAITOR: ("ring", VERMILION, 0.9),
 }
 
 
@@ -64,7 +65,8 @@ def _network(model: "PriceLedger") -> Plot:
     )
     reasons = Reasons(model)
 
-    marks = [Mark("line", "", _PALE, links, size=0.35 * min(size, 1.2))]
+    marks = [Mark("line", "", GREY, links, size=choose_link_size(network.m))]
+    marks.append(Mark("dot", "", GREY, where[model.traitors], (), 0.8 * size, "tooltip"))
     if model.prices and network.m <= _LINKS:
         marks += _mark_failed_claims(model, reasons, where, size)
     if network.m <= _MAX_LINKS_WITH_VOTES:
@@ -80,9 +82,8 @@ def _network(model: "PriceLedger") -> Plot:
         if not nodes and state in (_TRUE, _FALSE, _NONE):  # the key keeps them, so that it stands still
             mark = mark._replace(points=(np.nan, np.nan))
         marks.append(mark)
-    marks.append(
-        Mark("ring", "Witness", GREY, where[sorted(model.witness_nodes)], (), 1.05 * size, "tooltip")
-    )
+    witnesses = where[sorted(model.witness_nodes)]
+    marks.append(Mark("square", "Witness", _TRANSPARENT, witnesses, (), 1.9 * size, "tooltip", edge=GREY))
 
     title = f"Step {model.clock}: the ledgers of {network.n:,} servers"
     if not model.prices:

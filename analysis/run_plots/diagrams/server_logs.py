@@ -2,24 +2,20 @@
 
 from collections import defaultdict, deque
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
 from itertools import islice
 from math import inf
-from numbers import Real
 from typing import TYPE_CHECKING, Any
-from weakref import WeakKeyDictionary
 
-from ....agents.messages.machine import Restart, Stop
 from ....agents.stores.command import Command
 from ....agents.stores.registers.base import Consistency
 from ....models.messages.borders import Border
 from ....models.messages.channels import Row
-from ....models.messages.simulation import Choice
 from ....models.stores.histories import Access
 from ....models.stores.registers.consistency import wrong_reads
 from ...labels import number, party_name, plural, shortened
 from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import diagram
+from .incidents import Incidents, read_incidents
 from .sketch import Box, Sketch, Stroke, Text
 from .traced_run import ensure_trace, first_of
 
@@ -42,41 +38,6 @@ Cell = tuple[str, str]
 """The meaning and the text of a box."""
 
 
-@dataclass
-class _Incidents:
-    """The outages of each party (begin, end, whether it lost its disk), and the latest values that it told clients."""
-
-    events: int = 0
-    choices: int = 0
-    outages: defaultdict[int, list[tuple[float, float, bool]]] = field(
-        default_factory=lambda: defaultdict(list)
-    )
-    said: defaultdict[int, deque[Any]] = field(
-        default_factory=lambda: defaultdict(lambda: deque(maxlen=_COLUMNS))
-    )
-
-    def read(self, run: "StoreModel") -> "_Incidents":
-        """Add the events since the last call, so that late steps of a run cost no more than early ones."""
-        trace, n = run.simulation.trace, run.network.n
-        assert trace is not None
-        new = [each for each in trace[self.choices :] if isinstance(each, Choice)]
-        for event, did in zip(new, run.simulation.deeds[self.events :], strict=True):
-            if 0 <= event.sender < n <= event.node and isinstance(
-                value := getattr(event.what, "about", None), Real
-            ):
-                self.said[event.sender].append(value)
-            for effect in did:
-                if isinstance(effect, Stop):
-                    self.outages[event.node].append((event.time, inf, effect.loses == "disk"))
-                elif isinstance(effect, Restart) and (own := self.outages[event.node]):
-                    own[-1] = (own[-1][0], event.time, own[-1][2])
-        self.choices, self.events = len(trace), self.events + len(new)
-        return self
-
-
-_INCIDENTS: WeakKeyDictionary[Any, _Incidents] = WeakKeyDictionary()
-
-
 @diagram("Logs", features=("store",), place=0, main=True)
 def server_logs(model: "StoreModel") -> Sketch:
     """Each server has a row of log entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
@@ -84,7 +45,7 @@ def server_logs(model: "StoreModel") -> Sketch:
     The row of a lying server shows the latest values that it told clients, if it told any.
     """
     run = ensure_trace(model)
-    incidents = _INCIDENTS.setdefault(run, _Incidents()).read(run)
+    incidents = read_incidents(run)
     n, traitors, led = run.network.n, set(run.traitors.tolist()), run.simulation.led
     leader = [server for _, server, _ in led[-1:]]
     servers = first_of(
@@ -138,7 +99,7 @@ def _short(value: Any) -> str:
 
 
 def _logs(
-    run: "StoreModel", servers: Sequence[int], incidents: _Incidents
+    run: "StoreModel", servers: Sequence[int], incidents: Incidents
 ) -> dict[int, Sequence[Cell | None]]:
     """Return the cells of each server. Entries for the same place of the log are in the same column."""
     is_disk, truthful = hasattr(run, "audits"), set(run.truthful_servers)
@@ -217,7 +178,7 @@ def _answers(run: "StoreModel", clients: Sequence[int]) -> tuple[dict[int, Seque
 
 
 def _spans(
-    run: "StoreModel", servers: Sequence[int], incidents: _Incidents
+    run: "StoreModel", servers: Sequence[int], incidents: Incidents
 ) -> Iterator[tuple[str, int, float, float]]:
     """Yield the latest times in which servers were the newest leader, were down, or were cut off from a majority."""
     led, n = run.simulation.led[-_RECENT:], run.network.n

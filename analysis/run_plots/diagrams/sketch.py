@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...styles.style import GREY, VERMILION, ink
-from .plots import Axis, Mark, Plot, ways
+from .plots import Axis, Mark, Plot, mark_traitors, ways
 
 __all__ = ["Box", "Dot", "Sketch", "Stroke", "Text"]
 
@@ -38,7 +38,7 @@ class Stroke(NamedTuple):
 
 
 class Dot(NamedTuple):
-    """A circle, or a diamond with a red edge for a traitor. Its size is in pixels."""
+    """A circle, which has a red ring if it is a traitor. Its size is in pixels."""
 
     at: Point
     colour: str
@@ -118,8 +118,9 @@ class Sketch:
             points = ways(ends[:, 0], ends[:, 1])
             marks.append(Mark("line", "", colour, points, size=width / 2, arrows_to=0 if is_arrow else None))
         for (colour, size, is_traitor), points in _alike(self.dots, 1):
-            dots = Mark("dot", "", colour, points, (), size / 10, "tooltip")
-            marks.append(dots._replace(kind="diamond", edge=VERMILION) if is_traitor else dots)
+            marks.append(Mark("dot", "", colour, points, (), size / 10, "tooltip"))
+            if is_traitor:
+                marks.append(mark_traitors(points, size / 10, name=""))
         labels = defaultdict(list)
         for text in self.texts:
             labels[text[2:]].append(text)
@@ -129,7 +130,7 @@ class Sketch:
         key = Mark("square", "", GREY, (np.nan, np.nan), side="tooltip")
         marks += [key._replace(name=meaning, colour=colour) for meaning, colour in self.key.items()]
         if self.has_traitors:
-            marks.append(key._replace(kind="diamond", name="traitor", edge=VERMILION))
+            marks.append(mark_traitors(key.points, 0.8, name="traitor"))
         return Plot("\n".join(self.title), Axis(""), Axis("", 1, 0), marks, self.scale)
 
 

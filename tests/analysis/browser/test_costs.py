@@ -12,7 +12,7 @@ from accord.models.catalogue import models
     [
         ("price-ledger", "True entries", ["65 %", "100 %"]),
         ("generals", "Succeeded within the limit", ["No", "Yes"]),
-        ("servers", "Commands served within the limit", ["0 %", "100 %"]),
+        ("servers", "Commands served within the limit", ["50 %", "100 %"]),
     ],
 )
 def test_the_first_headline_appears_at_the_end(name: str, title: str, values: list[str]) -> None:

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import accord
 import numpy as np
 import pytest
 from accord.analysis.browser.diagram import SIDE, links, mark, parties, places, plane, size, symbols
@@ -19,7 +20,37 @@ def test_parties_have_names_and_roles() -> None:
     assert sum(each.role.endswith(", traitor") for each in market) == 1
     servers = parties(_model("servers", clients=2, traitors=1))
     assert [each.label for each in servers] == ["0", "1", "2", "3", "4", "client 0", "client 1"]
-    assert sorted(each.role for each in servers) == [*["client"] * 2, *["server"] * 4, "traitor"]
+    assert sorted(each.role for each in servers) == [*["client"] * 2, *["server"] * 4, "server, traitor"]
+
+
+class Notary(accord.Server):
+    def step(self) -> None:
+        self.say(1)
+
+
+class Farmer(Notary):
+    pass
+
+
+class Forger(accord.Traitor):
+    def step(self) -> None:
+        self.say(9)
+
+
+class Village(accord.Society):
+    def __init__(self, **settings: Any) -> None:
+        super().__init__(lambda node, data: Notary if node < 2 else Farmer, **settings)
+
+    def step(self) -> None:
+        self.agents.do("step")
+
+
+def test_the_traitors_of_a_society_keep_the_shapes_of_their_classes() -> None:
+    factors = {"network": "ring(n=5)", "traitors": 2, "placement": "given(nodes=[1, 2])", "conduct": Forger}
+    model = accord.sweep(Village, factors, max_steps=1, replicates=1, seed=1).replay(0)
+    roles = [party.role for party in parties(model)]
+    assert roles == ["notary", "notary, traitor", "farmer, traitor", "farmer", "farmer"]
+    assert [symbols(roles)[role] for role in roles] == ["rect", "rect", "circle", "circle", "circle"]
 
 
 def test_positions_fill_the_plane_and_keep_given_proportions() -> None:
@@ -38,7 +69,8 @@ def test_each_role_has_a_shape_and_traitors_come_last() -> None:
     shapes = symbols(["traitor", "seller, traitor", "seller", "buyer"])
     assert list(shapes)[:2] == ["buyer", "seller"]
     assert shapes["seller"] == shapes["seller, traitor"] != shapes["buyer"]
-    assert shapes["traitor"] == "diamond"
+    assert shapes["traitor"] not in (shapes["buyer"], shapes["seller"])
+    assert symbols(["traitor", "voter"]) == {"voter": "circle", "traitor": "circle"}
     assert mark(9, is_traitor=True)["borderColor"] == VERMILION != mark(9, is_traitor=False)["borderColor"]
 
 

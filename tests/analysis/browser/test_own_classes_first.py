@@ -59,6 +59,6 @@ def test_the_network_of_a_society_shows_its_latest_ledger():
         "true price",
         "false price",
         "false price",
-        "liar",
+        "traitor",
         "false price",
     ]

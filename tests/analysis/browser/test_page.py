@@ -30,7 +30,7 @@ def test_an_address_opens_its_model(rendered: Callable[..., Any], name: str) -> 
     [
         ("?scene=bridge-person", (named("bridge-person").side.address, True)),
         ("?scene=bridge-person&changed", (named("bridge-person").counterpart.address, True)),
-        ("?model=averaging", (named("too-few-neighbours").side.address, True)),  # its first scene
+        ("?model=averaging", (named("stubborn-traitor").side.address, True)),  # its first scene
         ("?model=averaging&step=0", (Address("averaging", step=0), False)),
         ("?model=averaging&traitors=2", (Address("averaging", {"traitors": "2"}), False)),
         ("?model=mine", (Address("mine"), False)),

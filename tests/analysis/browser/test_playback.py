@@ -67,9 +67,18 @@ def test_an_invalid_scenario_is_reported_before_the_run() -> None:
         opened("averaging", traitors="99")
 
 
+@pytest.mark.parametrize("scheduler", ["earliest", "random", "rushing"])
+@pytest.mark.parametrize("conduct", ["equivocating", "adaptive"])
+def test_the_early_start_of_generals_does_not_change_their_run(scheduler: str, conduct: str) -> None:
+    settings = {"traitors": "1", "conduct": conduct, "scheduler": scheduler, "channel": "uniform"}
+    playback = Playback(models["generals"], Address("generals", settings, seed=3, step=1000))
+    plain = models["generals"](playback.scenario, rng=3, traced=True).run()
+    assert (playback.step, playback.model.simulation.trace) == (plain.clock, plain.simulation.trace)
+
+
 def test_messages_are_traced_for_the_chart() -> None:
     model: Any = opened("generals").model
-    assert model.simulation.trace == []
+    assert {event.time for event in model.simulation.trace} == {0}
 
 
 def test_a_time_limit_divides_a_long_way() -> None:

@@ -78,6 +78,16 @@ class Run:
 
 # a condition on the run of each scene, and one on its counterpart (c), compared with the run (r)
 CHECKS = {
+    "stubborn-traitor": (lambda r: r["final_low"] > 0.945, lambda c, r: c.v("agreement") == "held"),
+    "two-faced-sender": (
+        lambda r: sorted(r.model.opinions[3:]) == [0, 0, 1, 1] and r["decided"] == 4,
+        lambda c, r: c["decided"] == 7 and c.v("agreement") == "held",
+    ),
+    "one-crash-too-many": (lambda r: len(r.model.ledger(0)) == 6, lambda c, r: c["answered"] == 12),
+    "defaulting-neighbours": (
+        lambda r: {*r.model.traitors} <= {node for deal in r.model.deals for node in deal.parties},
+        lambda c, r: c["efficiency"] > 2 * r["efficiency"],
+    ),
     "too-few-neighbours": (lambda r: r.v("agreement") == "violated", lambda c, r: c.v("agreement") == "held"),
     "silent-generals": (lambda r: r["decided"] == 0, lambda c, r: c["decided"] == c.honest),
     "broken-ring": (
@@ -460,6 +470,10 @@ def ran(name: str, *, changed: bool = False) -> Run:
 
 # the quantities that the texts of a scene name, besides its settings, its number of parties and its steps
 QUANTITIES = {
+    "stubborn-traitor": lambda r, c: [r["value"], r["initial_mean"], c["value"]],
+    "two-faced-sender": lambda r, c: [*r.model.opinions[3:], 2 * r.s.f + 1],
+    "one-crash-too-many": lambda r, c: [r["answered"], r.honest, c.honest],
+    "defaulting-neighbours": lambda r, c: [r["breached"], r["efficiency"], c["efficiency"]],
     "too-few-neighbours": lambda r, c: [r["final_low"], r["final_high"]],
     "silent-generals": lambda r, c: [r["undecided"], r["connectivity"], 2 * r.s.traitors + 1],
     "broken-ring": lambda r, c: [r["asked"], r["nodes"] // 2 + 1],
@@ -840,10 +854,29 @@ def test_the_three_telling_settings_are_controls_that_change_the_run(name: str) 
     assert (len(set(scene.settings)), idle) == (3, [])
 
 
-def test_every_model_has_three_to_six_scenes_but_negotiation_has_seven() -> None:
+def test_every_model_has_three_to_six_scenes_but_three_core_models_have_seven() -> None:
     assert {name: len(scenes_of(name)) for name in models if not 3 <= len(scenes_of(name)) <= 6} == {
-        "negotiation": 7
+        "averaging": 7,
+        "market": 7,
+        "negotiation": 7,
     }
+
+
+@pytest.mark.parametrize(
+    ("model", "read_cost"),
+    [
+        ("averaging", lambda run: abs(run["value"] - run["initial_mean"])),
+        ("generals", lambda run: float(run.v("agreement") == "violated")),
+        ("market", lambda run: 1 - run["efficiency"]),
+        ("servers", lambda run: 1 - run["answered"] / run["asked"]),
+    ],
+)
+def test_the_traitors_of_a_first_scene_cost_far_more_than_honest_conduct(model: str, read_cost: Any) -> None:
+    scene = scenes_of(model)[0]
+    address = replace(scene.side.run, settings={**scene.side.run.settings, "conduct": "honest"})
+    run = ran(scene.name)
+    assert run.model.network.n >= 7
+    assert read_cost(run) > read_cost(Run(Side(address, ""))) + 0.3
 
 
 def test_a_run_knows_its_scene_at_every_step() -> None:

@@ -98,7 +98,7 @@ def test_a_sentence_keeps_the_step_of_its_event(
         (
             "stubborn-pair",
             "By step 40, there was no deal.",
-            "Efficiency 0 %, tenant gains 0, landlord gains 0.",
+            "Realised efficiency 0 %, tenant gains 0, landlord gains 0.",
         ),
         (
             "no-quorum",
@@ -135,5 +135,5 @@ def test_the_numbers_of_the_tiles_are_visible_once(rendered: Callable[..., Any])
     widgets = rendered(Happened(playback, 0, True))()
     spoken, *visible = (widget for widget in widgets if getattr(widget, "unsafe_innerHTML", ""))
     assert "accord-spoken" in str(spoken.get_state())
-    assert "Efficiency 100 %" in texts([spoken])
+    assert "Realised efficiency 100 %" in texts([spoken])
     assert texts(visible).count("100 %") == texts(visible).count("0.87") == 1

@@ -3,11 +3,12 @@
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
-from accord.analysis.browser.scenes import FIRST, named
-from accord.analysis.browser.switches import SWITCHES, Switches
-from accord.models import PriceLedger
+from accord.analysis.browser.scenes import FIRST, named, scenes_of, views_in
+from accord.analysis.browser.switches import SWITCHES, Switches, find_switched_scene
+from accord.models import PriceLedger, models
 
 
 def buttons(every: Callable[[], list[Any]]) -> dict[str, Any]:
@@ -25,6 +26,21 @@ def test_every_button_of_the_first_scene_opens_a_run_with_36_servers(rendered: C
     assert len({str(run.address) for run in shown}) == len(offered) - len(pressed)
     assert {(run.model.network.n, run.address.seed) for run in shown} == {(36, scene.side.run.seed)}
     assert scene.counterpart.address in [run.address for run in shown]
+
+
+@pytest.mark.parametrize("model", ["averaging", "generals", "market", "servers"])
+def test_every_switch_keeps_the_picture_of_the_network(model: str, rendered: Callable[..., Any]) -> None:
+    scene = scenes_of(model)[0]
+    shown = list[Playback]()
+    offered = buttons(rendered(Switches(Playback(models[model], scene.side.address), shown.append)))
+    for button in offered.values():
+        button.fire_event("click", {})
+    assert len(shown) == len(offered) - 3
+    for run in shown:
+        view = views_in(find_switched_scene(run), run.model)[0]
+        run.go(2)
+        assert view.title == scene.picture
+        assert len(view(run)["nodes"]) == run.model.network.n
 
 
 def test_a_value_that_does_not_fit_the_other_settings_is_explained(rendered: Callable[..., Any]) -> None:

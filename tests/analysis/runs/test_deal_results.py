@@ -43,7 +43,7 @@ def test_a_cheated_market_is_told_with_its_losses() -> None:
     assert model.verdict.story == "By step 20, there were 112 deals: 40 kept, 72 broken."
     told = (
         "By step 20, there were 112 deals: 40 kept, 72 broken (without lies: 112 kept). Efficiency 28 % instead "
-        "of 94 %, gain per honest party 3.02 instead of 5.75, gain per liar 0 instead of 7.46."
+        "of 94 %, gain per honest party 3.02 instead of 5.75, gain per traitor 0 instead of 7.46."
     )
     assert describe_tiles(model, build_tiles(model, repeat_without_lies(model))) == told
     html = model._repr_html_()
@@ -69,7 +69,7 @@ def test_sessions_without_a_deal_count() -> None:
     assert model.verdict.story.endswith(f"{row['deals']} deals in 6 sessions ({row['outbid']} outbid).")
     failed = Negotiation(tactic="stubborn", rivals="stubborn", deadline=4, rng=1).run()
     assert failed.verdict.story == "By step 4, there was no deal."
-    assert ("Efficiency", "0 %", "") in build_tiles(failed)
+    assert ("Realised efficiency", "0 %", "") in build_tiles(failed)
 
 
 def test_faulty_servers_are_liars_too() -> None:
@@ -144,7 +144,7 @@ TRADE = {"domain": "trade(value=80, cost=30)"}
         ({**PATIENT, "network": [("Ann", "McKay")]}, "Ann gains 0.87, McKay gains 0.13"),
         (
             {**PATIENT, "traitors": 2, "conduct": "honest"},
-            "gain per liar 0.5, party 0 gains 0.87, party 1 gains 0.13",
+            "gain per traitor 0.5, party 0 gains 0.87, party 1 gains 0.13",
         ),
         (TRADE, "price 52, buyer gains 28, seller gains 22"),
         (
@@ -156,4 +156,4 @@ TRADE = {"domain": "trade(value=80, cost=30)"}
 )
 def test_a_negotiation_is_told_with_its_price_and_its_split(settings: dict[str, Any], told: str) -> None:
     model = Negotiation(**settings, rng=1).run()
-    assert describe_tiles(model, build_tiles(model)).endswith(f"Efficiency 100 %, {told}.")
+    assert describe_tiles(model, build_tiles(model)).endswith(f"Realised efficiency 100 %, {told}.")

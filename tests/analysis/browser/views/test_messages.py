@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.scenes import named
 from accord.analysis.browser.views.messages import messages
 from accord.models.catalogue import models
 
@@ -21,12 +22,31 @@ def _arrows(chart: Any) -> dict[str, Any]:
 
 
 def _places(chart: Any) -> dict[str, Any]:
-    return {
-        row["name"]: row["value"]
-        for each in chart["series"]
-        if each["type"] == "scatter"
-        for row in each["data"]
-    }
+    return {row[2]: row[:2] for series in chart["series"] if "dimensions" in series for row in series["data"]}
+
+
+def _draw_scene(name: str, step: int) -> Any:
+    address = named(name).side.address
+    return messages(Playback(models[address.model], address.at(step)))
+
+
+def _read_labels(chart: Any) -> list[str]:
+    return [label["name"] for label in chart["media"][0]["option"]["series"][0]["data"]]
+
+
+def test_the_two_orders_of_a_sender_have_the_colours_of_the_decisions_that_follow() -> None:
+    start = _draw_scene("two-faced-sender", 0)
+    told = {name: {arrow["name"][:6] for arrow in arrows} for name, arrows in _arrows(start).items()}
+    assert told["says 0"] - told["says 1"] == {"0 to 3", "0 to 4"}
+    assert told["says 1"] - told["says 0"] == {"0 to 5", "0 to 6"}
+    assert [lines["color"] for lines in start["series"][-2:]] == start["visualMap"]["inRange"]["color"][:2]
+    labels = _read_labels(_draw_scene("two-faced-sender", 8))
+    assert {"0: ★ sender", "3\ndecided 0", "6\ndecided 1"} <= set(labels)
+
+
+def test_servers_show_their_leader_their_crashes_and_their_ledgers() -> None:
+    labels = _read_labels(_draw_scene("one-crash-too-many", 17))
+    assert {"0: ★ leader\nentries: 3", "4: crashed\nentries: 2", "5\nentries: 3"} <= set(labels)
 
 
 def test_only_models_with_messages_have_this_view() -> None:
@@ -41,9 +61,9 @@ def test_each_message_has_an_arrow_that_is_halfway_a_round_before_arrival() -> N
     arrows, places = _arrows(chart), _places(chart)
     sent = [each for each in playback.model.simulation.pending() if each[3] >= 0 and each[2] != each[3]]  # type: ignore[attr-defined]
     assert sum(map(len, arrows.values())) == len(sent) == 20
-    assert chart["title"]["text"] == "20 in flight, round 1"
-    assert set(chart["legend"]["data"]) == {"proposal"}
-    for arrow in arrows["proposal"]:
+    assert chart["title"][0]["text"] == "20 in flight, round 1"
+    assert set(chart["legend"]["data"]) == {"general", "says 0"}
+    for arrow in arrows["says 0"]:
         sender, to = arrow["name"].partition(":")[0].split(" to ")
         (x, y), (far_x, far_y) = arrow["coords"]
         assert [x, y] == places[sender]
@@ -80,5 +100,5 @@ def test_messages_of_clients_and_views_are_labelled() -> None:
 def test_only_some_of_many_messages_are_drawn() -> None:
     chart = messages(_playback("generals", 1, protocol="ben-or", network="complete(n=30)"))
     assert sum(map(len, _arrows(chart).values())) == 300
-    assert chart["title"]["text"] == f"{30 * 29} in flight, 300 drawn, round 1"
+    assert chart["title"][0]["text"] == f"{30 * 29} in flight, 300 drawn, round 1"
     assert len(json.dumps(chart)) < 100_000

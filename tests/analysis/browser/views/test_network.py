@@ -45,7 +45,7 @@ def test_every_model_with_a_network_has_a_reproducible_drawing(name: str) -> Non
         chart = _chart(name, step)
         assert chart == _chart(name, step)
         assert len(json.dumps(chart, allow_nan=False)) < 50_000
-        drawn = sum(len(each["data"]) for each in chart["series"][1:])
+        drawn = sum(len(series["data"]) for series in chart["series"] if "dimensions" in series)
         assert drawn == len(models[name](rng=1).agents)
 
 
@@ -103,15 +103,22 @@ def test_only_traitors_have_a_ring() -> None:
     for name, honest, traitor in (
         ("averaging", "negotiator", "traitor"),
         ("market", "seller", "seller, traitor"),
-        ("servers", "server", "traitor"),
+        ("servers", "server", "server, traitor"),
     ):
         marks = _marks(_chart(name, 1, traitors="1"))
-        assert len(marks[traitor]["data"]) == 1
-        assert marks[traitor]["itemStyle"]["borderColor"] == VERMILION
-        assert all(
-            each["itemStyle"]["borderColor"] != VERMILION for role, each in marks.items() if role != traitor
-        )
-        assert marks[honest]["symbol"] != "diamond"
+        (node,) = marks[traitor]["data"]
+        assert [ring["value"] for ring in marks["Traitor"]["data"]] == [_value(node)[:2]]
+        red = [role for role, mark in marks.items() if mark["itemStyle"].get("borderColor") == VERMILION]
+        assert red == ["Traitor"]
+        assert marks[honest]["symbol"] == marks[traitor]["symbol"]
+
+
+@pytest.mark.parametrize(
+    ("name", "meaning"),
+    [("averaging", "nothing sent"), ("generals", "undecided"), ("market", "none"), ("servers", "crashed")],
+)
+def test_the_caption_explains_grey(name: str, meaning: str) -> None:
+    assert f"grey means {meaning}." in network.write_caption(models[name](rng=1))
 
 
 def test_roles_have_different_shapes_and_clients_surround_the_servers() -> None:
@@ -223,7 +230,7 @@ def test_a_society_shows_its_present_links_and_its_traitors() -> None:
     for step in (2, 0, 1):
         playback.go(step)
         chart = network(playback)
-        edges, honest, traitors, _ = chart["series"]
+        edges, honest, traitors, *_ = chart["series"]
         nodes = {(x, y): int(label) for x, y, label, *_ in honest["data"] + traitors["data"]}
         assert [[*place] for place in nodes] == start
         ends = np.reshape(edges["data"], (-1, 5))[:, 1:].reshape(-1, 2, 2).tolist()

@@ -19,6 +19,11 @@ def test_a_selfish_miner_has_red_blocks() -> None:
     assert colours(max_steps=30) == {BLUE}
 
 
+def test_the_latest_blocks_of_a_long_chain_fill_the_axis() -> None:
+    chart = views["branches"](Playback(models["chain"], named("selfish-miner").side.address.at(300)))
+    assert chart["xAxis"][0]["max"] - chart["xAxis"][0]["min"] <= 24
+
+
 def lanes(step: int) -> list[set[int]]:
     chart = views["branches"](Playback(models["chain"], named("lucky-double-spender").side.address.at(step)))
     return [

@@ -4,8 +4,9 @@ import pytest
 from accord.analysis.run_plots.diagrams.pairs import pairs
 from accord.analysis.run_plots.diagrams.plots import Plot
 from accord.analysis.run_plots.diagrams.sessions import sessions
+from accord.analysis.run_plots.diagrams.trades import trades
 from accord.analysis.styles.node_link import layout
-from accord.models import Matching, Negotiation
+from accord.models import Market, Matching, Negotiation
 
 PIE: dict[str, Any] = {"domain": "pie(size=24, steps=24)", "deadline": 10, "rng": 1}
 
@@ -42,6 +43,17 @@ def test_traitors_and_their_broken_deals_are_marked() -> None:
     assert len(links(plot, "Broken deal")) == len(links(plot, "Deal")) == 1
     (ring,) = (each for each in plot.marks if each.name == "Traitor")
     assert ring.xy.tolist() == layout(model.network)[:1].tolist()
+
+
+def test_one_broken_deal_marks_a_link_of_a_market() -> None:
+    model = Market(network="ring(n=22)", traitors=4, conduct="breach(p=0.3)", periods=20, rng=1).run()
+    broken = {frozenset(deal.parties) for deal in model.deals if deal.ending == "breached"}
+    kept = {frozenset(deal.parties) for deal in model.deals if deal.ending == "agreed"}
+    assert broken & kept
+    plot = trades(model)
+    for name, partners in (("Broken deal", broken), ("Deal", kept - broken)):
+        assert sorted(links(plot, name)) == sorted(plot.nodes[sorted(pair)].tolist() for pair in partners)
+    assert len(links(plot, "Link without a deal")) == 22 - len(kept | broken)
 
 
 def test_terms_that_do_not_fit_are_counted_or_left_out() -> None:

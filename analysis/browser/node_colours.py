@@ -1,0 +1,167 @@
+"""The colours of the nodes in the browser: what each party holds, its colour scale, and the meaning in words."""
+
+import re
+from collections.abc import Sequence
+from math import isnan
+from textwrap import wrap
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+
+from ...models.agreement import AgreementModel
+from ...models.declarations import Feature, features
+from ...models.mesa_model.society_state import SpreadLedger
+from ..labels import axis_label
+from ..run_plots.diagrams import HEIGHT, is_model
+from ..run_plots.diagrams.incidents import find_crashed_parties
+from ..run_plots.diagrams.plane import first_opinions
+from ..styles.style import BLUE, GREY, ORANGE, VERMILION
+from ..subjects.held_values import held, quantity
+from ..subjects.mesa_model import is_society, trait_name, traits
+from ..subjects.model_types import has_opinions, has_simulation
+from ..subjects.opinions import rounding, shown_opinions
+from .curves import upto
+from .playback import Playback
+from .scale import KINDS, build_colour_scale, categories, gradient
+
+if TYPE_CHECKING:
+    from ...models.messages.base import MessageModel
+
+__all__ = ["HELD", "colour_holdings", "explain_colours", "get_ledger", "name_scale"]
+
+_NAME = 16  # letters in each line of the name above the colour scale
+_ABOVE, _LINE = HEIGHT // 2 - 96, 13  # pixels from the top to the end of this name, and the height of a line
+HELD = 3  # the column of the data that determines the colour
+_ENTRY_COLOURS = {
+    "witness": "#56B4E9",
+    "true price": BLUE,
+    "false price": ORANGE,
+    "no price": GREY,
+    "traitor": VERMILION,
+}
+
+Holdings = Sequence[float | str | None]
+
+
+def get_ledger(model: AgreementModel) -> SpreadLedger | None:
+    """Return the result of the latest call of `spread`, if the model is a society that has made one."""
+    return model.mesa_model._ledger_of_accord if is_society(model) else None
+
+
+def explain_colours(model: AgreementModel) -> str:
+    """Return what the colours of the nodes mean in a model, including grey."""
+    if get_ledger(model):
+        return "Colours show the entry of each agent, and grey means none."
+    if is_society(model):
+        trait = trait_name(model.mesa_model, model.mesa_model.at) or "class"
+        return f"Colours show “{trait}”, and grey means no value."
+    if Feature.STORE in features(model):
+        return "Colours count entries or answers, and grey means crashed."
+    if has_simulation(model):
+        return "Colours show decisions, and grey means undecided."
+    if is_model(model, "market"):
+        return "Colours show the price of each trader's latest kept deal, and grey means none."
+    if is_model(model, "averaging"):
+        return "Colours show opinions, or the mean of what a traitor sends; grey means nothing sent."
+    return f"Colours show {quantity(model)[0]}, and grey means that a party has none."
+
+
+def colour_holdings(playback: Playback, number: int) -> tuple[Holdings, dict[str, Any]]:
+    """Return the holdings of the parties, and their colour scale."""
+    model = playback.model
+    if ledger := get_ledger(model):
+        return _colour_ledger(ledger)
+    if is_society(model):
+        society = model.mesa_model
+        return build_colour_scale(traits(society, society.at), dimension=HELD, palette=playback.trail.palette)
+    values = held(model)
+    if values is None and has_opinions(model):  # vectors
+        first = np.round(shown_opinions(model, model.opinions)[:, 0], 9)
+        # the scale includes the start; otherwise parties that agree would have very different colours
+        both = np.append(first, first_opinions(model)[:, 0].round(9))
+        said = [each if each == each else None for each in first.tolist()]
+        return said, _gradient(float(np.nanmin(both)), float(np.nanmax(both)))
+    if values is None:
+        counts = [_count(model.holding(node)) for node in range(number)]
+        scale = _gradient(0, upto(max((count for count in counts if count is not None), default=0)))
+        crashed = find_crashed_parties(model) if has_simulation(model) else []
+        return [None if node in crashed else count for node, count in enumerate(counts)], scale
+    if has_simulation(model):
+        values[[not made for made in model.simulation.decisions[: len(values)]]] = np.nan
+        decisions = _decisions(model, values)
+        if decisions is not None:
+            return decisions
+    numbers = [round(each, 9) if each == each else None for each in shown_opinions(model, values).tolist()]
+    opening, known = playback.trail.opening, [each for each in numbers if each is not None]
+    if opening is not None and quantity(model)[0] == "opinions":
+        return numbers, _gradient(*opening, rounding(*opening))
+    low, high = playback.trail.hull or (0.0, 1.0)
+    return numbers, _gradient(min([low, *known]), max([high, *known]))
+
+
+def _colour_ledger(ledger: SpreadLedger) -> tuple[Holdings, dict[str, Any]]:
+    """Return whether each entry is true. If the witnesses themselves disagree, return the prices instead."""
+    liars = set(ledger.liars)
+    if ledger.limit is None:
+        prices = [None if node in liars else entry for node, entry in enumerate(ledger.entries)]
+        return build_colour_scale(prices, dimension=HELD)
+
+    states = []
+    for node, entry in enumerate(ledger.entries):
+        if node in liars:
+            states.append("traitor")
+        elif node in ledger.witnesses:
+            states.append("witness")
+        elif isnan(entry):
+            states.append("no price")
+        else:
+            states.append("true price" if abs(entry - ledger.price) <= ledger.limit else "false price")
+    return states, categories(_ENTRY_COLOURS, dimension=HELD)
+
+
+def _decisions(model: "MessageModel", values: Any) -> tuple[Holdings, dict[str, Any]] | None:
+    """Return the decision of each party as text, and a colour scale. Return None if there are too few colours."""
+    made = model.simulation.decisions
+    # a decision without a number is a deal that traitors invented
+    values = np.where(np.isnan(values) & list(map(bool, made[: len(values)])), -1.0, values)
+    order = sorted(np.flatnonzero(values == values).tolist(), key=lambda node: made[node][0].time)
+    inputs = getattr(model, "inputs", None)
+    kinds = {} if inputs is None else {value: f"{value:.6g}" for value in sorted({0, 1, *inputs})}
+    kinds |= {
+        value: model.holding(node) for node, value in reversed([(node, values[node]) for node in order])
+    }
+    if len(kinds) > len(KINDS):
+        return None
+    holdings = [kinds[value] if value == value else "undecided" for value in values.tolist()]
+    colours = {**dict(zip(kinds.values(), KINDS, strict=False)), "undecided": GREY}
+    return holdings, categories(colours, dimension=HELD)
+
+
+def _gradient(low: float, high: float, slack: float = 0.0) -> dict[str, Any]:
+    """Return the colour scale for values between two ends."""
+    return gradient(low, high, dimension=HELD, ends=(f"{low:.4g}", f"{high:.4g}"), slack=slack)
+
+
+def name_scale(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the name of the values above a continuous colour scale."""
+    if "min" not in scale:
+        return []
+    if get_ledger(model):
+        name = "recorded price"
+    elif is_society(model):
+        name = trait_name(model.mesa_model, model.mesa_model.at)
+    elif Feature.STORE in features(model):
+        name = "entries of a server, answers of a client"
+    elif has_opinions(model):
+        name = axis_label(*quantity(model)) if held(model) is not None else "first coordinate of the opinions"
+    else:
+        return []
+    lines = wrap(name, _NAME)
+    style = {"fontSize": 11, "fontWeight": "normal", "lineHeight": _LINE}
+    return [{"text": "\n".join(lines), "right": 0, "top": _ABOVE - _LINE * len(lines), "textStyle": style}]
+
+
+def _count(holding: str) -> float | None:
+    """Return the number at the start of a holding such as "3 entries"."""
+    found = re.match(r"-?\d+(\.\d+)?", holding)
+    return float(found[0]) if found else None

@@ -1,0 +1,64 @@
+"""Incidents in a traced run: when parties were down, and what servers told their clients."""
+
+from collections import defaultdict, deque
+from dataclasses import dataclass, field
+from math import inf
+from numbers import Real
+from typing import TYPE_CHECKING, Any
+from weakref import WeakKeyDictionary
+
+from ....agents.messages.machine import Restart, Stop
+from ....models.messages.simulation import Choice
+
+if TYPE_CHECKING:
+    from ....models.messages.base import MessageModel
+
+__all__ = ["Incidents", "find_crashed_parties", "read_incidents"]
+
+_MAX_VALUES = 10  # number of a server's latest values that are kept
+
+
+@dataclass
+class Incidents:
+    """The outages of each party (begin, end, whether it lost its disk), and the latest values that it told clients."""
+
+    events: int = 0
+    choices: int = 0
+    outages: defaultdict[int, list[tuple[float, float, bool]]] = field(
+        default_factory=lambda: defaultdict(list)
+    )
+    said: defaultdict[int, deque[Any]] = field(
+        default_factory=lambda: defaultdict(lambda: deque(maxlen=_MAX_VALUES))
+    )
+
+    def read(self, run: "MessageModel") -> "Incidents":
+        """Add the events since the last call, so that late steps of a run cost no more than early ones."""
+        trace, n = run.simulation.trace, run.network.n
+        assert trace is not None
+        new = [each for each in trace[self.choices :] if isinstance(each, Choice)]
+        for event, did in zip(new, run.simulation.deeds[self.events :], strict=True):
+            if 0 <= event.sender < n <= event.node and isinstance(
+                value := getattr(event.what, "about", None), Real
+            ):
+                self.said[event.sender].append(value)
+            for effect in did:
+                if isinstance(effect, Stop):
+                    self.outages[event.node].append((event.time, inf, effect.loses == "disk"))
+                elif isinstance(effect, Restart) and (own := self.outages[event.node]):
+                    own[-1] = (own[-1][0], event.time, own[-1][2])
+        self.choices, self.events = len(trace), self.events + len(new)
+        return self
+
+
+_INCIDENTS: WeakKeyDictionary[Any, Incidents] = WeakKeyDictionary()
+
+
+def read_incidents(run: "MessageModel") -> Incidents:
+    """Return the incidents of a traced run so far."""
+    return _INCIDENTS.setdefault(run, Incidents()).read(run)
+
+
+def find_crashed_parties(run: "MessageModel") -> list[int]:
+    """Return the parties of a traced run that have crashed and not yet restarted."""
+    incidents = read_incidents(run)
+    return [node for node, outages in incidents.outages.items() if outages and outages[-1][1] == inf]

@@ -1,0 +1,35 @@
+"""Trades: the links of a market on which deals were kept, and those on which a deal was broken."""
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from ....models.deals.deal import Ending
+from ...labels import plural
+from ...styles.node_link import layout
+from . import diagram
+from .dealings import KINDS, UNUSED, is_small, on_network
+from .plots import Plot
+
+if TYPE_CHECKING:
+    from ....models.catalogue.market import Market
+
+__all__ = ["trades"]
+
+
+def _fits(model: "Market") -> bool:
+    return model.scenario.network is not None and is_small(model)
+
+
+@diagram("Who trades with whom", model="market", fits=_fits, place=1)
+def trades(model: "Market") -> Plot:
+    """Thick links show all deals so far. A link is dashed if at least one of its deals was broken."""
+    links = np.column_stack(model.network.edge_list[:2]).tolist()
+    kinds = {tuple(sorted(link)): UNUSED for link in links}
+    for ending in (Ending.AGREED, Ending.BREACHED):
+        kinds |= {tuple(sorted(deal.parties)): KINDS[ending] for deal in model.deals if deal.ending is ending}
+
+    ends = np.array(list(kinds), dtype=np.intp).reshape(-1, 2)
+    kept = len(model.deals) - model.breached
+    title = f"Period {model.clock}: {plural(kept, 'deal')} kept, {model.breached:,} broken"
+    return on_network(model, title, layout(model.network), ends, list(kinds.values()), terms=[], notes={})
