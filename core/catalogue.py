@@ -8,7 +8,7 @@ synonym: it works everywhere, but the catalogue does not list it. A catalogue ca
 
 import os
 import re
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from difflib import get_close_matches
@@ -265,43 +265,57 @@ class Catalogue(Mapping[str, T], Generic[T]):
             return choice
         if isinstance(choice, type) and issubclass(choice, Parameters):
             return choice()
-        if isinstance(choice, str) and choice.lstrip().startswith("{") and ".py:" in choice:
-            choice = text_to_value(choice)
-        if isinstance(choice, Mapping) and "*" in choice:  # classes of agents for different parties
-            choice = {party: own_class(kind) for party, kind in choice.items()}
-        elif isinstance(choice, Mapping) and isinstance(kind := choice.get("name"), type):
-            named = {str(key): value for key, value in choice.items() if key != "name"}
-            return kind(**named) if issubclass(kind, Parameters) else self._choose(kind).but(**named)
-        for kind in choice.values() if isinstance(choice, Mapping) else (choice,):
-            if isinstance(kind, type) and hasattr(kind, "as_part"):
-                self._require_classes(choice)
-                return kind.as_part(choice)
-            if isinstance(kind, type) and hasattr(kind, "create_agents"):
-                raise InputError(f"{kind.__name__} is a plain agent of Mesa; {self._instead}")
-        made = _MADE.fullmatch(choice) if isinstance(choice, str) and self._given else None
-        if made:
-            _, _, named = parse_text_form(f"{made[1]}({made[3] or ''})")
-            return self._made(made[1], **{str(self._given): made[2]}, **named)
-        # a class of the user can change, and an incomplete file was not checked, so neither is shared
-        if isinstance(choice, str) and (
-            ".py:" in choice or _labelled.get() or (not is_complete() and "file(" in choice)
-        ):
-            return self._joined([self._read(part) for part in split_outside_brackets(choice, "+")])
         if isinstance(choice, str):
-            if choice not in self._chosen:  # the object is frozen, so it can be shared
-                if len(self._chosen) >= _SHARED:
-                    self._chosen.clear()
-                self._chosen[choice] = self._joined(
-                    [self._read(part) for part in split_outside_brackets(choice, "+")]
-                )
-            check_again(self._chosen[choice])
-            return self._chosen[choice]
-        if isinstance(choice, Mapping) and isinstance(choice.get("name"), str):
-            named = {str(key): value for key, value in choice.items() if key != "name"}
-            return self._made(choice["name"], **named)
-        if self._given is not None and isinstance(choice, self._type) and not isinstance(choice, Mapping):
+            return self._choose_by_text(choice)
+        if isinstance(choice, Mapping):
+            return self._choose_by_mapping(choice)
+
+        if self._find_agent_class([choice]) is not None:
+            return choice.as_part(choice)
+        if self._given is not None and isinstance(choice, self._type):
             return self._made(self._own_object, **{self._given: choice})
         raise InputError(self._describe_invalid_choice(choice))
+
+    def _choose_by_text(self, text: str) -> Any:
+        if text.lstrip().startswith("{") and ".py:" in text:
+            mapping = text_to_value(text)
+            if isinstance(mapping, Mapping):
+                return self._choose_by_mapping(mapping)
+        if self._given and (made := _MADE.fullmatch(text)):
+            _, _, named = parse_text_form(f"{made[1]}({made[3] or ''})")
+            return self._made(made[1], **{self._given: made[2]}, **named)
+
+        # a class of the user can change, and an incomplete file was not checked, so neither is shared
+        if ".py:" in text or _labelled.get() or (not is_complete() and "file(" in text):
+            return self._read_parts(text)
+        return self._read_shared_parts(text)
+
+    def _choose_by_mapping(self, choice: Mapping[Any, Any]) -> Any:
+        """Return the object for a name with parameters, or for the classes of agents of different parties."""
+        name = choice.get("name")
+        named = {str(key): value for key, value in choice.items() if key != "name"}
+        classes = choice
+        if "*" in choice:
+            classes = {party: own_class(kind) for party, kind in choice.items()}
+        elif isinstance(name, type):
+            return name(**named) if issubclass(name, Parameters) else self._choose(name).but(**named)
+
+        agent_class = self._find_agent_class(classes.values())
+        if agent_class is not None:
+            self._require_classes(classes)
+            return agent_class.as_part(classes)
+        if isinstance(name, str):
+            return self._made(name, **named)
+        raise InputError(self._describe_invalid_choice(choice))
+
+    def _find_agent_class(self, values: Iterable[Any]) -> Any:
+        """Return the first class of accord's agents among values, or None. A plain Mesa agent raises InputError."""
+        for value in values:
+            if isinstance(value, type) and hasattr(value, "as_part"):
+                return value
+            if isinstance(value, type) and hasattr(value, "create_agents"):
+                raise InputError(f"{value.__name__} is a plain agent of Mesa; {self._instead}")
+        return None
 
     def _describe_invalid_choice(self, choice: Any) -> str:
         """Return the forms in which an entry can be given."""
@@ -315,10 +329,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
             message += f"; for your own {self.noun}, {self._instead}"
         return message
 
-    def _require_classes(self, choice: Any) -> None:
+    def _require_classes(self, choice: Mapping[Any, Any]) -> None:
         """Raise InputError if a mapping from parties to classes of agents also has an entry of the catalogue."""
-        if not isinstance(choice, Mapping):
-            return
         classes = [value for value in choice.values() if hasattr(value, "as_part")]
         parameters = {name for kind in classes for name in type(kind.as_part(kind)).model_fields}
         for party, value in choice.items():
@@ -331,11 +343,22 @@ class Catalogue(Mapping[str, T], Generic[T]):
                     f"of agents; give each party a class, or give one {self.noun} for all parties"
                 )
 
+    def _read_shared_parts(self, text: str) -> Any:
+        """Return the same object for the same text. It is frozen, so it can be shared."""
+        if text not in self._chosen:
+            if len(self._chosen) >= _SHARED:
+                self._chosen.clear()
+            self._chosen[text] = self._read_parts(text)
+        check_again(self._chosen[text])
+        return self._chosen[text]
+
     def _read(self, text: str) -> Any:
         name, values, named = parse_text_form(text)
         return self._made(name, *values, **named)
 
-    def _joined(self, parts: list[Any]) -> Any:
+    def _read_parts(self, text: str) -> Any:
+        """Return the object for the text form of one entry, or of several that are joined with +."""
+        parts = [self._read(part) for part in split_outside_brackets(text, "+")]
         if len(parts) > _JOINED:
             raise InputError(f"a {self.noun} can have at most {_JOINED} parts, not {len(parts)}; join fewer")
         whole, *others = parts
