@@ -322,11 +322,12 @@ def _sweep_two(first: Floats, second: Floats) -> Numbers:
     order = np.argsort(-first)
     first, second = first[order], second[order]
     # start of each group with the same utility for the first party
-    starts = np.flatnonzero(np.diff(first, prepend=np.nan) != 0)
-    tops = np.maximum.reduceat(second, starts)
+    is_start = np.concatenate(([True], first[1:] != first[:-1]))
+    tops = np.maximum.reduceat(second, np.flatnonzero(is_start))
     before = np.concatenate(([-np.inf], np.maximum.accumulate(tops)[:-1]))
     wanted = np.where(tops > before, tops, np.inf)
-    on = second == np.repeat(wanted, np.diff(starts, append=len(order)))
+    groups = is_start.cumsum() - 1
+    on = second == wanted[groups]
     found: Numbers = order[on]
     worth = first[on]
     if (worth[1:] == worth[:-1]).any():
@@ -385,9 +386,7 @@ def _point(disagreement: ArrayLike | None, columns: Floats) -> Floats:
 
 
 def _rational(columns: Floats, point: Floats) -> Numbers:
-    return np.flatnonzero(
-        np.logical_and.reduce([utility >= least for utility, least in zip(columns, point, strict=True)])
-    )
+    return np.flatnonzero((columns >= point[:, None]).all(axis=0))
 
 
 def _shares(columns: Floats, point: Floats) -> tuple[Numbers, Floats]:
@@ -409,6 +408,9 @@ def _first(numbers: Numbers, criterion: Floats, amounts: Floats, columns: Floats
     if not numbers.size:
         return None
     tied = _greatest(criterion)
+    if len(tied) == 1:
+        return int(numbers[tied[0]])
+
     ranked = np.sort(amounts[:, tied], axis=0)
     for rank in range(len(ranked)):
         keep = _greatest(ranked[rank])
