@@ -9,14 +9,22 @@ from scipy.sparse import csr_array
 
 from .network import SELF_WEIGHT, Network
 
-__all__ = ["laplacian", "own_weights", "strengths", "with_diagonal"]
+__all__ = ["laplacian", "own_weights", "strengths", "sum_rows", "with_diagonal"]
 
 
 def strengths(network: Network) -> NDArray[np.float64]:
     """Return the sum of the weights of the nodes that each node hears, (n,). Without weights, this is their number."""
     if network.edge_weights is None:
         return network.in_degrees.astype(np.float64)
-    return np.asarray(network.heard.sum(axis=1), dtype=np.float64)
+    return sum_rows(network, network.edge_weights)
+
+
+def sum_rows(network: Network, entries: NDArray[np.float64]) -> NDArray[np.float64]:
+    """Return the sum of the entries on each node's links, (n,). `entries` has the order of ``network.indices``."""
+    sums = np.zeros(network.n)
+    has_links = network.in_degrees > 0  # reduceat would give an empty row the next entry
+    sums[has_links] = np.add.reduceat(entries, network.indptr[:-1][has_links])
+    return sums
 
 
 def own_weights(network: Network) -> NDArray[np.float64]:
@@ -37,7 +45,7 @@ def laplacian(network: Network) -> csr_array:
            [-1.,  2., -1.],
            [ 0., -1.,  1.]])
     """
-    return with_diagonal(network, -network.heard.data, strengths(network))
+    return with_diagonal(network, -network.arc_weights, strengths(network))
 
 
 def with_diagonal(network: Network, entries: NDArray[np.float64], diagonal: NDArray[np.float64]) -> csr_array:
@@ -46,18 +54,20 @@ def with_diagonal(network: Network, entries: NDArray[np.float64], diagonal: NDAr
     `entries` has the order of ``network.indices``, and `diagonal` has the shape (n,).
     """
     n = network.n
-    nodes = np.arange(n, dtype=np.int32)
-    below = np.zeros(len(network.indices) + 1, dtype=np.int32)
-    np.cumsum(network.indices < network.rows, dtype=np.int32, out=below[1:])
-    starts, ends = network.indptr[:-1], network.indptr[1:]
-    place = starts + below[ends] - below[starts]  # the diagonal entry follows the neighbours with smaller ids
-    matrix = csr_array(
-        (
-            np.insert(entries, place, diagonal),
-            np.insert(network.indices, place, nodes),
-            network.indptr + np.arange(n + 1, dtype=np.int32),
-        ),
-        shape=(n, n),
-    )
+    rows = network.rows
+    indptr = network.indptr + np.arange(n + 1, dtype=np.int32)
+    # the diagonal entry follows the neighbours with smaller ids
+    places = indptr[:-1] + np.bincount(rows[network.indices < rows], minlength=n)
+    is_link = np.ones(indptr[-1], dtype=np.bool_)
+    is_link[places] = False
+
+    data = np.empty(len(is_link))
+    data[is_link] = entries
+    data[places] = diagonal
+    columns = np.empty(len(is_link), dtype=np.int32)
+    columns[is_link] = network.indices
+    columns[places] = np.arange(n)
+
+    matrix = csr_array((data, columns, indptr), shape=(n, n))
     matrix.has_canonical_format = True  # this is true by construction, so scipy need not check it
     return matrix

@@ -331,7 +331,7 @@ class Network:
     def in_degrees(self) -> NDArray[np.int32]:
         """Number of nodes that each node hears, (n,)."""
         self._note_read()
-        return np.diff(self.indptr)
+        return self.indptr[1:] - self.indptr[:-1]
 
     @property
     def out_degrees(self) -> NDArray[np.int32]:
@@ -361,8 +361,13 @@ class Network:
     @property
     def arcs(self) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.float64]]:
         """The sources, targets and weights of all arcs, ordered by target. An edge counts as two arcs."""
-        weights = np.ones(len(self.indices)) if self.edge_weights is None else self.edge_weights
-        return self.indices, self.rows, weights
+        return self.indices, self.rows, self.arc_weights
+
+    @property
+    def arc_weights(self) -> NDArray[np.float64]:
+        """The weight of each entry of `indices`, in the same order; 1 if the network has no weights."""
+        self._note_read()
+        return np.ones(len(self.indices)) if self.edge_weights is None else self.edge_weights
 
     @property
     def adjacency(self) -> csr_array:
@@ -375,9 +380,7 @@ class Network:
     @property
     def heard(self) -> csr_array:
         """The transposed adjacency matrix. Row i contains the weights of the nodes that node i hears."""
-        self._note_read()
-        data = np.ones(len(self.indices)) if self.edge_weights is None else self.edge_weights
-        return csr_array((data, self.indices, self.indptr), shape=(self.n, self.n))
+        return csr_array((self.arc_weights, self.indices, self.indptr), shape=(self.n, self.n))
 
     @property
     def node_labels(self) -> Sequence[str]:

@@ -10,7 +10,7 @@ from scipy.sparse import csr_array
 
 from ....core.errors import InputError
 from ....core.parameters import Parameters, get_public_name
-from ..laplacian import with_diagonal
+from ..laplacian import sum_rows, with_diagonal
 from ..network import Network
 
 __all__ = ["Scheme"]
@@ -65,8 +65,7 @@ class Scheme(Parameters, ABC):
         """Return the weight matrix W, (n, n) float64 CSR; its rows sum to one."""
         network = self.suited(network)
         given = self.neighbour_weights(network) if network.m else np.empty(0)
-        rows = csr_array((given, network.indices, network.indptr), shape=(network.n, network.n))
-        return with_diagonal(network, given, 1.0 - rows.sum(axis=1))
+        return with_diagonal(network, given, 1.0 - sum_rows(network, given))
 
     def _require_connected(self, network: Network) -> None:
         if not network.is_connected:

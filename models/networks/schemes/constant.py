@@ -73,4 +73,4 @@ class Constant(Scheme):
                     f"= {limit:.6g}; use a smaller alpha or best-constant (or allow_unstable=True to see the "
                     "divergence)"
                 )
-        return self.alpha * network.adjacency.data
+        return self.alpha * network.arc_weights

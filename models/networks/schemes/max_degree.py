@@ -55,7 +55,7 @@ class MaxDegree(Scheme):
 
         With `plus_one`, the largest edge weight is added to this strength first.
         """
-        edges = network.adjacency.data
+        edges = network.arc_weights
         most = strengths(network).max() + (edges.max() if self.plus_one else 0.0)
         shares: NDArray[np.float64] = edges / most
         return shares

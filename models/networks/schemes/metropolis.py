@@ -58,7 +58,7 @@ class Metropolis(Scheme):
 
         With `plus_one`, the edge weight is added to this strength first.
         """
-        edges, strength = network.adjacency.data, strengths(network)
+        edges, strength = network.arc_weights, strengths(network)
         busier = np.maximum(np.repeat(strength, network.degrees), strength[network.indices])
         if self.plus_one:
             busier += edges

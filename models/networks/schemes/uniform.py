@@ -59,5 +59,5 @@ class Uniform(Scheme):
         degrees, own = network.in_degrees, own_weights(network)
         strength = np.where(degrees > 0, strengths(network), 1.0)
         share = np.where(own > 0, 1 / (strength + own), degrees / ((1.0 + degrees) * strength))
-        given: NDArray[np.float64] = network.heard.data * np.repeat(share, degrees)
+        given: NDArray[np.float64] = network.arc_weights * np.repeat(share, degrees)
         return given

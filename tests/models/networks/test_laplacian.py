@@ -1,7 +1,7 @@
 import networkx as nx
 import numpy as np
 import pytest
-from accord.models.networks.laplacian import laplacian, strengths, with_diagonal
+from accord.models.networks.laplacian import laplacian, strengths, sum_rows, with_diagonal
 from accord.models.networks.network import Network
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -45,3 +45,10 @@ def test_with_diagonal_puts_everything_where_it_belongs(n, data):
     assert matrix.indices.dtype == matrix.indptr.dtype == np.int32
     for start, end in zip(matrix.indptr[:-1], matrix.indptr[1:], strict=True):
         assert (np.diff(matrix.indices[start:end]) > 0).all()  # sorted, and nothing twice
+
+
+def test_row_sums_equal_those_of_scipy_in_every_bit():
+    """Nodes 0, 2 and 40 have no links, and the row of node 1 is long enough for the order of its sum to matter."""
+    weights = np.random.default_rng(1).random(37)
+    network = Network.from_edges(41, [1] * 37, list(range(3, 40)), weights)
+    np.testing.assert_array_equal(sum_rows(network, network.arc_weights), network.heard.sum(axis=1))
