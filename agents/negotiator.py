@@ -1,6 +1,8 @@
 """Negotiators: agents that hold an opinion, or bargain over a deal.
 
-The rules by which they average their opinions are in `opinions/rules/`, and their tactics in `bargaining/tactics/`.
+The built-in negotiator of `price-ledger` is `PriceNegotiator` in `models/price_ledger/agents.py`, and it bargains in
+its `step`. Other models move their negotiators themselves. The tactics are in `bargaining/tactics/`, and the rules for
+averaging opinions in `opinions/rules/`.
 """
 
 from typing import Any

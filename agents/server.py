@@ -1,7 +1,8 @@
 """Servers: agents that vote on a value or keep a ledger, and their clients.
 
-`quorum.py` counts their votes, and `merkle/` proves what they have stored. Their protocols are in `messages/protocols/`
-and `stores/protocols/`.
+The built-in server of `price-ledger` is `LedgerServer` in `models/price_ledger/agents.py`, and its `step` follows one
+of the `mechanisms/`. Other models move their servers themselves, by a protocol in `messages/protocols/` or
+`stores/protocols/`. `quorum.py` counts votes, and `merkle/` proves what a server has stored.
 """
 
 from collections.abc import Mapping

@@ -1,6 +1,7 @@
 """Traitors: agents that lie, fail or break their deals.
 
-The ways in which they do so are in `conducts/`.
+The built-in traitor of `price-ledger` is `LyingServer` in `models/price_ledger/agents.py`, and it lies in its `step`.
+Other models move their traitors themselves. The ways to lie, fail or break a deal are in `conducts/`.
 """
 
 from collections.abc import Mapping
