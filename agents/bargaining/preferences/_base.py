@@ -47,7 +47,10 @@ class Utility(Parameters, ABC):
         return utilities
 
     def _one_an_issue(self, field: str, space: Space) -> tuple[Any, ...]:
-        """Return the value of a field that must have one entry for each issue."""
+        """Return the value of a field that must have one entry for each issue.
+
+        Users' classes call this method too, so it must keep its name.
+        """
         entries: tuple[Any, ...] = getattr(self, field)
         if len(entries) != len(space.issues):
             raise InputError(

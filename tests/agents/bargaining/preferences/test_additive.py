@@ -98,3 +98,9 @@ def test_a_utility_that_is_not_finite_is_told_with_its_outcome() -> None:
         Additive([[0, 1]])(Space([Integer("n", 0, 10**12)]))
     with pytest.raises(InputError, match="continuous"):
         Additive([[0, 1]])(Space([Continuous("x")]))
+
+
+def test_the_check_that_released_recipes_call_keeps_its_name():
+    space = Space([Integer("bread", 0, 1), Integer("butter", 0, 2)])
+    utility = Additive(values=[[0, 1], [1, 0]], weights=[0.2, 0.8])
+    assert utility._one_an_issue("weights", space) == (0.2, 0.8)

@@ -13,6 +13,7 @@ array([0. , 0. , 0. , 0. , 0.5, 1. ])
 from typing import Annotated
 
 import numpy as np
+from accord import InputError
 from accord.agents import Space, Utility
 from numpy.typing import NDArray
 from pydantic import Field
@@ -29,7 +30,8 @@ class Leontief(Utility):
 
     def over(self, space: Space) -> NDArray[np.float64]:
         """Return the utilities, one axis for each issue."""
-        needs = self._one_an_issue("needs", space)
-        ratios = [issue.quantities / need for issue, need in zip(space.issues, needs, strict=True)]
+        if len(self.needs) != len(space.issues):
+            raise InputError(f"needs={self.needs} must have one entry for each of the issues {space.names}")
+        ratios = [issue.quantities / need for issue, need in zip(space.issues, self.needs, strict=True)]
         utilities: NDArray[np.float64] = np.min(np.broadcast_arrays(*np.ix_(*ratios)), axis=0)
         return utilities
