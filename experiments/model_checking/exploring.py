@@ -156,13 +156,9 @@ def explore(
         )
 
     set_up = max(crashes, traitors) if f is None else f
-    kind = (
-        f"{traitors} traitors ({conduct}, placement={placement})"
-        if traitors
-        else f"at most {crashes} crashes"
-    )
+    faults = _describe_faults(crashes, traitors, conduct, placement)
     timing = "within a round" if made.timing is Timing.SYNCHRONOUS else "at any time"
-    conditions = f"{n} parties, {kind}, f={set_up}, messages arrive {timing}"
+    conditions = f"{n} parties, {faults}, f={set_up}, messages arrive {timing}"
 
     def explored(vector: tuple[Value, ...], budget: Budget) -> Exploration:
         model = Generals(
@@ -405,3 +401,10 @@ def _by_operations(lock: Lock, threads: int, properties: tuple[str, ...], budget
         graph=done.graph,
         conditions=f"{threads} threads" + f"; each run ends after {TURNS} turns of a thread" * lock.counts,
     )
+
+
+def _describe_faults(crashes: int, traitors: int, conduct: object, placement: object) -> str:
+    if traitors:
+        noun = "traitor" if traitors == 1 else "traitors"
+        return f"{traitors} {noun} ({conduct}, placement={placement})"
+    return {0: "no crashes", 1: "at most 1 crash"}.get(crashes, f"at most {crashes} crashes")

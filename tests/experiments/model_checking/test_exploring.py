@@ -63,7 +63,7 @@ def test_inputs_that_make_a_protocol_fail_are_found() -> None:
 
 def test_the_conditions_of_a_proof_are_printed() -> None:
     found = explore("flood-set", inputs=[0, 1, 1], crashes=1)
-    assert "conditions     3 parties, at most 1 crashes, f=1, messages arrive within a round" in str(found)
+    assert "conditions     3 parties, at most 1 crash, f=1, messages arrive within a round" in str(found)
     assert "messages arrive at any time" in str(explore("minimum", inputs=[0, 1]))
     assert "conditions     2 threads" in str(explore("ticket"))
 
