@@ -32,9 +32,10 @@ def measure() -> Iterator[str]:
             times = {work: float(output_of(_PROGRAM, work, model, runs)) for work in works}
             pairs.append((times["ours"] / times["theirs"], times["theirs"], times["ours"]))
         ratio, batch, sweep = (median(each) for each in zip(*pairs, strict=True))
+        target = " (target ratio: 1)" if model == "BoltzmannWealth" else ""
         yield (
             f"{model}, {runs} runs of {STEPS} steps, one process: batch_run {batch:.1f} ms, sweep {sweep:.1f} ms "
-            f"for each run, ratio {ratio:.2f} (target 1)"
+            f"for each run, ratio {ratio:.2f}, or {sweep - batch:.1f} ms more{target}"
         )
 
 
