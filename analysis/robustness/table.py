@@ -143,7 +143,7 @@ def _write_notes(
 def _list_remarks(original: Original, trial: Trial) -> list[str]:
     remarks = list(trial.remarks)
     if trial.finding.lacks_values:
-        remarks.append("too many runs lack a value before or after, so more replicates may not help")
+        remarks.append("too many runs are undecided or lack a value on one side, whatever the replicates")
     if errors := list(trial.variant.refusals.values()):
         remarks.append(f"{len(errors)} of {len(original.settings)} settings cannot run ({errors[0]})")
     return remarks

@@ -20,8 +20,10 @@ def _add_value_and_cost(scenario: NegotiationScenario, _runs: "pd.DataFrame") ->
     return sum(scenario.domain.zone)
 
 
-def _has_given_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
-    return isinstance(scenario.domain, Trade) and not scenario.domain.is_random
+def _has_lopsided_range(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
+    """Return whether the value and the cost are given, and their sum would change the price range."""
+    domain = scenario.domain
+    return isinstance(domain, Trade) and not domain.is_random and sum(domain.zone) != domain.ends[1]
 
 
 def _has_random_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
@@ -34,7 +36,7 @@ ALTERNATIVES: tuple[Alternative[NegotiationScenario], ...] = (
     Alternative("deadline", 1000, applies=lambda scenario, _: scenario.max_steps >= 1000),
     Alternative("domain.steps", 1000, applies=lambda scenario, _: isinstance(scenario.domain, Pie | Trade)),
     Alternative("domain.high", 200, applies=_has_random_limits),
-    Alternative("domain.high", compute=_add_value_and_cost, rule="value+cost", applies=_has_given_limits),
+    Alternative("domain.high", compute=_add_value_and_cost, rule="value+cost", applies=_has_lopsided_range),
     Alternative("conduct", "breach"),
     TRAITORS_AT_HUBS,
 )
