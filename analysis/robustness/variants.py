@@ -50,6 +50,8 @@ def can_test_assumptions(result: Result) -> bool:
     model = find_known_model(result.model)
     if model is None or not model.reported_assumptions.alternatives:
         return False
+    if not result.counts.get("ok"):
+        return False
     if result._plan is None:
         needs_import = result.manifest.get("parts") or result.manifest.get("classes")
         if needs_import or any(caution.kind == CautionKind.OUTDATED_RUNS for caution in result.cautions):
