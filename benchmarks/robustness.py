@@ -6,7 +6,6 @@ unless it holds or is unclear. At most 1 % of placebos may be flagged, and each 
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from time import process_time
 from typing import Any, NamedTuple
 
 import accord
@@ -18,6 +17,8 @@ from accord.analysis.robustness.verdicts import judge_alternative
 from accord.analysis.statistics.endings import read_outcome
 from accord.experiments.executors.running import run_plan_quietly
 from accord.experiments.result import Result
+
+from ._timing import fastest
 
 SEEDS = range(1, 11)
 PLACEBOS = 300  # for each sweep
@@ -94,9 +95,7 @@ def measure() -> Iterator[str]:
         flagged = PLACEBOS - sum(placebos[verdict] for verdict in UNFLAGGED)
         yield f"{name}: of {PLACEBOS} placebos, {flagged} are flagged and {placebos['unclear']} unclear"
 
-        call, added = np.median(
-            [time_call_and_added_runs(result, case.column) for result in results[:3]], axis=0
-        )
+        call, added = time_call_and_added_runs(results[0], case.column)
         yield f"{name}: the call takes {call:.2f} s, and its added runs alone {added:.2f} s"
 
 
@@ -117,14 +116,14 @@ def judge_placebos(results: Sequence[Result], column: str) -> Iterator[str]:
         ).verdict
 
 
-def time_call_and_added_runs(result: Result, column: str) -> tuple[float, float]:
+def time_call_and_added_runs(result: Result, column: str) -> list[float]:
     """Return the processor seconds of the call, and those of sweeps with only the alternatives' runs."""
     original = Original(result)
     variants = build_variants(original, {})
-    start = process_time()
-    result.robustness(column, progress=False)
-    middle = process_time()
-    for variant in variants:
-        plan = original.build_plan([*variant.levels.values()], [result.replicates] * len(variant.levels))
-        run_plan_quietly(plan, workers=1, progress=False)
-    return middle - start, process_time() - middle
+
+    def run_variants() -> None:
+        for variant in variants:
+            plan = original.build_plan([*variant.levels.values()], [result.replicates] * len(variant.levels))
+            run_plan_quietly(plan, workers=1, progress=False)
+
+    return fastest(3, lambda: result.robustness(column, progress=False), run_variants)

@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import InputError, Result, sweep
+from accord.agents.language.scripted import scripted_server
 from accord.analysis.robustness.original import Original
 from accord.analysis.robustness.variants import build_variants, can_test_assumptions
 from accord.analysis.robustness.verdicts import Finding, judge_alternative
@@ -234,6 +235,14 @@ def test_an_edit_that_changes_only_one_run_is_refused(monkeypatch: pytest.Monkey
     monkeypatch.setattr(sys.modules[__name__], "RARE_BONUS", 1)
     with pytest.raises(InputError, match=r"run 9 now gives another value of y.*repeat the sweep"):
         result.robustness(slope=3)
+
+
+def test_a_sweep_with_a_language_model_is_refused() -> None:
+    with scripted_server():
+        result = sweep("negotiation", tactic="language-model(model=scripted)", deadline=2)
+        assert not can_test_assumptions(result)
+        with pytest.raises(InputError, match="would ask a language model"):
+            result.robustness()
 
 
 def test_a_sample_is_refused() -> None:

@@ -15,8 +15,8 @@ TEXT = PAGE.read_text(encoding="utf-8")
 def test_the_tutorial_reports_what_its_examples_compute(check_outputs):
     names = check_outputs("docs/tutorial.md").names
     check_conclusions(names["result"])
-    check_head_start(names["lead"])
-    check_methods(names["result"], names["check"])
+    check_head_start(names["checks"])
+    check_methods(names["result"], names["checks"])
     check_first_mechanisms(names["frame"])
 
 
@@ -39,20 +39,22 @@ def check_first_mechanisms(frame):
     assert (true["Lie"].drop("merkle") < 0.5).all()
 
 
-def check_head_start(lead):
-    assert lead.query("head_start == True").true_share_low.item() > 0
-    assert lead.query("head_start == False").true_share.item() < 0
+def check_head_start(checks):
+    row = checks.set_index("alternative").loc["head_start=False"]
+    assert row.verdict == "reverses"
+    assert f"trails `Cautious` by {-row.before:.2f}, but leads by {row.after:.2f}" in TEXT
 
 
-def check_methods(result, check):
+def check_methods(result, checks):
     paragraph = " ".join(re.findall("^> (.*)", TEXT, re.MULTILINE))
     run = result.runs.iloc[0]
     plan = result.manifest["plan"]
+    replicates = re.search(r"\d+ replicates", str(checks))[0]
 
     for fact in (
         f"accord {accord.__version__} ",
         f"{run['nodes']} servers, each linked to its {2 * run['edges'] // run['nodes']} nearest",
-        f"without the head start ({check.manifest['plan']['replicates']} replicates)",
+        f"and the placement ({replicates})",
         f"{run['witnesses']} random servers witnessed",
         f"Between 0 and {result.runs.traitors.max()} random servers",
         f"{len(result.design)} settings had {plan['replicates']} replicates",
