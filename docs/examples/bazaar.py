@@ -67,6 +67,9 @@ class Bazaar(accord.Society):
         )
         self.notaries = self.agents.select(agent_type=Notary)
         self.traders = self.agents.select(agent_type=Trader)
+        if len(self.traders) < 2:
+            raise accord.InputError(f"servers={servers} leaves fewer than two traders; use a larger network")
+
         self.datacollector = mesa.DataCollector({"bias": measure_bias}, {"price": get_price})
         self.datacollector.collect(self)
 
