@@ -10,6 +10,7 @@ import pandas as pd
 from ...core.errors import escape_control_characters
 from ...core.printing import escape_unprintable_text
 from ..labels import number
+from ..statistics.cells import align_columns
 from .original import Original
 from .variants import Variant, list_unvaried_assumptions
 from .verdicts import Finding, Verdict
@@ -59,19 +60,18 @@ class _Findings(pd.DataFrame):
 
     def _format_rows(self) -> list[str]:
         """Return the heading and the rows. If they are too wide, each finding gets a line below its row."""
-        rows = [_COLUMNS[:5]]
-        for values in self.itertuples(index=False):
-            *cells, low, high = map(_format_cell, values)
+        cells = {name: [_format_cell(value) for value in self[name]] for name in _COLUMNS}
+        intervals = zip(cells.pop("after_low"), cells.pop("after_high"), strict=True)
+        for row, (low, high) in enumerate(intervals):
             if low != high:
-                cells[-1] += f" ({low} to {high})"
-            rows.append(cells)
-        lines = _align_cells(rows)
+                cells["after"][row] += f" ({low} to {high})"
+        lines = align_columns(cells.items())
         if max(map(len, lines)) <= _WIDTH:
             return lines
 
-        findings = [cells.pop(_COLUMNS.index("finding")) for cells in rows]
+        findings = ["finding", *cells.pop("finding")]
         lines = []
-        for line, finding in zip(_align_cells(rows), findings, strict=True):
+        for line, finding in zip(align_columns(cells.items()), findings, strict=True):
             lines += [line, f"  {finding}"]
         return lines
 
@@ -79,11 +79,6 @@ class _Findings(pd.DataFrame):
         verdicts = set(self["verdict"])
         meanings = [f"{verdict}: {meaning}." for verdict, meaning in _MEANINGS.items() if verdict in verdicts]
         return [*meanings, *map(escape_control_characters, self.attrs.get("notes", ()))]
-
-
-def _align_cells(rows: Sequence[Sequence[str]]) -> list[str]:
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    return ["  ".join(map(str.ljust, cells, widths)).rstrip() for cells in rows]
 
 
 def _format_cell(value: object) -> str:

@@ -211,9 +211,5 @@ def _describe_endings(runs: pd.DataFrame) -> Iterator[str]:
 
 def _list_idle_cautions(plan: Plan, parameter: str) -> list[str]:
     """Return the cautions that say that a parameter has no effect, so that its row tests nothing."""
-    cautions = list_plan_cautions(plan)
-    return [
-        caution
-        for caution in cautions
-        if caution.kind == CautionKind.IDLE_SETTING and caution.subject == parameter
-    ]
+    idle = [caution for caution in list_plan_cautions(plan) if caution.kind == CautionKind.IDLE_SETTING]
+    return [caution for caution in idle if caution.subject == parameter]
