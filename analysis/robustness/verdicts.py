@@ -94,14 +94,14 @@ def judge_alternative(
     has_changed = _mark_changes(outcome, size, smallest, confidence)[list(changed)]
     has_value_before, has_value_after = outcome.values.notna().to_numpy().reshape(2, -1, size)
     unpaired_shares = (has_value_before != has_value_after).sum(axis=1) / np.array(replicates)
-    has_pairs = (before["mean"].notna() & has_value_after.any(axis=1)).iloc[list(changed)].any()
+    has_pairs = (before["mean"].notna().to_numpy() & has_value_after.any(axis=1))[list(changed)].any()
 
-    setting = int(movement.idxmax())
+    setting = changed[int(movement.argmax())]
     verdict = Verdict.UNCLEAR
     lacks_values = False
     if has_changed.any():
         verdict = Verdict.SHIFTS
-        setting = int(movement[has_changed].idxmax())
+        setting = changed[int(movement.where(has_changed).argmax())]
     elif unpaired_shares.max() > _MAX_UNPAIRED_SHARE:
         setting = int(unpaired_shares.argmax())
         lacks_values = True
