@@ -25,7 +25,7 @@ def test_parties_have_names_and_roles() -> None:
 
 class Notary(accord.Server):
     def step(self) -> None:
-        self.say(1)
+        self.gain += 1
 
 
 class Farmer(Notary):
@@ -34,7 +34,7 @@ class Farmer(Notary):
 
 class Forger(accord.Traitor):
     def step(self) -> None:
-        self.say(9)
+        self.gain += 9
 
 
 class Village(accord.Society):
