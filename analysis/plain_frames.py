@@ -9,7 +9,7 @@ from ..core.errors import InputError, UnknownNameError
 from ..experiments.folders.file_names import FRAMES
 from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
-from ..models.records import choose_unused_column_names
+from ..models.records import choose_unused_column_names, has_traitors
 from .runs.headlines import find_frame_headlines
 from .runs.level_names import name_levels
 from .statistics.carried_steps import carry_steps
@@ -46,7 +46,9 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
         all_runs = frame if whole is result else _join_factors(whole, whole, table, carry=carry)
         # a trade has the column `price` even if no deal was honoured
         further = add_trade_names(whole.runs).columns.difference(whole.runs.columns)
-        declared = whole.manifest["plan"].get("headlines", ())
+        declared = set(whole.manifest["plan"].get("headlines", ()))
+        if not has_traitors(whole.runs):
+            declared.discard("traitor_gain")  # otherwise, `dropna()` would drop every run
         kept = {*_drop_empty_columns(all_runs).columns, *further, *declared, *_list_headline_columns(whole)}
         return frame.reindex(columns=[name for name in all_runs.columns if name in kept])
     if whole is result:

@@ -49,6 +49,6 @@ def _describe_runs_outside_bounds(result: Result) -> list[str]:
     if not outside:
         return []
     return [
-        f"Outside the proven bounds: {outside:,} of {plural(len(runs), 'run')}, which are not `covered`; "
+        f"Outside the proven bounds: {outside:,} of {plural(len(runs), 'run')} (see `covered`); "
         "`runs.uncovered` says why."
     ]

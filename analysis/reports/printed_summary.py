@@ -21,6 +21,7 @@ from ...experiments.frames.summary_names import summary_names
 from ...experiments.result import Result
 from ..measures import measures
 from ..plain_frames import build_summary_frame, describe_plain_factor
+from ..robustness.trials import can_test_column
 from ..robustness.variants import can_test_assumptions
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
@@ -252,10 +253,10 @@ def _list_circumstances(result: Result, summarised_columns: Sequence[str]) -> li
     """Return the paragraphs on what no column shows. The assumptions end with the call that tests them."""
     circumstances = describe_circumstances(result.without_absolute_paths(), brief=True)
     lines = [line.replace("`", "") for line in circumstances]
-    if lines and can_test_assumptions(result):
+    if lines and can_test_assumptions(result) and can_test_column(result, summarised_columns[0]):
         lines[-1] += f' {_INVITATION}result.robustness("{summarised_columns[0]}")'
     counts = [name for name in summarised_columns if counts_lies_in_deals(name, list(result.runs.columns))]
-    return lines + [f"The result {name} counts only lies and breaches in deals." for name in counts]
+    return lines + [f"The column '{name}' counts only lies and breaches in deals." for name in counts]
 
 
 def _refer_to_measure(result: Result, names: Sequence[str]) -> str:

@@ -18,6 +18,8 @@ from .first_screen import describe_symbols
 
 __all__ = ["SummaryLayout"]
 
+_NO_VALUE = "no value"
+
 Block = dict[str, list[str]]
 """The texts of some columns, by title."""
 
@@ -40,6 +42,8 @@ class SummaryLayout:
 
         lead, *others = self.results
         blocks = [settings | counts | {lead: cells[lead]}]
+        if not self.is_requested:
+            others = [name for name in others if set(cells[name]) != {_NO_VALUE}]
         for name in others:
             if _measure_width(blocks[-1] | {name: cells[name]}) > width:
                 blocks.append(dict(settings))
@@ -50,7 +54,11 @@ class SummaryLayout:
         shown = [name for name in self.results if any(name in block for block in blocks)]
         hidden = [name for name in self.results if name not in shown]
         symbols = describe_symbols(_select_results(rows, shown), equal_decimals=True)
-        limits = ["Runs are cut if they hit a limit."] if counts.keys() & {"cut", "cut_runs"} else []
+        limits = [
+            f"The column {name} counts runs that hit a limit."
+            for name in ("cut", "cut_runs")
+            if name in counts
+        ]
         return blocks, [_describe_means(rows, shown), *limits, *symbols, _name_hidden_results(rows, hidden)]
 
     def _format_counts(self, rows: pd.DataFrame) -> Block:
@@ -77,7 +85,7 @@ def _select_results(rows: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
 
 def _format_results(rows: pd.DataFrame, names: Sequence[str], *, intervals: bool = True) -> Block:
     cells = format_cells(_select_results(rows, names), equal_decimals=True, intervals=intervals)
-    return {name: cells.get(name, ["no value"] * len(rows)) for name in names}
+    return {name: cells.get(name, [_NO_VALUE] * len(rows)) for name in names}
 
 
 def _measure_width(block: Block) -> int:
@@ -90,7 +98,7 @@ def _describe_means(rows: pd.DataFrame, names: Sequence[str]) -> str:
         return ""
     means = f"Means of {plural(int(runs.max()), 'run')}" if runs.nunique() == 1 else "Means"
     has_intervals = any(rows[f"{name}_low"].notna().any() for name in names)
-    return f"{means}, with 95 % intervals." if has_intervals else f"{means}; equal runs give no interval."
+    return f"{means}, with 95 % intervals." if has_intervals else f"{means}."
 
 
 def _name_hidden_results(rows: pd.DataFrame, names: Sequence[str]) -> str:

@@ -69,9 +69,10 @@ class _Findings(pd.DataFrame):
         if max(map(len, lines)) <= _WIDTH:
             return lines
 
-        findings = ["finding", *cells.pop("finding")]
-        lines = []
-        for line, finding in zip(align_columns(cells.items()), findings, strict=True):
+        findings = cells.pop("finding")
+        heading, *rows = align_columns(cells.items())
+        lines = [heading]
+        for line, finding in zip(rows, findings, strict=True):
             lines += [line, f"  {finding}"]
         return lines
 
@@ -138,7 +139,7 @@ def _write_notes(
 def _list_remarks(original: Original, trial: Trial) -> list[str]:
     remarks = list(trial.remarks)
     if trial.finding.lacks_values:
-        remarks.append("too many runs are undecided or lack a value on one side, whatever the replicates")
+        remarks.append("too many runs lack a final value, so more replicates will not help")
     if errors := list(trial.variant.refusals.values()):
         remarks.append(f"{len(errors)} of {len(original.settings)} settings cannot run ({errors[0]})")
     return remarks

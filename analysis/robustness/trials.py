@@ -23,11 +23,12 @@ from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, re
 from .original import Original
 from .table import Trial, build_table
 from .variants import Variant, build_variants
-from .verdicts import MIN_PAIRS, judge_alternative
+from .verdicts import MIN_PAIRS, Finding, Verdict, judge_alternative
 
-__all__ = ["try_alternatives"]
+__all__ = ["can_test_column", "try_alternatives"]
 
 _MIN_REPLICATES = 10
+_MAX_UNFINISHED_SHARE = 0.05
 
 
 class _Values(NamedTuple):
@@ -37,6 +38,8 @@ class _Values(NamedTuple):
     """The least and the greatest value of each run, which differ if it is inconclusive: (settings, replicates, 2)."""
     outcome: Outcome
     """The result as a summary reads it, which determines the kind of interval."""
+    is_lower_bound: NDArray[np.bool_]
+    """For each setting, whether so many durations had not ended that the mean is only a lower bound."""
 
 
 def try_alternatives(
@@ -67,6 +70,15 @@ def try_alternatives(
         trial.remarks.extend(_list_idle_cautions(plan, variant.parameter))
         trials.append(trial)
     return build_table(original, column, counts, trials)
+
+
+def can_test_column(result: Result, column: str) -> bool:
+    """Return whether `Result.robustness` accepts a result as its argument."""
+    try:
+        _choose_column(result, column)
+    except InputError:
+        return False
+    return True
 
 
 def _choose_column(result: Result, column: object) -> str:
@@ -152,7 +164,11 @@ def _read_values(result: Result, column: str, points: Sequence[int], size: int) 
     places = pd.MultiIndex.from_arrays([runs["run"] // result.replicates, runs["replicate"]])
     table = pd.DataFrame(np.column_stack(outcome.compute_range()), index=places, dtype=float)
     ends = table.reindex(pd.MultiIndex.from_product([list(points), list(range(size))])).to_numpy()
-    return _Values(np.where(np.isfinite(ends), ends, np.nan).reshape(len(points), size, 2), outcome)
+    finite_ends = np.where(np.isfinite(ends), ends, np.nan).reshape(len(points), size, 2)
+
+    is_unfinished = outcome.gaps.get("unfinished", pd.Series(False, index=runs.index))
+    shares = is_unfinished.groupby(runs["run"] // result.replicates).mean().reindex(list(points))
+    return _Values(finite_ends, outcome, shares.to_numpy(dtype=float) > _MAX_UNFINISHED_SHARE)
 
 
 def _judge_variant(
@@ -169,17 +185,31 @@ def _judge_variant(
     declared = original.model.reported_assumptions.alternatives
     if any(alternative.parameter == parameter and column in alternative.sums for alternative in declared):
         for position, levels in variant.levels.items():
-            after[position] *= getattr(original.settings[position].scenario, parameter) / float(
-                levels[parameter]
-            )
+            former = getattr(original.settings[position].scenario, parameter)
+            after[position] *= former / float(levels[parameter])
         remarks.append(f"{column} is rescaled to the sweep's number of {parameter}")
 
     comparisons = [pair for pair in original.list_comparisons() if variant.refusals.keys().isdisjoint(pair)]
     resolution = MAX_CONVERGED_ERROR if has_converged(original.result.runs, before.outcome) else 0.0
-    outcome = _join_values(before, _Values(after, new.outcome))
-    return Trial(
-        variant, judge_alternative(outcome, counts, changed, comparisons, resolution=resolution), remarks
-    )
+    outcome = _join_values(before, new._replace(ends=after))
+    finding = judge_alternative(outcome, counts, changed, comparisons, resolution=resolution)
+    if _rests_on_lower_bounds(finding, variant, before, new):
+        finding = finding._replace(verdict=Verdict.UNCLEAR, lacks_values=True)
+        remarks.append("the means of unfinished durations are only lower bounds")
+    return Trial(variant, finding, remarks)
+
+
+def _rests_on_lower_bounds(finding: Finding, variant: Variant, before: _Values, new: _Values) -> bool:
+    """Return whether a finding compares durations that had not ended, which look equal if they hit the same limit."""
+    changed = list(variant.levels)
+    is_bound = before.is_lower_bound.copy()
+    if variant.parameter == "max_steps":  # the effect of the former limit is what this variant measures
+        is_bound[changed] = False
+    is_bound[changed] |= new.is_lower_bound
+
+    if finding.verdict == Verdict.HOLDS:
+        return bool(is_bound[changed].any())
+    return any(is_bound[setting] for setting in (finding.setting, finding.baseline) if setting is not None)
 
 
 def _join_values(before: _Values, after: _Values) -> Outcome:

@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.conducts._several import Several
-from ...core.cautions import CautionKind
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import Parameters, allow_incomplete_parts
 from ...experiments.designs.design import grid
@@ -131,7 +131,7 @@ def _build_declared_variants(original: Original, settings: Sequence[Setting]) ->
                 levels[position] = _change_levels(original, settings[position], parameter, value)
             except InputError as error:
                 refusals[position] = str(error)
-        if not levels:
+        if not any(_has_effect(original, parameter, changed) for changed in levels.values()):
             continue
 
         texts = {_format_value(value) for value in values.values()}
@@ -139,6 +139,16 @@ def _build_declared_variants(original: Original, settings: Sequence[Setting]) ->
         text = alternative.rule if alternative.rule and not is_uniform else texts.pop()
         replaced = settings[min(levels)].labels.get(parameter, "")
         yield Variant(f"{parameter}={text}", parameter, levels, refusals, replaced)
+
+
+def _has_effect(original: Original, parameter: str, levels: Mapping[str, Any]) -> bool:
+    """Return False if the model knows that a parameter is idle, as is a lie that no traitor gets to tell."""
+    sentences = original.build_scenario(levels).idle_settings()
+    return not any(isinstance(sentence, Caution) and sentence.subject == parameter for sentence in sentences)
+
+
+def _defines_control(original: Original, setting: Setting, parameter: str) -> bool:
+    return setting.is_control and _is_among(parameter, original.result.design.control)
 
 
 def _choose_values(
@@ -151,8 +161,9 @@ def _choose_values(
 
     values = {}
     for position, setting in enumerate(settings):
-        defines_control = setting.is_control and _is_among(parameter, original.result.design.control)
-        if defines_control or not _is_applicable(original, alternative, setting):
+        if _defines_control(original, setting, parameter) or not _is_applicable(
+            original, alternative, setting
+        ):
             continue
         if setting.is_typed(parameter) and not alternative.replaces_typed:
             return {}
@@ -178,7 +189,7 @@ def _build_own_variant(original: Original, parameter: str, level: Level) -> Vari
     merges_settings = _count_distinct(levels.values()) < _count_distinct(
         settings[position].levels for position in levels
     )
-    if parameter in original.swept or merges_settings:
+    if parameter in original.swept_among_treated or merges_settings:
         raise InputError(
             f"the sweep already varies {parameter}; add the value to its levels, or select one level first"
         )
@@ -192,6 +203,8 @@ def _change_all_settings(
     levels = {}
     errors = []
     for position, setting in enumerate(original.settings):
+        if _defines_control(original, setting, parameter) and parameter in original.swept:
+            continue
         try:
             levels[position] = _change_levels(
                 original, setting, parameter, value, keeps_details=keeps_details

@@ -73,10 +73,8 @@ def _find_blameless_settings(sentences: Collection[str]) -> set[str]:
     """Return the settings that are not the cause of a problem, according to the cautions among the sentences."""
     cautions = [sentence for sentence in sentences if isinstance(sentence, Caution) and sentence.subject]
     blameless = {caution.subject for caution in cautions if caution.kind == CautionKind.IDLE_SETTING}
-    if any(
-        caution.subject == "valuation" for caution in cautions
-    ):  # too wide a price range wastes the shouts
-        blameless.add("shouts")
+    if any(caution.subject == "valuation" for caution in cautions):
+        blameless.add("shouts")  # too wide a price range wastes them
     return blameless
 
 

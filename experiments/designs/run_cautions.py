@@ -33,7 +33,10 @@ def merge_run_cautions(
             merged.append(caution)
         else:
             runs = _describe_runs(finished[has_caution].tolist(), design, replicates)
-            merged.append(caution.reword(f"{caution} ({runs})"))
+            counted = caution.reword(f"{caution} ({runs})")
+            finding = caution.caption or caution.partition("; ")[0]
+            counted.caption = f"in {has_caution.sum():,} of {len(finished):,} runs, {finding}"
+            merged.append(counted)
     return merged
 
 

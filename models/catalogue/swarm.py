@@ -336,7 +336,7 @@ class Swarm(AgreementModel[SwarmScenario]):
 
     @classmethod
     def choose_lead(cls, runs: Any) -> str | None:
-        """Lead with the distance from the goal if robots should come to rest, because their order is no success."""
+        """Lead with the distance from the goal in tasks whose success is not measured by alignment."""
         behaviours = list_entry_names(runs, "behaviour")
         return "final_disagreement" if behaviours & {"formation", "rendezvous"} else None
 

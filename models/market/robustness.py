@@ -41,7 +41,7 @@ def _is_one_sided(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
 
 
 ALTERNATIVES: tuple[Alternative[MarketScenario], ...] = (
-    Alternative("shouts", compute=_count_shouts, rule="50*market_units", applies=_has_units),
+    Alternative("shouts", compute=_count_shouts, rule="max(400, 50*market_units)", applies=_has_units),
     Alternative("periods", 20, applies=_has_memory, sums=_SUMS_OVER_PERIODS),
     Alternative("tick", 0.001),
     Alternative("trader", "equilibrium", applies=_is_one_sided),

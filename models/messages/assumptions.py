@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from ..declarations import Assumptions
 from ..networks.built import build
 from ..networks.routes import is_complete
+from ..placements.spare_witnesses import SpareWitnesses
 from ..seeds import UNUSED
 from .guarantees import may_lie
 from .scenario import MessageScenario
@@ -32,7 +33,9 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         return super().read_value(name, scenario)
 
     def explain_choice(self, name: str, setting: str, scenarios: Sequence[MessageScenario]) -> str:
-        """Return a setting, and say where a relay is used."""
+        """Return a setting, and say where a relay is used and who is spared."""
+        if name == "placement" and isinstance(scenarios[0].placement, SpareWitnesses):
+            return f"{setting} (the first node stays honest, even if it is a hub)"
         return "a `relay` where links are missing" if name == "relay" else setting
 
     def explain_background(self, name: str, scenarios: Sequence[MessageScenario]) -> str:

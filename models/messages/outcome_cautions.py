@@ -13,7 +13,7 @@ __all__ = ["list_tolerance_cautions", "list_validity_cautions"]
 
 _REQUIRED = ["agreement", "validity", "integrity", "termination"]
 _ALL_ONES = 'initial="bits(p=1)"'
-_DRAWN_PLACEMENTS = r"(?:random|worst|highest-degree\(ties=random\))(?:\(.*)?"
+_DRAWN_PLACEMENTS = r"(?:random|worst|highest-degree)(?:\(.*)?"
 _CONDUCTS_WITH_OWN_NODES = r"\{|\b(?:named|attribute|adaptive)\b"
 
 
@@ -47,7 +47,8 @@ def _tabulate_cases(
     """Return the settings of the runs as strings, with each protocol's `problem` and three columns of marks.
 
     Of the unproven successes, `vacuous` marks those in which any decision was valid, and `fallback` those in which the
-    valid decision was the protocol's fallback. `drawn` marks all runs in which chance could make the sender a traitor.
+    valid decision was the protocol's fallback. `drawn` marks the runs in which chance or its degree can make
+    the sender a traitor.
     """
     cases = runs.filter(["initial.p"]).copy()
     for name in ("protocol", "initial", "placement", "conduct"):
@@ -59,6 +60,7 @@ def _tabulate_cases(
     built_in = {name: protocols[name] for name in set(names) & set(protocols)}
     cases["problem"] = names.map({name: protocol.problem for name, protocol in built_in.items()})
     fallbacks = names.map({name: protocol.fallback for name, protocol in built_in.items()})
+    fallbacks = fallbacks.mask(names == "phase-king", 0)  # it declares none, but counts a missing vote as 0
 
     is_vacuous = runs["vacuous"].astype(str).str.contains(r"\bvalidity\b")
     cases["vacuous"] = is_unproven & is_vacuous
@@ -73,7 +75,12 @@ def _tabulate_cases(
 
 
 def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
-    return _describe_untested_successes(cases["vacuous"], "mixed inputs permit any decision", _ALL_ONES)
+    reasons = []
+    if cases["vacuous"].any():
+        reasons.append("mixed inputs permit any decision")
+    if cases["fallback"].any():
+        reasons.append("all inputs were the fallback, which parties decide even if nothing arrives")
+    return _describe_untested_successes(cases["vacuous"] | cases["fallback"], " or ".join(reasons), _ALL_ONES)
 
 
 def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
@@ -133,7 +140,7 @@ def _describe_untested_successes(is_untested: "pd.Series[bool]", reason: str, fi
         f"{finding}, because {reason}; to test it, use {fix}",
         CautionKind.UNTESTED_VALIDITY,
         results=("succeeded", "solved"),
-        caption=f"{finding}; try {fix}",
+        caption=f"{successes} did not test validity",
     )
     return [caution]
 

@@ -99,3 +99,7 @@ def test_only_a_copy_of_affected_is_left_out() -> None:
 @pytest.mark.parametrize(("model", "headline"), [("averaging", "tolerated"), ("servers", "latency_median")])
 def test_a_headline_without_values_keeps_its_column(model, headline):
     assert accord.sweep(model, max_steps=1).to_pandas()[headline].isna().all()
+
+
+def test_a_sweep_without_traitors_has_no_column_for_their_gain():
+    assert len(accord.sweep("negotiation", replicates=4, seed=1).to_pandas().dropna()) == 4

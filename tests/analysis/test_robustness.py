@@ -272,3 +272,26 @@ def test_invalid_arguments_are_refused_before_any_run(
     monkeypatch.setattr("accord.analysis.robustness.trials.run_plan_quietly", pytest.fail)
     with pytest.raises(InputError, match=message):
         result.robustness(**arguments)
+
+
+def test_durations_that_hit_the_limit_decide_nothing():
+    result = accord.sweep("averaging", network=["ring(n=8)", "ring(n=10)"], max_steps=200, seed=1)
+    assert list(result.robustness("steps", weights="constant(alpha=0.02)").verdict) == ["unclear"]
+
+    cut = accord.sweep("averaging", network="ring(n=9)", max_steps=5, seed=1)
+    checks = cut.robustness("steps", network="ring(n=20)", max_steps=500)
+    assert list(checks.verdict) == ["unclear", "shifts"]
+
+
+def test_a_conduct_that_cannot_act_is_no_alternative():
+    order = {"protocol": "oral-messages", "initial": "bits(p=1)", "placement": "spare-witnesses"}
+    result = accord.sweep("generals", order, traitors=1, seed=1)
+    assert list(result.robustness().alternative) == ['conduct="corrupting"']
+
+
+def test_the_users_conduct_leaves_the_control_honest():
+    lies = {"traitors": 6, "periods": 1}
+    options = {"control": {"conduct": "honest"}, "replicates": 20, "seed": 1}
+    checks = accord.sweep("market", lies, conduct="bluff", **options).robustness(conduct="breach")
+    expected = accord.sweep("market", lies, conduct="breach", **options).changes().efficiency.mean()
+    assert checks.after[0] == pytest.approx(expected)

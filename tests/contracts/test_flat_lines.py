@@ -204,3 +204,26 @@ def test_the_browser_has_the_cautions_of_the_sweep(name, factor):
     list(small.compute())
     (caution,) = sweep(name, {factor: [1, 2]}).cautions
     assert caution in small.warnings
+
+
+@pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+@pytest.mark.parametrize(
+    ("factors", "fix"),
+    [
+        (
+            {"protocol": "phase-king", "channel": "loss(p=1)", "initial": "bits(p=0)"},
+            {"initial": "bits(p=1)"},
+        ),
+        (
+            {"network": "star(n=7)", "traitors": 1, "placement": "highest-degree"},
+            {"placement": "spare-witnesses(of=highest-degree)"},
+        ),
+    ],
+)
+def test_successes_by_zeros_or_by_a_silent_hub_are_untested(factors, fix):
+    factors = {"protocol": "oral-messages", "initial": "bits(p=1)"} | factors
+    (advice,) = [
+        text for text in accord.sweep("generals", factors).cautions if text.kind == "untested-validity"
+    ]
+    assert all(f'{name}="{value}"' in advice for name, value in fix.items())
+    assert "untested-validity" not in {text.kind for text in accord.sweep("generals", factors | fix).cautions}

@@ -147,3 +147,10 @@ def test_the_assumptions_end_with_the_call_that_tests_them(bluffs):
     assert str(bluffs.summary("deal_share")).endswith('Test them: result.robustness("deal_share")')
     assert "Test them" not in read_words("locks", max_steps=5)
     assert "Test them" not in read_words("averaging")  # no alternative applies
+    assert "Test them" not in str(bluffs.summary("seconds"))
+    assert "Test them" not in str(bluffs.select(traitors=0).summary("traitor_gain"))
+
+
+def test_a_headline_without_values_takes_no_room(bluffs):
+    assert "no value" not in str(bluffs.summary(against={"traitors": 0}))
+    assert "no value" in str(bluffs.summary("traitor_gain", against={"traitors": 0}))

@@ -2,8 +2,12 @@
 
 import accord
 import mesa
+import numpy as np
 import pytest
+from accord.core.cautions import Caution
 from accord.core.errors import SettingWarning
+from accord.experiments.designs.design import Design
+from accord.experiments.designs.run_cautions import merge_run_cautions
 from matplotlib import pyplot as plt
 
 RING = "Outside the proven bounds"
@@ -120,3 +124,11 @@ def test_a_tiny_difference_to_a_baseline_fills_the_axis(drift):
     low, high = grid.ax.get_ylim()
     assert 0.0007 / (high - low) > 0.8
     assert list_entries(grid) == ["Baseline: push = 0"]
+
+
+def test_the_short_form_of_a_caution_keeps_its_number_of_runs():
+    caution = Caution("the conduct did not act; give traitors a turn")
+    (merged,) = merge_run_cautions(
+        {caution: {1, 4}}, np.arange(20), Design({"traitors": (2,)}), replicates=20
+    )
+    assert merged.caption == "in 2 of 20 runs, the conduct did not act"
