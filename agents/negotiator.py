@@ -1,7 +1,7 @@
 """Negotiators: agents that hold an opinion, or bargain over a deal.
 
 The built-in negotiator of `price-ledger` is `PriceNegotiator` in `models/price_ledger/agents.py`, and it bargains in
-its `step`. Other models move their negotiators themselves. The tactics are in `bargaining/tactics/`, and the rules for
+its `step`. Elsewhere, the model acts for its negotiators. The tactics are in `bargaining/tactics/`, and the rules for
 averaging opinions in `opinions/rules/`.
 """
 

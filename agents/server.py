@@ -1,7 +1,7 @@
 """Servers: agents that vote on a value or keep a ledger, and their clients.
 
 The built-in server of `price-ledger` is `LedgerServer` in `models/price_ledger/agents.py`, and its `step` follows one
-of the `mechanisms/`. Other models move their servers themselves, by a protocol in `messages/protocols/` or
+of the `mechanisms/`. Elsewhere, the model acts for its servers, by a protocol in `messages/protocols/` or
 `stores/protocols/`. `quorum.py` counts votes, and `merkle/` proves what a server has stored.
 """
 

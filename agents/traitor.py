@@ -1,7 +1,7 @@
 """Traitors: agents that lie, fail or break their deals.
 
 The built-in traitor of `price-ledger` is `LyingServer` in `models/price_ledger/agents.py`, and it lies in its `step`.
-Other models move their traitors themselves. The ways to lie, fail or break a deal are in `conducts/`.
+Elsewhere, the model acts for its traitors. The ways to lie, fail or break a deal are in `conducts/`.
 """
 
 from collections.abc import Mapping

@@ -4,9 +4,12 @@ A *path* such as "bank.rate" names an entry at any depth. A dotted factor replac
 """
 
 import dataclasses
-from collections.abc import Iterable, Mapping
+import re
+from collections import ChainMap
+from collections.abc import Collection, Mapping
+from contextlib import suppress
 from copy import copy
-from difflib import get_close_matches
+from functools import cached_property
 from numbers import Number
 from typing import Any
 
@@ -14,18 +17,20 @@ from pydantic import BaseModel, ValidationError
 
 from .errors import InputError, UnknownNameError, quote_value
 from .parameters import Parameters
+from .signatures import read_annotations
 
 __all__ = [
-    "describe_doubtful_key",
+    "find_entry",
     "flatten_entries",
     "is_named_tuple",
     "is_settings_object",
+    "read_entries",
     "replace_entries",
     "split_path",
 ]
 
+_ADDRESS = re.compile(r" at 0x\w+")
 _MAX_FLATTENED_DEPTH = 8  # an object can contain itself
-_MIN_SIMILARITY = 0.75  # that of "rate" and "rtae"
 
 
 def is_named_tuple(value: object) -> bool:
@@ -52,7 +57,7 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any]) -> Any
         return settings.but(**changes)
     _check_has_entries(name, settings, factor=f"{name}.{min(changes)}")
 
-    entries = _read_entries(settings)
+    entries = read_entries(settings)
     replaced = {}
     inner_changes: dict[Any, dict[str, Any]] = {}
     for path, value in changes.items():
@@ -62,18 +67,20 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any]) -> Any
         if rest:
             inner_changes.setdefault(key, {})[rest] = value
         else:
-            replaced[key] = value
+            replaced[key] = _convert_whole_number(settings, key, value)
 
     for key, inner in inner_changes.items():
         replaced[key] = replace_entries(f"{name}.{key}", replaced.get(key, entries[key]), inner)
     try:
-        return _copy_with_entries(settings, replaced)
+        changed = _copy_with_entries(settings, replaced)
     except ValidationError as error:
         raise InputError.from_validation(error, name, getattr(type(settings), "model_fields", {})) from None
     except Exception as error:  # the checks in the user's class can raise any error
         raise InputError(
             f"{name} refuses {quote_value(replaced)} ({type(error).__name__}: {error}); give other levels"
         ) from None
+    _check_other_entries_survive(name, settings, replaced)
+    return changed
 
 
 def split_path(entries: Mapping[Any, Any], path: str) -> tuple[Any, str]:
@@ -97,30 +104,19 @@ def split_path(entries: Mapping[Any, Any], path: str) -> tuple[Any, str]:
     return int(path) if has_integer_keys and path.isdecimal() else path, ""
 
 
-def describe_doubtful_key(name: str, settings: Any, path: str) -> str:
-    """Return a caution if a path adds a key that resembles an existing one, and otherwise an empty string."""
+def find_entry(settings: Any, path: str) -> Any:
+    """Return the value at a path, or None if there is no such entry."""
     if not is_settings_object(settings):
-        return ""
-    entries = _read_entries(settings)
+        return None
+    entries = read_entries(settings)
     key, rest = split_path(entries, path)
-    if rest:
-        return describe_doubtful_key(f"{name}.{key}", entries[key], rest)
-    if key in entries or not isinstance(key, str):
-        return ""
-
-    similar = _find_similar_path(path, [*map(str, entries), *flatten_entries(settings)])
-    if not similar:
-        return ""
-    return (
-        f"{name}.{path} adds a new key, which your model may not read; write {name}.{similar} if you meant this "
-        f"entry, or else add the key {quote_value(path)} to {name}"
-    )
+    return find_entry(entries[key], rest) if rest else entries.get(key)
 
 
 def flatten_entries(settings: Any, depth: int = _MAX_FLATTENED_DEPTH) -> dict[str, Any]:
     """Return the innermost values of a settings object by their paths."""
     values = {}
-    for key, value in _read_entries(settings).items():
+    for key, value in read_entries(settings).items():
         inner = flatten_entries(value, depth - 1) if depth and is_settings_object(value) else {}
         for path, innermost in inner.items():
             values[f"{key}.{path}"] = innermost
@@ -129,21 +125,48 @@ def flatten_entries(settings: Any, depth: int = _MAX_FLATTENED_DEPTH) -> dict[st
     return values
 
 
-def _find_similar_path(path: str, known: Iterable[str]) -> str:
-    """Return a path with almost the same spelling, or with the same name at another depth; empty if there is none."""
-    originals = {other.lower(): other for other in known}
-    path = path.lower()
-    similar = get_close_matches(path, originals, n=1, cutoff=_MIN_SIMILARITY)
-    for other in originals:
-        if other.rpartition(".")[2] == path.rpartition(".")[2] or path.startswith(f"{other}."):
-            similar.append(other)
-    return originals[similar[0]] if similar else ""
+def _convert_whole_number(settings: Any, key: Any, value: Any) -> Any:
+    """Return 7 for 7.0 if the entry is annotated with `int`, as for a parameter of a constructor."""
+    if not isinstance(value, float) or not value.is_integer():
+        return value
+    annotations = ChainMap(*(read_annotations(owner) for owner in type(settings).__mro__))
+    return int(value) if annotations.get(key) in (int, "int") else value
+
+
+def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[Any]) -> None:
+    """Refuse an object that changes when it is built again from its fields, as one that converts a percentage does."""
+    if isinstance(settings, Mapping | tuple):
+        return
+    try:
+        rebuilt = _copy_with_entries(settings, {})
+    except Exception:  # a default can be invalid until a factor replaces it
+        return
+
+    private = getattr(settings, "__pydantic_private__", None) or {}
+    for key, old in {**getattr(settings, "__dict__", {}), **private, **read_entries(settings)}.items():
+        is_cache = isinstance(getattr(type(settings), key, None), cached_property)
+        new = getattr(rebuilt, key, None)
+        if key not in replaced and not is_cache and _differ_visibly(old, new):
+            raise InputError(
+                f"a dotted factor builds {name} again from its fields, which would change {name}.{key} from "
+                f"{quote_value(old)} to {quote_value(new)}; give whole objects as the levels of {name}"
+            )
+
+
+def _differ_visibly(old: Any, new: Any) -> bool:
+    """Return whether values are unequal and also print differently. `==` alone fails for arrays and generators."""
+    if old is new:
+        return False
+    with suppress(ValueError, TypeError):
+        if old == new:
+            return False
+    return _ADDRESS.sub("", repr(old)) != _ADDRESS.sub("", repr(new))
 
 
 def _check_has_entries(name: str, settings: Any, factor: str) -> None:
     if settings is None:
         raise InputError(
-            f"{factor} needs an object to change, but {name} has none; also give the whole object as {name}"
+            f"{factor} cannot be set, because {name} has no value; also give the whole object as {name}"
         )
     if not is_settings_object(settings):
         raise InputError(
@@ -152,7 +175,7 @@ def _check_has_entries(name: str, settings: Any, factor: str) -> None:
         )
 
 
-def _read_entries(settings: Any) -> dict[Any, Any]:
+def read_entries(settings: Any) -> dict[Any, Any]:
     """Return the entries from which an object is built, without those that it derives."""
     if isinstance(settings, Mapping):
         return dict(settings)
@@ -179,7 +202,7 @@ def _copy_with_entries(settings: Any, replaced: dict[Any, Any]) -> Any:
             changed[key] = value
         return changed
     if isinstance(settings, BaseModel):
-        return settings.model_validate(_read_entries(settings) | replaced, by_alias=False, by_name=True)
+        return settings.model_validate(read_entries(settings) | replaced, by_alias=False, by_name=True)
     if is_named_tuple(settings):
         return settings._replace(**replaced)
     return dataclasses.replace(settings, **replaced)

@@ -56,7 +56,7 @@ def explain_colours(model: AgreementModel) -> str:
         trait = trait_name(model.mesa_model, model.mesa_model.at) or "class"
         return f"Colours show “{trait}”, and grey means no value."
     if Feature.STORE in features(model):
-        return "Colours count entries or answers, and grey means crashed."
+        return "Colours show the number of entries or answers, and grey means crashed."
     if has_simulation(model):
         return "Colours show decisions, and grey means undecided."
     if is_model(model, "market"):
@@ -79,7 +79,7 @@ def colour_holdings(playback: Playback, number: int) -> tuple[Holdings, dict[str
         first = np.round(shown_opinions(model, model.opinions)[:, 0], 9)
         # the scale includes the start; otherwise parties that agree would have very different colours
         both = np.append(first, first_opinions(model)[:, 0].round(9))
-        said = [each if each == each else None for each in first.tolist()]
+        said = [None if isnan(value) else value for value in first.tolist()]
         return said, _gradient(float(np.nanmin(both)), float(np.nanmax(both)))
     if values is None:
         counts = [_count(model.holding(node)) for node in range(number)]
@@ -91,8 +91,9 @@ def colour_holdings(playback: Playback, number: int) -> tuple[Holdings, dict[str
         decisions = _decisions(model, values)
         if decisions is not None:
             return decisions
-    numbers = [round(each, 9) if each == each else None for each in shown_opinions(model, values).tolist()]
-    opening, known = playback.trail.opening, [each for each in numbers if each is not None]
+    numbers = [None if isnan(value) else round(value, 9) for value in shown_opinions(model, values).tolist()]
+    opening = playback.trail.opening
+    known = [value for value in numbers if value is not None]
     if opening is not None and quantity(model)[0] == "opinions":
         return numbers, _gradient(*opening, rounding(*opening))
     low, high = playback.trail.hull or (0.0, 1.0)

@@ -17,6 +17,7 @@ from ...core.dotted_parameters import holds_user_settings
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameter_names import add_suffixes, find_factor_name
 from ...core.parameters import Parameters, allow_incomplete_parts, get_public_name, list_changed_parameters
+from ...core.settings_objects import find_entry
 from ...core.text_form import parse_text_form
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
@@ -90,11 +91,7 @@ def build_levels(model: type[AgreementModel], design: Design) -> dict[str, tuple
     built = {}
     for factor, levels in _apply_network_options(model, design.levels).items():
         part, _, parameter = factor.partition(".")
-        if parameter and any(
-            parameter in _read_parameters_set_by_level(level)
-            for level in design.levels.get(part, ())
-            if not holds_user_settings(model.Scenario, part, level)
-        ):
+        if parameter and _is_set_by_levels(model, part, parameter, design.levels.get(part, ())):
             raise InputError(f"{factor} is also set in a level of {part}; set it in one place")
         _reject_mistyped_ranges(factor, levels, find_field_of_factor(model, design, factor))
         if part == factor and not set(map(type, levels)) <= PLAIN:
@@ -205,6 +202,21 @@ def _apply_network_options(
     return {**kept, "network": join_levels(networks)}
 
 
+def _is_set_by_levels(model: type[AgreementModel], part: str, path: str, levels: Sequence[Any]) -> bool:
+    """Return whether a dotted factor would overrule the levels of its part.
+
+    A settings object has a value for every entry, so only a difference between the levels counts as a choice.
+    """
+    entries = set()
+    for level in levels:
+        if not holds_user_settings(model.Scenario, part, level):
+            if path in _read_parameters_set_by_level(level):
+                return True
+        elif (entry := find_entry(level, path)) is not None:
+            entries.add(repr(entry))
+    return len(entries) > 1
+
+
 def find_field_of_factor(model: type[AgreementModel], design: Design, factor: str) -> FieldInfo | None:
     """Return the field that a factor sets, in the scenario or in one of its parts ("network.n"); None if unknown."""
     name, _, parameter = factor.partition(".")
@@ -213,7 +225,10 @@ def find_field_of_factor(model: type[AgreementModel], design: Design, factor: st
     if not parameter:
         return field
     level = next(iter(design.levels.get(name, ())), field.get_default(call_default_factory=True))
-    return getattr(type(build_part(field, level)), "model_fields", {}).get(parameter)
+    declared: FieldInfo | None = getattr(type(build_part(field, level)), "model_fields", {}).get(parameter)
+    if declared is None and isinstance(find_entry(level, parameter), float):
+        return FieldInfo.from_annotation(float)  # a sample from "0..1" must draw fractions
+    return declared
 
 
 def _reject_mistyped_ranges(factor: str, levels: Sequence[Any], field: FieldInfo | None) -> None:

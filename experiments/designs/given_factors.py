@@ -6,7 +6,7 @@ from typing import Any, get_args
 
 from ...core.dotted_parameters import get_default_or_none, holds_user_settings
 from ...core.parameter_names import add_suffixes
-from ...core.settings_objects import is_named_tuple
+from ...core.settings_objects import find_entry, is_named_tuple
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.networks.topologies import Topology
@@ -56,9 +56,12 @@ def prepare_factors(model: object, factors: Mapping[str, Any]) -> dict[str, Any]
 
 def _takes_whole_tuple(model: type[AgreementModel], factor: str, factors: Mapping[str, Any]) -> bool:
     """Return whether a dotted factor, an annotation or a default shows that a tuple is not a list of levels."""
-    field = model.Scenario.model_fields.get(factor)
-    if field is None or not holds_user_settings(model.Scenario, factor, factors[factor]):
+    name, _, path = str(factor).partition(".")
+    field = model.Scenario.model_fields.get(name)
+    if field is None or not holds_user_settings(model.Scenario, name, factors[factor]):
         return False
+    if path:
+        return is_named_tuple(find_entry(factors.get(name, get_default_or_none(field)), path))
     if any(str(other).startswith(f"{factor}.") for other in factors):
         return True
     accepted = (field.annotation, *get_args(field.annotation), type(get_default_or_none(field)))

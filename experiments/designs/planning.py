@@ -22,6 +22,7 @@ from typing import Annotated, Any, Union, get_args, get_origin
 from pydantic.fields import FieldInfo
 
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.parameter_names import add_suffixes
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.shares import adapt_baseline_to_traitor_factor, has_traitor_share
@@ -186,6 +187,7 @@ def _prepare_space(
     baseline = control
     if control and has_traitor_share(load_model(model).Scenario):
         baseline = adapt_baseline_to_traitor_factor(control, factors)
+    baseline = add_suffixes(baseline, load_model(model).Scenario.model_fields)
     outer = prepare_factors(model, factors)
     inner = {condition: prepare_factors(model, below) for condition, below in nested.items()}
     return _Space(outer, inner, where, resolve_control_level_names(baseline, outer), Reach())

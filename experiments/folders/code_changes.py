@@ -35,6 +35,7 @@ from ..user_code.origins import (
     VALUE,
     describe_differing_versions,
     have_comparable_code_checksums,
+    list_changed_inputs,
     list_changed_names,
     list_edited_user_code_names,
     list_names_that_lost_a_checksum,
@@ -116,7 +117,10 @@ def record_confirmed_inputs(manifest: dict[str, Any], plan: Plan, repeat: Repeat
     """Give a manifest the present checksums of changed inputs, if all its runs have the same results with them."""
     if repeat.confirms_all:
         for name in repeat.changed_inputs:
-            manifest["identity"]["code"][INPUT + name] = plan.read_values().checksums[INPUT + name]
+            if checksum := plan.read_values().checksums.get(INPUT + name):
+                manifest["identity"]["code"][INPUT + name] = checksum
+            else:
+                manifest["identity"]["code"].pop(INPUT + name, None)
 
 
 def _compare_checksums_and_repeat_runs(
@@ -149,7 +153,7 @@ def _compare_checksums_and_repeat_runs(
         else list_edited_files(folder, manifest, plan.layout.model)
     )
     is_changed = bool(edits or list_changed_names(origins, VALUE))
-    inputs = list_changed_names(origins, INPUT)
+    inputs = list_changed_inputs(recorded, identity)
 
     # a changed value can be a cache, which only a repeat shows, but a few repeats cannot excuse an edit
     amount: Amount = "few"

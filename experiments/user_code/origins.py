@@ -13,6 +13,7 @@ __all__ = [
     "VALUE",
     "describe_differing_versions",
     "have_comparable_code_checksums",
+    "list_changed_inputs",
     "list_changed_names",
     "list_data_files",
     "list_edited_user_code_names",
@@ -49,6 +50,17 @@ def list_changed_names(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> 
         if not all(found <= sums[-1] for found in sums):
             names.append(key.partition(" ")[2])
     return names
+
+
+def list_changed_inputs(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
+    """Return the changed files and environment variables. A file that is gone or equals its namesake counts too."""
+    names = list_changed_names([recorded, identity], INPUT)
+    for key, then in recorded["code"].items():
+        if key.startswith(INPUT + FILE) and then != INCOMPLETE:
+            now = identity["code"].get(key, "")
+            if not {*then.split()} <= {*now.split()}:
+                names.append(key.removeprefix(INPUT))
+    return list(dict.fromkeys(names))
 
 
 def list_names_that_lost_a_checksum(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:

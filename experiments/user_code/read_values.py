@@ -124,9 +124,9 @@ class ReadValues:
     def list_written_files(self, later: "ReadValues") -> list[str]:
         """Return the keys of the files that have changed or appeared since."""
         files = [key for key in later.checksums if key.startswith((INPUT + FILE, VALUE + FILE))]
-        # a new file with a joined path can be a cache, which must not prevent all repeats
-        caches = later._joined_files - self.checksums.keys()
-        return [key for key in files if key not in caches and self.checksums.get(key) != later.checksums[key]]
+        # a file with a joined path can be a cache or the user's own edit, which must not prevent all repeats
+        named_directly = [key for key in files if key not in later._joined_files]
+        return [key for key in named_directly if self.checksums.get(key) != later.checksums[key]]
 
     def find_lasting_changes(self, later: "ReadValues") -> set[str]:
         """Return the names of the values that may have changed since in a way that `snapshot` cannot undo."""

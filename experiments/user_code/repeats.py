@@ -233,12 +233,12 @@ def _choose_places(
     usable = np.flatnonzero(seconds <= max(budget, _LONGEST))
     if not len(usable):
         return []
-    if every and len(usable) <= _MOST and seconds[usable].sum() <= _SECONDS:
+    if every and len(usable) <= _MOST and seconds[usable].sum() <= budget:
         return [*usable]
 
     _, first_of_points = np.unique(points[usable], return_index=True)
     candidates = np.union1d(usable[first_of_points], usable[-1:])
-    if len(candidates) <= _MOST // 5 and seconds[candidates].sum() <= _SECONDS:
+    if len(candidates) <= _MOST // 5 and seconds[candidates].sum() <= budget:
         return [*candidates]
 
     queue = candidates[cover_levels(design, points[candidates])]

@@ -20,6 +20,7 @@ import mesa
 from ...core.copies import is_immutable
 from ...core.signatures import read_annotations, read_signature
 from ..mesa_bridge.versions import MesaScenario
+from ..scenario import Scenario
 from .default_scenario import find_changed_values, list_fallback_fields
 from .seeding import Seeding
 from .simulator import new_simulator
@@ -118,6 +119,8 @@ class Constructor:
         if self._default is None:
             return self.scenario(rng=seed, **given)
 
+        if self.infers_scenario and self._default.rng is not None:
+            seed = _copy(self._default.rng)  # as in a call of the constructor; a caution reports equal seeds
         kept = {name: _copy(value) for name, value in self._changed_defaults.items() if name not in given}
         scenario = type(self._default)(rng=seed, **kept, **given)
         for name, value in vars(self._default).items():
@@ -161,6 +164,8 @@ class Constructor:
             for name, annotation in read_annotations(owner).items():
                 default = getattr(defaults, name, inspect.Parameter.empty)
                 parameters[name] = _parameter(name, default, _resolve_hint(annotation, namespace))
+        if self.infers_scenario:  # a field with one of accord's own names keeps its default
+            parameters = {name: parameters[name] for name in parameters if not hasattr(Scenario, name)}
         return {name: parameter for name, parameter in parameters.items() if not name.startswith("_")}
 
     def _is_inner(self, name: str) -> bool:

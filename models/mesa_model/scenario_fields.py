@@ -70,7 +70,7 @@ def _accept_fractions(forms: Collection[Any], level: Any, check: Callable[[Any],
         return check(level)
     except ValidationError as error:
         faults = {fault["type"] for fault in error.errors()}
-        if isinstance(level, Real) and "int_from_float" in faults:
+        if isinstance(level, Real) and ("int_from_float" in faults or (int in forms and abs(level) == inf)):
             return level
         has_right_type = type(level) in forms or (isinstance(level, dict) and any(map(is_typeddict, forms)))
         if has_right_type and faults == {"int_from_float"}:

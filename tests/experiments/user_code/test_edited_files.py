@@ -168,3 +168,18 @@ def test_a_reader_without_the_class_sees_the_same_assumptions():
     reopened = Result.open("out")
     assert (str(reopened.summary()), reopened.latex()) == texts
     assert describe_circumstances(reopened.select(traitors=0))[0].startswith("In the whole sweep")
+
+
+def test_a_deleted_file_counts_as_changed():
+    source = SOURCE.replace(".read_text())", '.read_text()) if (DATA / "harm.txt").exists() else 0.0')
+    sweep_town(source)
+    HARM.unlink()
+    with pytest.raises(InputError, match=r"^the file harm\.txt has changed"):
+        sweep_town(source, replicates=2)
+
+
+def test_an_edit_during_a_sweep_does_not_prevent_later_repeats(monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(np, "spend_time", lambda liars: liars == 1 and HARM.write_text("2"))
+        assert sweep_town().runs["honest_gain"].tolist() == [50, 47, 48]
+    assert sweep_town(overwrite=True).runs["honest_gain"].tolist() == [50, 44, 48]

@@ -86,3 +86,19 @@ def test_a_default_needs_no_annotation():
     assert sweep_prices(Plain)["profit"].tolist() == [1000, 1500]
     assert sweep_prices(Plain, scenario=Harvest(n=7))["profit"].tolist() == [14, 21]
     assert sweep(Plain, scenario=[Harvest(n=7), Harvest(n=9)], max_steps=1).runs["profit"].tolist() == [7, 9]
+
+
+def test_a_default_without_annotation_keeps_its_seed_and_its_reserved_names():
+    class Wary(Harvest):
+        cautions: int = 1
+
+    default = Wary(cautions=3, rng=42)
+    seen = set()
+
+    class Plain(define_farm(None)):
+        def __init__(self, scenario=default):
+            super().__init__(scenario)
+            seen.add((scenario.rng, scenario.cautions))
+
+    sweep(Plain, max_steps=1, workers=1)
+    assert seen == {(42, 3)}

@@ -143,3 +143,39 @@ def test_a_fraction_reaches_an_integer_parameter():
     for wrong in ({"wage": "high"}, {"max_steps": 2.5}):
         with pytest.raises(InputError):
             sweep(Mill, wrong, steps=1)
+
+
+def test_an_object_that_changes_when_it_is_rebuilt_is_refused():
+    @dataclass
+    class Loan:
+        years: int = 1
+        rate: float = 5
+
+        def __post_init__(self):
+            self.rate /= 100
+
+    with pytest.raises(InputError, match=r"would change loan\.rate from 0\.05 to 0\.0005; give whole"):
+        replace_entries("loan", Loan(), {"years": 2})
+    assert replace_entries("loan", Loan(), {"rate": 7}).rate == 0.07
+
+    prices = Prices()
+    prices.tax = 0.5
+    with pytest.raises(InputError, match=r"would change prices\.tax"):
+        replace_entries("prices", prices, {"low": 0})
+
+
+def test_a_dotted_factor_cannot_erase_the_difference_from_a_control():
+    factors = {"config": {"rate": 1}, "config.rate": [3]}
+    with pytest.raises(InputError, match="set it in one place"):
+        list_seen(define_town(None), factors, control={"config": {"rate": 0}})
+
+
+def test_entries_get_the_types_that_parameters_would():
+    assert repr(replace_entries("prices", Prices(), {"high": 7.0}).high) == "7"
+    assert len(list_seen(define_town(Prices()), {"config.bank": Bank(5, 6)})) == 1
+    assert len({*list_seen(define_town({"tax": 0.1}), {"config.tax": "0..1"}, design="sobol", points=4)}) == 4
+
+
+def test_a_control_can_set_a_parameter_with_a_suffix():
+    seen = list_seen(Mill, {"steps": 2, "wage": float("inf")}, control={"run": "idle"})
+    assert sorted(seen) == ["2 'idle' inf None", "2 () inf None"]
