@@ -77,7 +77,8 @@ def replay_and_compare_run(
         else:
             _LOG.error(
                 "%s cannot be repeated: code and versions are the same, but %s; the run may use the time, or random "
-                "numbers that do not come from its seed; another kind of processor can also round differently",
+                "numbers that do not come from its seed, or a data file that has changed; another kind of processor "
+                "can also round differently",
                 *(name, columns),
             )
         return not differing
