@@ -317,12 +317,13 @@ class Summarised(Displayed):
         --------
         >>> from accord import sweep
         >>> result = sweep("market", {"conduct": "breach", "traitors": [0, 8]}, replicates=20)
-        >>> result.summary("efficiency", against={"traitors": 0}).round(2)
-           traitors  runs  failed  efficiency  efficiency_low  efficiency_high
-        0         8    20       0       -0.55           -0.63            -0.48
-        Conduct of the traitors: breach. Assumptions: institution=continuous-double-auction, trader=zero-intelligence,
-        periods=5, shouts=200, escrow=True, placement=random.
-        Each value is the change from traitors = 0.
+        >>> result.summary("efficiency", against={"traitors": 0})
+        traitors  efficiency
+        8         -0.553 (-0.627 to -0.479)
+        Means of 20 runs, with 95 % intervals. Each value is the change from traitors = 0.
+        Conduct of the traitors: breach. Assumptions: institution=continuous-double-auction,
+        trader=zero-intelligence, periods=5, shouts=200, escrow=True, placement=random.
+        Test them: result.robustness("efficiency")
         """
         table: Summary = _analysis("reports.printed_summary").build_printed_summary(
             self, columns, against, versus, interval

@@ -174,7 +174,7 @@ def test_files_with_the_same_role_have_the_same_name() -> None:
     table = re.findall(
         r"^\| `(\w+\.py)` \|.*\| (.*) \|$", (ROOT / "CONTRIBUTING.md").read_text(), re.MULTILINE
     )
-    assert {role for role, _ in table} == {"base.py", "setup.py", "judge.py", "batch.py"}
+    assert {role for role, _ in table} == {"base.py", "setup.py", "judge.py", "robustness.py", "batch.py"}
     files = [ROOT / folder / role for role, folders in table for folder in re.findall(r"`([\w/]+)`", folders)]
     assert [str(file) for file in files if not file.exists()] == []
 

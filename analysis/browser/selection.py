@@ -196,7 +196,7 @@ def outcomes(result: Result) -> dict[str, str]:
 
     >>> from accord import sweep
     >>> list(outcomes(sweep("averaging", {"network": "petersen"})).items())[:3]
-    [('tolerated', 'Agreed and stayed valid'), ('steps', 'Mean steps'), ('agreement held', 'Agreement held')]
+    [('steps', 'Mean steps'), ('tolerated', 'Agreed and stayed valid'), ('agreement held', 'Agreement held')]
     """
     shares = [f"{name} {status}" for name in list_properties(result) for status in ("held", "violated")]
     columns = [*result.columns["runs"]]

@@ -16,9 +16,10 @@ from ..runs.rebuilding import rebuild_models
 from ..runs.scenarios import described, require_finished_runs
 from ..runs.selections import select_honest_runs
 from ..runs.stored_fields import read_field_values
+from ..statistics.ending_notes import describe_gaps
 from ..styles.levels import draw_means
 from ..styles.style import GREY, colour_of, marker_of
-from ..styles.undecided import mark_undecided
+from ..styles.undecided import mark_undecided, note
 from . import Overview, figure
 
 __all__ = ["condition_number"]
@@ -32,7 +33,7 @@ _NEEDED = (
 def _select_cases(result: Result) -> DataFrame:
     """Return the runs without traitors, and only those with the best constant weights if there are any."""
     runs = select_honest_runs(require_finished_runs(result))
-    if "weights" not in result.factors or runs["network"].nunique() < 2:
+    if "weights" not in result.factors or "network" not in result.factors:
         raise InputError(_NEEDED)
     is_best = runs["weights"] == "best-constant"
     return runs[is_best] if is_best.any() else runs
@@ -94,3 +95,4 @@ def condition_number(runs: DataFrame, *, ax: Axes) -> None:
         axis.set_major_formatter("{x:,g}")
     ax.set_xlabel("Condition number λₙ/λ₂")
     ax.set_ylabel("Steps until agreement")
+    note(ax, describe_gaps(table, "agreed"))

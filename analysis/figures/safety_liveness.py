@@ -49,8 +49,10 @@ def safety_liveness(runs: DataFrame, *, ax: Axes) -> None:
             ax.hlines(y, worst[share], worst[f"{share}_upper"], color=colour, linewidth=5, alpha=0.35)
         ax.hlines(y, worst[f"{share}_low"], worst[f"{share}_high"], color=colour, linewidth=1.4)
         ax.plot(worst[share], y, marker_of(place), color=colour, markersize=4.5, label=label)
-        for row in y[worst[share].isna()]:
-            ax.text(1, row, f"{label}: not tested", ha="right", va="center", fontsize=6)
+        for gap, x in (("untested", 0.25), ("inconclusive", 0.75)):
+            for row, count in zip(y, worst.get(f"{share}_{gap}", ()), strict=False):
+                if count:
+                    ax.text(x, row, f"{count:.0f} {gap}", color=colour, ha="center", va="bottom", fontsize=6)
 
     ax.set_yticks(rows, list(labels.values()))
     ax.set_ylim(len(rows) - 0.5, -0.5)

@@ -80,7 +80,9 @@ def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
         reasons.append("mixed inputs permit any decision")
     if cases["fallback"].any():
         reasons.append("all inputs were the fallback, which parties decide even if nothing arrives")
-    return _describe_untested_successes(cases["vacuous"] | cases["fallback"], " or ".join(reasons), _ALL_ONES)
+    return _describe_untested_successes(
+        "in consensus", cases["vacuous"] | cases["fallback"], " or ".join(reasons), _ALL_ONES
+    )
 
 
 def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
@@ -91,7 +93,9 @@ def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
     if cases["fallback"].any():
         reasons.append("the sender's input was the fallback, which parties decide even if nothing arrives")
     fix = " and ".join([_ALL_ONES, *_list_sender_fixes(cases)])
-    return _describe_untested_successes(has_faulty_sender | cases["fallback"], " or ".join(reasons), fix)
+    return _describe_untested_successes(
+        "of a broadcast", has_faulty_sender | cases["fallback"], " or ".join(reasons), fix
+    )
 
 
 def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caution]:
@@ -102,7 +106,9 @@ def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caut
         if is_alone
         else "a separate sweep of the commit protocol with the default inputs"
     )
-    return _describe_untested_successes(cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix)
+    return _describe_untested_successes(
+        "of a commit", cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix
+    )
 
 
 def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
@@ -110,7 +116,9 @@ def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
     if sender_fixes := _list_sender_fixes(cases):
         fix += f", and in a broadcast also {' and '.join(sender_fixes)}"
     can_be_fixed = cases["drawn"] | cases["initial"].ne("bits(p=1.0)")
-    return _describe_untested_successes(cases["vacuous"] & can_be_fixed, "any decision was permitted", fix)
+    return _describe_untested_successes(
+        "of your protocol", cases["vacuous"] & can_be_fixed, "any decision was permitted", fix
+    )
 
 
 def _list_sender_fixes(cases: "pd.DataFrame") -> list[str]:
@@ -129,7 +137,9 @@ def _list_sender_fixes(cases: "pd.DataFrame") -> list[str]:
     return fixes
 
 
-def _describe_untested_successes(is_untested: "pd.Series[bool]", reason: str, fix: str) -> list[Caution]:
+def _describe_untested_successes(
+    problem: str, is_untested: "pd.Series[bool]", reason: str, fix: str
+) -> list[Caution]:
     """Return a caution about the marked runs, if there are any."""
     count = int(is_untested.sum())
     if not count:
@@ -140,7 +150,7 @@ def _describe_untested_successes(is_untested: "pd.Series[bool]", reason: str, fi
         f"{finding}, because {reason}; to test it, use {fix}",
         CautionKind.UNTESTED_VALIDITY,
         results=("succeeded", "solved"),
-        caption=f"{successes} did not test validity",
+        caption=f"{successes} {problem} did not test validity",
     )
     return [caution]
 

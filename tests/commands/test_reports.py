@@ -32,7 +32,7 @@ def test_plot_of_a_plain_sweep_lists_possible_measures_and_figures(
     capsys.readouterr()
     assert called("plot", "first") == 0
     answer, *_, measures, figures = capsys.readouterr().out.splitlines()
-    assert answer.startswith("answer   Agreed and stayed valid: ")
+    assert answer.startswith("answer   Steps: ")
     assert measures.startswith("measures ")
     assert "tolerance" in measures
     assert "threshold" not in measures

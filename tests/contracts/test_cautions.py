@@ -51,11 +51,12 @@ def list_kinds(result):
     return [caution.kind for caution in result.cautions]
 
 
-def check_output(text):
+def check_output(text, *, come_last=False):
     text = " ".join(unescape(text).split())
     for phrase in PHRASES.values():
         assert text.count(phrase) == 1, (phrase, text)
-        assert phrase in text.partition("Assumptions:")[0]
+        before, _, after = text.partition("Assumptions:")
+        assert phrase in (after if come_last else before)
 
 
 def run_command(*arguments):
@@ -81,7 +82,9 @@ def test_a_caution_of_each_origin_reaches_all_outputs(factors, tmp_path, caplog,
     assert list_kinds(result) == [*PHRASES]
     assert not [name for name in (*result.runs, *result.columns["runs"]) if "caution" in name]
     summary = result.summary()
-    for text in (str(summary), summary._repr_html_(), result._repr_html_(), result.report().read_text()):
+    for text in (str(summary), summary._repr_html_()):
+        check_output(text, come_last=True)
+    for text in (result._repr_html_(), result.report().read_text()):
         check_output(text)
         assert "Assumptions:" in text
 

@@ -115,7 +115,7 @@ def test_failing_links_become_a_channel() -> None:
 def test_a_class_without_a_base_and_the_input_of_its_agents() -> None:
     base = read_advice(lambda: sweep_ledger(mechanism=type("Plain", (), {})), r"or from (\S+)")
     built_in: Any = next(iter(PriceLedger(**SMALL).agents))
-    code = read_advice(lambda: built_in.heard, r"(\S+) in generals and price-ledger")
+    code = read_advice(lambda: built_in.heard, r"(\S+) in generals, price-ledger and spread")
 
     inputs = []
     members = {"step": lambda self: inputs.append(evaluate_code(code, self=self)), "settles": True}
