@@ -51,7 +51,8 @@ class SummaryLayout:
         if not self.is_requested:
             blocks = blocks[:1]
 
-        shown = [name for name in self.results if any(name in block for block in blocks)]
+        titles = {title for block in blocks for title in block}
+        shown = [name for name in self.results if name in titles]
         hidden = [name for name in self.results if name not in shown]
         symbols = describe_symbols(_select_results(rows, shown), equal_decimals=True)
         limits = [
