@@ -8,8 +8,9 @@ import re
 import accord
 import networkx as nx
 import pytest
+from accord.agents import Categorical, Profile, Space
 from accord.core.text_form import text_to_value
-from accord.models import Market
+from accord.models import Bargain, Market
 from accord.models.market.supply_demand import Schedules
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
@@ -24,6 +25,7 @@ class Believer(accord.Server):
 
 
 SLOW_LINKS = nx.Graph([(*link, {"weight": 2 + sum(link)}) for link in nx.complete_graph(4).edges])
+PETS = Bargain(Space([Categorical("pet", [*"abc"])]), [Profile([3, 1, 2]), Profile([1, 3, 2])])
 LIAR = {"traitors": 1}
 MISTAKES = {
     "generals": [
@@ -53,6 +55,7 @@ MISTAKES = {
         {"deadline": 1200},
         {"procedure": "monotonic-concession"},
         {"procedure": "sealed-offers"},
+        {"procedure": "sealed-offers", "domain": PETS},
         {"procedure": "single-text", "tactic": "micro"},
         {**LIAR, "procedure": "single-text", "conduct": "extreme"},
         {"network": "star(n=4)", "domain": "trade", "rival_offers": "told"},
@@ -129,3 +132,25 @@ def test_a_wide_price_range_is_not_blamed_on_the_shouts():
     result = accord.sweep("market", settings, replicates=5, seed=1)
     assert [caution.subject for caution in Market.list_outcome_cautions(result.runs)] == ["shouts"]
     assert [caution.subject for caution in result.cautions] == ["valuation"]
+
+
+def test_the_advised_control_has_the_same_traitors():
+    settings = {"conduct": ["{seller: breach}", "honest"], "periods": 1}
+    (caution,) = [text for text in accord.sweep("market", settings).cautions if "the control" in text]
+    (control,) = read_fixes(caution)
+    advised = accord.sweep("market", conduct="{seller: breach}", periods=1, control=control)
+    assert not advised.cautions
+    treated, honest = advised.runs["traitor_nodes"]
+    assert treated == honest != ""
+
+
+def test_the_advised_attribute_gives_the_delays(tmp_path):
+    graph = nx.complete_graph(4)
+    nx.set_edge_attributes(graph, 0.25, "latency")
+    nx.write_gml(graph, tmp_path / "sites.gml")
+    settings = {"network": str(tmp_path / "sites.gml"), "channel": "link-delay"}
+    result = accord.sweep("generals", settings)
+    (fix,) = read_fixes(result.cautions[0])
+    advised = accord.sweep("generals", settings | fix)
+    assert not advised.cautions
+    assert advised.runs["last_decision"][0] == 0.25 * result.runs["last_decision"][0]
