@@ -15,7 +15,7 @@ from .runs.level_names import name_levels
 from .statistics.carried_steps import carry_steps
 from .sweep_plots.factor_labels import factor_labels
 
-__all__ = ["build_frame", "build_summary_frame", "describe_plain_factor"]
+__all__ = ["build_frame", "build_summary_frame", "describe_plain_factor", "label_factor"]
 
 _RENAMED = {
     "dispatch": {"events": "grid_events"},
@@ -86,7 +86,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     """Return a table with its factors and all its columns. The headline results of the `whole` sweep come first."""
     runs = result.runs
     factors = pd.DataFrame(
-        {name: _label_factor(result, name, runs[name]) for name in result.factors}, index=runs.index
+        {name: label_factor(result, name, runs[name]) for name in result.factors}, index=runs.index
     )
     renamed = _RENAMED.get(result.model, {})
     factors = factors.rename(columns=renamed)
@@ -114,7 +114,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
 def describe_plain_factor(result: Result, factor: str, column: str) -> PlainFactor:
     """Return how the column of a factor in a summary becomes that of `build_frame`."""
     levels = result.runs[factor].drop_duplicates()
-    plain = _label_factor(result, factor, levels)
+    plain = label_factor(result, factor, levels)
 
     labels = {}
     if isinstance(plain.dtype, pd.CategoricalDtype):
@@ -141,7 +141,7 @@ def build_summary_frame(summary: pd.DataFrame, factors: Mapping[str, PlainFactor
     return frame.rename(columns={name: factor["name"] for name, factor in factors.items()})
 
 
-def _label_factor(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Series[Any]":
+def label_factor(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Series[Any]":
     """Return the column of a factor: numbers, or categories in the user's words and order."""
     typed = result._levels.get_labels(factor)
     if result._levels.get_names(factor):

@@ -48,7 +48,13 @@ def write_report(
     from accord.analysis.reports.report import write_report
 
     report = write_report(result, study, folder, only, workers=workers, columns=columns, against=against)
-    show_report(report)
+    has_own_question = study.answer or study.measures or only or asked or columns or against
+    if result._asks_for_tolerance and not has_own_question:
+        _show_paragraphs("question", [study.question])
+        _show_tolerance(result)
+        _name_report_files(report)
+    else:
+        show_report(report)
     refusals = {name: reason for name, reason in report.refusals if name in asked}
     for name, reason in refusals.items():
         typer.echo(f"accord: {name} is not available: {reason}", err=True)
@@ -79,16 +85,24 @@ def show_report(report: "Report") -> None:
         )
         notes += first.explain_symbols()
     _show_paragraphs("note", [" ".join(notes)])
+    _name_report_files(report)
+
+
+def _name_report_files(report: "Report") -> None:
     typer.echo(f"report   {report}")
     typer.echo(f"open     {report.with_suffix('.html')}")
 
 
 def show_summary(result: "Result") -> None:
-    """Show the means of the headline results, if some runs of a whole sweep have finished."""
+    """Show the tolerated traitors or the means of the headline results, if some runs of a whole sweep have finished."""
     from accord.analysis.reports.circumstances import describe_circumstances
     from accord.analysis.reports.short_summary import build_short_summary
 
-    if "ok" in result.counts and not result.manifest.get("part"):
+    if "ok" not in result.counts or result.manifest.get("part"):
+        return
+    if result._asks_for_tolerance:
+        _show_tolerance(result)
+    else:
         result = result.without_absolute_paths()
         texts, notes = build_short_summary(result)
         _show_lines(
@@ -97,6 +111,15 @@ def show_summary(result: "Result") -> None:
         )
         _show_cautions(result.cautions)
         _show_paragraphs("setting", describe_circumstances(result, brief=True))
+
+
+def _show_tolerance(result: "Result") -> None:
+    from accord.analysis.tolerance.table import build_tolerance_table
+
+    form = build_tolerance_table(result)._form
+    _show_lines("summary", "\n".join([*form.format_rows(), *_wrap_paragraphs(form.notes)]))
+    _show_paragraphs("setting", [form.assumptions])
+    _show_cautions(result.cautions)
 
 
 def _show_cautions(cautions: Sequence[str]) -> None:

@@ -24,7 +24,7 @@ class CautionKind(StrEnum):
     UNFAIR_COMPARISON = "unfair-comparison"  # settings differ in more than the results show
     OMITTED_DATA = "omitted-data"  # a part of the user's table was left out
     RUN = "run"  # anything else that a model noticed during a run, usually in the user's code
-    MILD_CONDUCT = "mild-conduct"  # the traitors have a default conduct that does little harm
+    MILD_CONDUCT = "mild-conduct"  # the traitors have a conduct that does little harm
     NO_TRAITORS = "no-traitors"  # a sweep varies the tolerance f, but has no traitors
     UNTESTED_VALIDITY = (
         "untested-validity"  # runs succeeded outside the proven bounds, where any decision was valid

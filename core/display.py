@@ -374,6 +374,37 @@ class Summarised(Displayed):
         )
         return table
 
+    def tolerance(self) -> "pd.DataFrame":
+        """Return how many traitors each setting withstood, from a sweep over `traitors` or `traitor_share`.
+
+        Sweep with ``conduct="byzantine"``, which stands for the model's standard attacks. A row pools these attacks,
+        the placements, and the inputs of `generals`. Any other conduct has its own row, except for `honest`. The call
+        runs nothing. The manual has the details in `docs/attacks.md`.
+
+        Returns
+        -------
+        DataFrame
+            The other factors that vary, and the largest swept number of traitors up to which every run succeeded
+            (`tolerated`), violated no safety property (`safe`), and was within the proven bounds (`proven`). Each is
+            missing if the smallest number fails. `safe` is also missing if `f` follows the traitors, and `proven` if
+            accord knows no bounds. `fails_at` is the first number that was not tolerated. The `run` to replay shows
+            its `failure` under an `attack`: a violated safety property, "error", "unfinished" or "limit".
+
+        Raises
+        ------
+        InputError
+            If the model has no standard attacks, or no run has traitors that attack.
+
+        Examples
+        --------
+        >>> from accord import sweep
+        >>> result = sweep("generals", protocol="bracha", f=1, traitors=[0, 1, 2], conduct="byzantine")
+        >>> result.tolerance()["tolerated"].tolist()
+        [1]
+        """
+        table: pd.DataFrame = _analysis("tolerance.table").build_tolerance_table(self)
+        return table
+
     def to_pandas(self, table: str = "runs", *, carry: bool = True) -> "pd.DataFrame":
         """Return a table with its factors as a plain DataFrame, for pandas, seaborn, statsmodels and R.
 

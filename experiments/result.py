@@ -166,6 +166,13 @@ class Result(StoredFrames, Summarised):
         """The typed texts and the names of the levels."""
         return LevelTable(self.manifest, self._layout)
 
+    @property
+    def _asks_for_tolerance(self) -> bool:
+        """Whether the user typed ``conduct="byzantine"``, and the runs have several numbers of traitors."""
+        if not self.manifest.get("asks_for_attacks") or "traitors" not in self.runs.columns:
+            return False
+        return self.runs["traitors"].nunique() > 1
+
     def without_absolute_paths(self) -> "Result":
         """Return the same result, but its factors and frames have names of your files instead of absolute paths.
 

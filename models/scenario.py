@@ -22,6 +22,7 @@ from ..core.parameters import (
     is_of_accord,
 )
 from ..core.signatures import read_annotations
+from .attacks import ToleranceCriterion, explain_misplaced_byzantine, is_byzantine
 from .declarations import TRAITOR_COUNTS
 from .limits import Sizes
 from .seeds import seed_global_numbers
@@ -107,6 +108,10 @@ class Scenario(Parameters):
     """Whether party 0 can send a broadcast. The placement `spare-witnesses` then keeps it honest."""
     has_buyers_and_sellers: ClassVar[bool] = False
     """Whether the model offers the placements `buyer` and `seller`."""
+    standard_attacks: ClassVar[tuple[str, ...]] = ()
+    """The conducts for which ``conduct="byzantine"`` stands in a sweep; empty if the model refuses this word."""
+    tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion()
+    """How `Result.tolerance` judges a run, if the model has standard attacks."""
     of_traitors: ClassVar[tuple[str, ...]] = (
         *("traitors", "conduct", "placement", "parties"),
         *("liars", "client_conduct"),
@@ -144,6 +149,9 @@ class Scenario(Parameters):
                 with seed_global_numbers((*values, merged)):
                     super().__init__(*values, **merged)
             except InputError as error:
+                if is_byzantine(parameters.get("conduct")) and "unknown conduct" in str(error):
+                    conducts = type(self).choices("conduct")
+                    raise InputError(explain_misplaced_byzantine(self.standard_attacks, conducts)) from None
                 refusal = advise_on_settings(type(self), parameters) or str(error)
                 better = add_advice_on_misplaced_class(type(self), parameters, refusal)
                 if better != str(error):

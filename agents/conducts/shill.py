@@ -5,7 +5,8 @@
 The traitor breaks every deal that it signs.
 **Effect.** In a second-price auction, a shill that bids just below the winner raises the price, so the seller receives
 most of the winner's gain. If the shill bids too high, it wins and does not pay, and the seller keeps the good. The lie
-is detected only in this case.
+is detected only in this case. To measure the effect, use ``control={"conduct": "silent"}``, because the control
+`honest` adds a real customer.
 **Names.** Shill bidding, straw man, phantom bids, spoofing.
 
 References

@@ -16,6 +16,7 @@ from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
 from ...core.text_form import written
+from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.plan_cautions import list_plan_cautions
@@ -131,7 +132,8 @@ class SmallSweep:
         self.code_version = SITE.code.version
 
         held = _held(playback, varied)
-        levels = {name: list(read_levels(text, name)) for name, text in varied.items()}
+        typed = {name: list(read_levels(text, name)) for name, text in varied.items()}
+        levels = expand_attacks(playback.kind.Scenario, typed)
         runs = int(np.prod([len(each) for each in levels.values()])) * replicates
         if not 0 < runs <= _MOST:
             raise InputError(
@@ -191,7 +193,9 @@ class SmallSweep:
         finished = np.array([*cautions], dtype=np.int64)
         found = [
             *self._plan_warnings,
-            *merge_run_cautions(runs_by_caution, finished, plan.design, plan.replicates),
+            *merge_run_cautions(
+                runs_by_caution, finished, plan.design, plan.replicates, plan.model.Scenario.standard_attacks
+            ),
         ]
         if cautions:
             explained = find_explained_cuts(runs_by_caution)

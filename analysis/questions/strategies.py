@@ -15,9 +15,11 @@ from numpy.typing import NDArray
 from ...agents.conducts import conducts
 from ...core.errors import InputError
 from ...core.parameters import get_name_for_errors
+from ...experiments.designs.attack_levels import has_byzantine_level
 from ...experiments.designs.levels import expand_levels, levels_to_labels
 from ...experiments.user_code.own_parts import import_classes_and_rename_levels
 from ...models.agreement import AgreementModel
+from ...models.attacks import explain_misplaced_byzantine
 from ...models.mesa_model.society_run import SocietyRun
 from ...models.networks.built import build
 from ...models.networks.network import Network
@@ -86,6 +88,9 @@ class Strategies:
                 f"{get_name_for_errors(model.Scenario)} has no traitors that follow a conduct; use one of "
                 f"{', '.join(list_accepting_models('conduct', 'silent'))}"
             )
+        if has_byzantine_level(factors):
+            attacks = model.Scenario.standard_attacks
+            raise InputError(explain_misplaced_byzantine(attacks, model.Scenario.choices("conduct")))
         ranges = {
             name: each
             for name, each in factors.items()

@@ -23,10 +23,10 @@ from ..runs.frames import number_groups
 from ..runs.setting_columns import find_model_class, list_settings
 from ..runs.stored_fields import UNKNOWN, read_field
 from ..runs.stored_scenarios import read_valid_scenario
-from .dependent_defaults import describe_dependent_defaults
+from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
 from .escaping import format_code
 
-__all__ = ["describe_assumptions"]
+__all__ = ["describe_assumptions", "has_varying_fault_threshold"]
 
 _USER_CLASS_PARAMETERS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
 """The parameters whose value can be a user's class."""
@@ -62,6 +62,18 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
         points.scenarios, points.levels, points.unknown, model.reported_assumptions
     )
     return sentences
+
+
+def has_varying_fault_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> bool:
+    """Return whether the default of `f` sets the protocol or rule up for different numbers of faults in these runs."""
+    scenarios = _rebuild_points(model, runs).scenarios.values()
+    if not scenarios:  # the default protocol does not always fit in the place of a user's class
+        has_number = "f" in runs.columns and runs["f"].notna().all()
+        return "f" in model.Scenario.model_fields and not has_number
+    return (
+        len({fingerprint_fault_thresholds(model.reported_assumptions, scenario) for scenario in scenarios})
+        > 1
+    )
 
 
 def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:

@@ -24,10 +24,11 @@ from ...models.shares import SHARE
 from .default_sources import FAULTS, find_sources, read_source
 from .escaping import format_code
 
-__all__ = ["describe_dependent_defaults"]
+__all__ = ["describe_dependent_defaults", "fingerprint_fault_thresholds"]
 
 
 _NO_DECLARATION: Assumptions[Any] = Assumptions()
+_FAULT_THRESHOLDS = ("f", "rule.f")
 
 
 class _Parameter(NamedTuple):
@@ -51,7 +52,7 @@ def describe_dependent_defaults(
     unknown: Mapping[Hashable, list[str]],
     declared: Assumptions[Any] = _NO_DECLARATION,
 ) -> list[str]:
-    """Return the sentence that names the parameters that follow factors; empty if there are none.
+    """Return a sentence on the parameters that follow factors, if any, and one on how to hold `f` fixed.
 
     Parameters
     ----------
@@ -79,7 +80,14 @@ def describe_dependent_defaults(
         for parameter, by_point in fingerprints.items()
         if len(set(by_point.values())) > 1
     }
-    return _write_sentence(_drop_obvious_parameters(factors_by_parameter, computed_from_f))
+    followers = _drop_obvious_parameters(factors_by_parameter, computed_from_f)
+    return [*_write_sentence(followers), *_advise_fixed_threshold(followers)]
+
+
+def fingerprint_fault_thresholds(declared: Assumptions[Any], scenario: Scenario) -> tuple[str, ...]:
+    """Return texts that change with the defaults of `f` and `rule.f`; none if the user has set them."""
+    defaults = _list_defaults(declared, scenario)
+    return tuple(default.fingerprint for default in defaults if default.parameter.name in _FAULT_THRESHOLDS)
 
 
 def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_Default]:
@@ -170,6 +178,14 @@ def _write_sentence(factors_by_parameter: Mapping[_Parameter, list[str]]) -> lis
         verb = "follows" if len(names) == 1 else "follow"
         clauses.append(f"{_join_names(names)} {verb} {factor_names}")
     return [f"In these runs, {'; '.join(clauses)}."] if clauses else []
+
+
+def _advise_fixed_threshold(factors_by_parameter: Mapping[_Parameter, list[str]]) -> list[str]:
+    """Return how to hold `f` fixed, if it follows the traitors. Its effects could be mistaken for theirs."""
+    for (name, _), factors in factors_by_parameter.items():
+        if name in _FAULT_THRESHOLDS and not {"traitors", SHARE}.isdisjoint(factors):
+            return [f"To hold `{name}` fixed, set it, as in `{name}=1`."]
+    return []
 
 
 def _join_names(names: list[str]) -> str:

@@ -26,6 +26,7 @@ from ...core.errors import InputError
 from ...core.fields import explained
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
+from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.folders.links import check_destination
@@ -222,7 +223,7 @@ def _read_sweep(result: Result) -> _Subject:
 
 def _plan_sweep(model: type[AgreementModel], factors: Mapping[str, Any]) -> _Subject:
     """Return the subject for a model without runs. Its table of runs has only the settings."""
-    plan = Plan.of(model, factors, replicates=1, seed=0, record=())
+    plan = Plan.of(model, expand_attacks(model.Scenario, factors), replicates=1, seed=0, record=())
     files = StoredFiles(Path(), plan.inputs.hash_files())
     versions = ", ".join(f"{name} {version}" for name, version in read_package_versions().items())
     experiments = [

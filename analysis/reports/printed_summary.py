@@ -255,6 +255,8 @@ def _list_circumstances(result: Result, summarised_columns: Sequence[str]) -> li
     lines = [line.replace("`", "") for line in circumstances]
     if lines and can_test_assumptions(result) and can_test_column(result, summarised_columns[0]):
         lines[-1] += f' {_INVITATION}result.robustness("{summarised_columns[0]}")'
+    if result._asks_for_tolerance:
+        lines.append("To see how many traitors each setting withstood, use result.tolerance().")
     counts = [name for name in summarised_columns if counts_lies_in_deals(name, list(result.runs.columns))]
     return lines + [f"The column '{name}' counts only lies and breaches in deals." for name in counts]
 

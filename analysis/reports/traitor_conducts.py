@@ -16,6 +16,7 @@ import pandas as pd
 
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
+from ...models.attacks import BYZANTINE
 from ...models.scenario import Traitors
 from ...models.shares import SHARE as TRAITOR_SHARE
 from ..labels import plural
@@ -30,8 +31,11 @@ __all__ = ["describe_conducts"]
 _MAX_DETAILED_CONDUCTS = 4  # more conducts than these are named without their parameters
 
 
-def describe_conducts(runs: pd.DataFrame) -> list[str]:
-    """Return the line that names the conduct of each kind of traitors; empty if no run has any."""
+def describe_conducts(runs: pd.DataFrame, *, offers_attacks: bool = False) -> list[str]:
+    """Return the line that names the conduct of each kind of traitors; empty if no run has any.
+
+    With `offers_attacks`, a default conduct is followed by the way to the model's standard attacks.
+    """
     model = find_model_class(runs)
     if model is None:
         return []
@@ -55,7 +59,14 @@ def describe_conducts(runs: pd.DataFrame) -> list[str]:
 
     given_parameters = {_get_parameter(factor) for factor in factors}
     clauses = _describe_kinds_of_traitors(traitors_by_scenario, given_parameters)
-    return [f"Conduct {'; '.join(clauses)}."]
+    line = f"Conduct {'; '.join(clauses)}."
+
+    defaults = {
+        traitors.parameter for traitors in chain.from_iterable(traitors_by_scenario)
+    } - given_parameters
+    if offers_attacks and model.Scenario.standard_attacks and "conduct" in defaults:
+        line += f' For the standard attacks, use `conduct="{BYZANTINE}"`.'
+    return [line]
 
 
 def _drop_runs_with_same_traitors(

@@ -10,6 +10,7 @@ from ...agents.conducts._several import Several
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import Parameters, allow_incomplete_parts
+from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.design import grid
 from ...experiments.designs.factors import check_names
 from ...experiments.designs.given_factors import prepare_factors
@@ -69,7 +70,8 @@ def can_test_assumptions(result: Result) -> bool:
 def build_variants(original: Original, own: Mapping[str, Any]) -> list[Variant]:
     """Return a variant for each of the user's values, or else for each of the model's alternatives that applies."""
     if own:
-        factors = grid(prepare_factors(original.model, own)).levels
+        prepared = prepare_factors(original.model, own)
+        factors = grid(expand_attacks(original.model.Scenario, prepared)).levels
         check_names(add_open_parameters(original.model, factors), factors)
         return [
             _build_own_variant(original, parameter, level)

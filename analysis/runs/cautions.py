@@ -25,9 +25,9 @@ from ...experiments.folders.stored_cautions import read_plan_cautions, read_sess
 from ...experiments.frames.outcomes import is_ok
 from ...experiments.maintenance.outdated import describe_missing_corrections
 from ...experiments.result import Result
+from ...experiments.user_code.loading import find_known_model
 from ...experiments.user_code.stored_files import without_folders
 from .frame_cautions import find_explained_cuts, list_frame_cautions
-from .setting_columns import find_model_class
 from .stored_scenarios import have_one_network_size, list_setting_cautions
 
 __all__ = ["format_caution", "list_caption_cautions", "list_cautions"]
@@ -51,18 +51,19 @@ def list_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution
     design = result._layout.design
     finished_numbers = columns.numbers[columns.is_finished]
     runs_by_caution = result._run_cautions  # what the model has reported, and in which runs
+    model = find_known_model(result.model)
+    attacks = () if model is None else model.Scenario.standard_attacks
 
     cautions = [
         *_list_plan_cautions(result, columns.numbers),
         *_generate_folder_cautions(result, columns.numbers),
-        *merge_run_cautions(runs_by_caution, finished_numbers, design, result.replicates),
+        *merge_run_cautions(runs_by_caution, finished_numbers, design, result.replicates, attacks),
         *list_seed_cautions(columns.seeds, result.replicates, design),
     ]
     if not columns.is_finished.all():
         cautions.append(result._describe_failures())
 
     if not saves_memory:
-        model = find_model_class(result.runs)
         # a run needs no second caution if its model has already said why it hit the step limit
         explained_runs = find_explained_cuts(runs_by_caution)
         cautions += list_frame_cautions(model, result.runs, earlier=cautions, explained=explained_runs)

@@ -23,6 +23,8 @@ class Origin:
     """The factors with a dot that miss some levels."""
     wording: Mapping[str, Any] = field(default_factory=dict)
     """The user's words for the levels, from `build_wording`."""
+    asks_for_attacks: bool = False
+    """Whether the user typed ``conduct="byzantine"``."""
 
 
 @dataclass(frozen=True)

@@ -27,6 +27,7 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.shares import adapt_baseline_to_traitor_factor, has_traitor_share
 from ..user_code.loading import load_model
+from .attack_levels import check_condition_names_real_conducts, expand_attacks, has_byzantine_level
 from .design import Design, paired
 from .draws import check_random_network_can_fit
 from .factors import add_control_defaults, add_network_sizes, find_field_of_factor
@@ -68,6 +69,7 @@ class _Space:
     where: str | None
     control: Mapping[str, Any]
     reach: Reach
+    asks_for_attacks: bool = False
 
     @property
     def common_factors(self) -> dict[str, Any]:
@@ -106,9 +108,11 @@ def build_plan(
 
     if not isinstance(factors, Mapping):
         plan = plan_points(_prepare_finished_design(factors, method, nested), where=where, control=control)
-        return _complete_plan(plan, Reach(), until, most, listed_seeds)
+        return _complete_plan(plan, Origin(), until, most, listed_seeds)
 
     space = _prepare_space(model, factors, nested or {}, where, control or {})
+    if method not in ("paired", "table"):  # there, a level belongs to a single point
+        space = _expand_attacks_in_space(load_model(model), space)
     if method == "grid" and any("." in str(factor) for factor in factors):
         space = _import_classes(space)
         space = replace(space, reach=_find_factors_to_nest(load_model(model), space, sizes_in_levels))
@@ -128,7 +132,8 @@ def build_plan(
             where=where, control=space.control, nested=space.nested, sizes_in_levels=True,
         )  # fmt: skip
         plan = replace(plan, history=replace(plan.history, build_former=former))
-    return _complete_plan(plan, space.reach, until, most, listed_seeds)
+    origin = Origin(space.reach, asks_for_attacks=space.asks_for_attacks)
+    return _complete_plan(plan, origin, until, most, listed_seeds)
 
 
 def _check_dicts(control: Mapping[str, Any] | None, nested: Mapping[str, Any] | None) -> None:
@@ -191,6 +196,19 @@ def _prepare_space(
     outer = prepare_factors(model, factors)
     inner = {condition: prepare_factors(model, below) for condition, below in nested.items()}
     return _Space(outer, inner, where, resolve_control_level_names(baseline, outer), Reach())
+
+
+def _expand_attacks_in_space(model: type[AgreementModel], space: _Space) -> _Space:
+    """Return the space with the model's standard attacks in the place of "byzantine", also among nested factors."""
+    grids = [space.factors, *space.nested.values()]
+    if not model.Scenario.standard_attacks or not any(map(has_byzantine_level, grids)):
+        return space
+
+    for condition in (space.where, *space.nested):
+        check_condition_names_real_conducts(model.Scenario, condition)
+    factors = expand_attacks(model.Scenario, space.factors)
+    nested = {condition: expand_attacks(model.Scenario, below) for condition, below in space.nested.items()}
+    return replace(space, factors=factors, nested=nested, asks_for_attacks=True)
 
 
 def _import_classes(space: _Space) -> _Space:
@@ -263,7 +281,7 @@ def _list_points(
 
 def _complete_plan(
     plan: Plan,
-    reach: Reach,
+    origin: Origin,
     until: Mapping[str, float] | None,
     most: int | None,
     listed_seeds: tuple[int, ...],
@@ -274,7 +292,7 @@ def _complete_plan(
     completed = replace(
         plan,
         design=design,
-        origin=Origin(reach, build_wording(design)),
+        origin=replace(origin, wording=build_wording(design)),
         until=_read_precision(until, plan.replicates, most),
     )
     return add_listed_seeds(completed, listed_seeds) if listed_seeds else completed

@@ -1,21 +1,30 @@
 """The cautions of single runs, merged into one list for their sweep."""
 
-from collections.abc import Mapping
+from collections import defaultdict
+from collections.abc import Collection, Mapping
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import shorten_text
+from ...models.attacks import BYZANTINE
 from .design import Design
 
 __all__ = ["merge_run_cautions"]
 
 
 def merge_run_cautions(
-    runs_by_caution: Mapping[Caution, set[int]], finished: NDArray[np.int64], design: Design, replicates: int
+    runs_by_caution: Mapping[Caution, set[int]],
+    finished: NDArray[np.int64],
+    design: Design,
+    replicates: int,
+    attacks: Collection[str] = (),
 ) -> list[Caution]:
-    """Return each caution of the `finished` runs once, with the runs and the settings in which it arose."""
+    """Return each caution of the `finished` runs once, with the runs and the settings in which it arose.
+
+    `attacks` are the model's standard attacks.
+    """
     merged = []
     for caution, all_runs in sorted(runs_by_caution.items()):
         has_caution = np.isin(finished, list(all_runs))
@@ -27,8 +36,11 @@ def merge_run_cautions(
         ):  # this can happen by chance, so it must concern a whole setting
             points = finished // replicates
             idle = np.setdiff1d(points[has_caution], points[~has_caution]).tolist()
-            if settings := _describe_treated_points(idle, design):
-                merged.append(caution.reword(f"with {settings}, {caution}"))
+            settings = _list_treated_settings(idle, design)
+            if attacks and set(attacks) <= set(map(str, design.levels.get("conduct", ()))):
+                settings = _pool_idle_attacks(settings, attacks)
+            if settings:
+                merged.append(caution.reword(f"with {_describe_settings(settings)}, {caution}"))
         elif has_caution.all():
             merged.append(caution)
         else:
@@ -40,22 +52,42 @@ def merge_run_cautions(
     return merged
 
 
-def _describe_treated_points(idle: list[int], design: Design) -> str:
-    """Return the first of some points, and their number. Control runs with another conduct do not count."""
+def _list_treated_settings(idle: list[int], design: Design) -> list[dict[str, str]]:
+    """Return the varied levels of some points. Control runs with another conduct do not count."""
     if idle and design.control and "conduct" in design.control:
         idle = [
             point
             for point, control in zip(idle, design.find_control_points(idle), strict=True)
             if point != control
         ]
-    if not idle:
-        return ""
 
-    levels = design.point(idle[0])
-    varied = [factor for factor in levels if len(design.levels[factor]) > 1]
-    setting = ", ".join(f"{factor}={shorten_text(levels[factor])}" for factor in varied or levels)
-    others = f" (the first of {len(idle)} such settings)" if len(idle) > 1 else ""
-    return f"{setting or 'the default settings'}{others}"
+    varied = [factor for factor, levels in design.levels.items() if len(levels) > 1]
+    return [
+        {factor: str(levels[factor]) for factor in varied or levels} for levels in map(design.point, idle)
+    ]
+
+
+def _pool_idle_attacks(settings: list[dict[str, str]], attacks: Collection[str]) -> list[dict[str, str]]:
+    """Treat the standard attacks as one conduct, which is idle only if none of its lies arrived."""
+    lies = set(attacks) - {"silent"}
+    idle_attacks: defaultdict[str, set[str]] = defaultdict(set)
+    kept = []
+    for setting in settings:
+        if setting["conduct"] not in lies:
+            kept.append(setting)
+            continue
+        pooled = setting | {"conduct": BYZANTINE}
+        idle_attacks[str(pooled)].add(setting["conduct"])
+        if idle_attacks[str(pooled)] == lies:
+            kept.append(pooled)
+    return kept
+
+
+def _describe_settings(settings: list[dict[str, str]]) -> str:
+    """Return the first of some settings, and their number."""
+    first = ", ".join(f"{factor}={shorten_text(level)}" for factor, level in settings[0].items())
+    others = f" (the first of {len(settings)} such settings)" if len(settings) > 1 else ""
+    return f"{first or 'the default settings'}{others}"
 
 
 def _describe_runs(runs: list[int], design: Design, replicates: int) -> str:

@@ -30,6 +30,7 @@ class SettingCautions:
         self._cautions: dict[str, Caution] = {}  # in the same way
         self._points: dict[Caution, list[int]] = {}  # where each of these arose
         self._point_count = 0
+        self._attack_points: dict[str, set[int]] = {}  # the points of each of the model's standard attacks
         self._rules: dict[str, set[bool]] = {}  # whether each of `Scenario.switched_rules` applies
         self._used: set[str] = set()  # those of `Scenario.sometimes_idle` that some point uses
         self._needed: set[str] = set()  # the same for `Scenario.idle_in_baselines`
@@ -55,6 +56,10 @@ class SettingCautions:
                     _NUMBER.sub("", sentence), Caution.of(sentence, CautionKind.DECISIVE_SETTING)
                 )
                 self._points.setdefault(first, []).append(self._point_count)
+        for attack in scenario.standard_attacks:
+            points = self._attack_points.setdefault(attack, set())
+            if str(vars(scenario)["conduct"]) == attack:
+                points.add(self._point_count)
         self._point_count += 1
 
         for sentence, applies in scenario.switched_rules().items():
@@ -147,15 +152,22 @@ class SettingCautions:
                 "yes, true or traitor"
             )
         silent = (self._used - varied) | self._needed
+        idle = [caution for caution in self._sentences.values() if caution.subject not in silent]
         return [
             *ignored_hooks(self._calls),
-            *(caution for caution in self._sentences.values() if caution.subject not in silent),
+            *(caution for caution in idle if not self._is_about_standard_attack(caution)),
             *(
                 Caution.idle(name, f"{name} has no effect, because all runs have {count}=0; {fixes[count]}")
                 for name, count in TRAITOR_COUNTS.items()
                 if name in named and self._most.get(count) == 0
             ),
         ]
+
+    def _is_about_standard_attack(self, caution: Caution) -> bool:
+        """Return whether a caution blames a standard attack in a sweep that has them all, so that others can act."""
+        if caution.subject != "conduct" or not all(self._attack_points.values()):
+            return False
+        return not set(self._points[caution]).difference(*self._attack_points.values())
 
 
 def is_about_network_sizes(caution: Caution) -> bool:

@@ -279,6 +279,8 @@ class Store:
             self._manifest |= {f"study_{name}": study.get(name) for name in _BESIDE_STUDY}
         if plan.origin.wording:
             self._manifest["wording"] = dict(plan.origin.wording)
+        if plan.origin.asks_for_attacks:
+            self._manifest["asks_for_attacks"] = True
         # a resumed plan no longer knows which of its values the user has typed
         if "cautions" not in self._manifest:
             self._manifest["cautions"] = serialise_plan_cautions(plan)

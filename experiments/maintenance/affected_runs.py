@@ -27,6 +27,7 @@ from ...models.chains.cuts import worst_cut
 from ...models.chains.votes import Votes
 from ...models.market.valuations.shocks import Shocks
 from ...models.messages.channels.link_delay import LinkDelay
+from ...models.messages.guarantees import unguaranteed
 from ...models.networks.built import build, build_undirected_network, count_nodes_and_edges
 from ...models.networks.changing import ChangingTopology
 from ...models.networks.laplacian import own_weights
@@ -35,7 +36,9 @@ from ...models.networks.schemes.trust import Trust
 from ...models.networks.topologies.file import File
 from ...models.opinions.setup import build_fixed_network_and_weights
 from ...models.parties.table_parts import FromFile
+from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
+from ...models.seeds import Seed
 from ..designs.seats import SEATS
 
 if TYPE_CHECKING:
@@ -51,6 +54,7 @@ if TYPE_CHECKING:
     from ...models.stores.ledgers.scenario import ServersScenario
 
 __all__ = [
+    "has_abandoned_broadcast",
     "has_another_problem",
     "has_file_note",
     "has_fixed_steps",
@@ -72,6 +76,8 @@ __all__ = [
     "may_catch_other_traitors",
     "may_have_lying_pairs",
     "may_have_lying_sender",
+    "may_have_missed_a_stall",
+    "may_have_preferred_the_sender",
     "may_split_votes",
     "misreports_a_limit",
     "relays_ratification",
@@ -291,6 +297,28 @@ def may_have_lying_sender(scenario: "GeneralsScenario | TreatyScenario") -> bool
     """Return whether the sender of a broadcast can be a Byzantine liar."""
     is_broadcast = scenario.protocol.problem is Problem.BROADCAST
     return is_broadcast and has_liars(scenario) and scenario.conduct.faults is Faults.BYZANTINE
+
+
+def may_have_preferred_the_sender(scenario: "GeneralsScenario | TreatyScenario") -> bool:
+    """Return whether the placement `worst` can choose between an honest and a faulty sender of a broadcast."""
+    placement = scenario.placement
+    can_take_sender = isinstance(placement, Worst) and placement.tried > 1 and not placement.spares_sender
+    return can_take_sender and scenario.traitors > 0 and scenario.protocol.problem is Problem.BROADCAST
+
+
+def may_have_missed_a_stall(scenario: "GeneralsScenario") -> bool:
+    """Return whether, in addition, another placement can leave termination inconclusive."""
+    if not may_have_preferred_the_sender(scenario):
+        return False
+    if scenario.network.is_random or scenario.max_steps or scenario.max_events or has_own_code(scenario):
+        return True
+    setup = scenario.setup_class.of(scenario, Seed(0))
+    return bool(unguaranteed(scenario, setup.network, setup.inputs))
+
+
+def has_abandoned_broadcast(runs: Any, decisions: str) -> bool:
+    """Return whether a run terminated although the column `decisions` counts no honest party."""
+    return bool((runs["termination"].eq("held") & runs[decisions].eq(0)).any())
 
 
 def has_untested_attack(runs: Any, properties: str = "agreement|validity|optimality") -> bool:

@@ -509,5 +509,17 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "a dotted factor no longer turns the keys of your dict into strings",
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
+    "worst-broadcast": Correction(
+        "generals",
+        "the placement worst prefers a stall to a faulty sender whom nobody follows",
+        affected_runs.may_have_missed_a_stall,
+        symptom=lambda runs: affected_runs.has_abandoned_broadcast(runs, "decided"),
+    ),
+    "worst-treaty": Correction(
+        "treaty",
+        "the placement worst prefers a stall to a faulty proposer whom nobody follows",
+        affected_runs.may_have_preferred_the_sender,
+        symptom=lambda runs: affected_runs.has_abandoned_broadcast(runs, "ratified"),
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

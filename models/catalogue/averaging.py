@@ -31,6 +31,7 @@ from ...agents.traitor import Traitor
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
+from ..attacks import ToleranceCriterion
 from ..deals.quotes import average_quotes
 from ..declarations import Feature, Theory
 from ..limits import Sizes
@@ -112,6 +113,10 @@ class AveragingScenario(PartyScenario):
     """The kinds of rules that work for the opinions of this model."""
 
     acting: ClassVar[tuple[str, ...]] = ("rule", "conduct")
+    standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "extreme", "equivocating", "colluding")
+    tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
+        success="tolerated", safety=("validity",)
+    )
     has_dynamic_links: ClassVar[bool] = True
 
     briefs_traitors: ClassVar[bool] = True

@@ -33,6 +33,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
+from ..attacks import ToleranceCriterion
 from ..declarations import Alternative
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.assumptions import MessageAssumptions
@@ -40,8 +41,9 @@ from ..messages.base import CONNECTIVITY, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.judge import PROPERTIES, judge
-from ..messages.outcome_cautions import list_validity_cautions
+from ..messages.outcome_cautions import list_sender_cautions
 from ..messages.scenario import MessageScenario, declare_relay_field
+from ..messages.validity_cautions import list_validity_cautions
 from ..networks.built import count_nodes_and_edges
 from ..openings import Opening, openings
 from ..parties.robustness import declare_lies
@@ -59,6 +61,9 @@ class GeneralsScenario(MessageScenario):
         {Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT}
     )
     has_sender: ClassVar[bool] = True
+    tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
+        success="succeeded", pooled=("placement", "initial")
+    )
     liars: ClassVar[int] = 0
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")
 
@@ -272,8 +277,12 @@ class Generals(MessageModel[GeneralsScenario]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Add a caution about successes outside the proven bounds that did not test validity."""
-        return [*super().list_outcome_cautions(runs), *list_validity_cautions(runs, cls.Scenario)]
+        """Add cautions about successes that may rest on the inputs, and about the score of a lying sender."""
+        return [
+            *super().list_outcome_cautions(runs),
+            *list_validity_cautions(runs, cls.Scenario),
+            *list_sender_cautions(runs, cls.Scenario),
+        ]
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a party can send, including its own."""
@@ -334,8 +343,10 @@ class Generals(MessageModel[GeneralsScenario]):
         return state is None or not machine.is_stopped(state)
 
     def harm(self) -> tuple[int, ...]:
-        """Return the number of violated properties, and the number of honest parties that did not decide."""
-        return len(self.verdict.violated), self.outcome()["undecided"]
+        """Return the number of violated properties, whether the run stalled, and the number of undecided parties."""
+        # a silent sender leaves all parties undecided, but this is a correct end of a broadcast
+        has_stalled = self.verdict.termination is not Status.HELD
+        return len(self.verdict.violated), has_stalled, self.outcome()["undecided"]
 
     def host(self, node: int) -> type[General]:
         """Return `General`, the class of honest parties."""

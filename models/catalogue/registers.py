@@ -20,6 +20,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.stores.registers.base import Consistency
 from ...agents.stores.registers.register import Version
+from ..attacks import ToleranceCriterion
 from ..messages.assumptions import MessageAssumptions
 from ..records import Column
 from ..stores.base import StoreModel
@@ -41,6 +42,9 @@ __all__ = ["Registers"]
 class RegistersScenario(StoreScenario):
     """Parameters of `Registers`."""
 
+    tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
+        optional=("read_your_writes", "monotonic_reads")
+    )
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.REGISTER})
 
     protocol: Annotated[RegisterProtocol, *protocols.choice] = protocols.option(

@@ -23,6 +23,7 @@ from pydantic import Field
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.server import Country
+from ..attacks import ToleranceCriterion
 from ..bargaining.domains import Domain, domains
 from ..deals.base import DealingModel, summarise_gains, tabulate_gains
 from ..deals.deal import Catch, Deal, Ending
@@ -38,7 +39,7 @@ from ..parties.fitted import FittedScenario
 from ..records import Column, rows_to_step_columns
 from ..treaties.judge import PROPERTIES, Account, judge
 from ..treaties.setup import Drafting, TreatySetup
-from ..verdict import Judgement, Property
+from ..verdict import Judgement, Property, Status
 
 __all__ = ["Treaty"]
 
@@ -50,6 +51,7 @@ class TreatyScenario(MessageScenario, FittedScenario):
 
     problems: ClassVar[frozenset[Problem]] = frozenset({Problem.BROADCAST})
     has_sender: ClassVar[bool] = True
+    tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(optional=("consent",))
     liars: ClassVar[int] = 0
 
     protocol: Annotated[Protocol, *protocols.choice] = protocols.option(
@@ -223,8 +225,9 @@ class Treaty(MessageModel[TreatyScenario]):
         return everybody and self.simulation.has_events_only_at(self._traitors)
 
     def harm(self) -> tuple[int, ...]:
-        """Return the number of violated properties, and the number of honest parties that did not ratify a deal."""
-        return len(self.verdict.violated), len(self.honest) - len(self.collect_decisions().first)
+        """Return the number of violated properties, whether the run stalled, and the honest parties without a deal."""
+        has_stalled = self.verdict.termination is not Status.HELD
+        return len(self.verdict.violated), has_stalled, len(self.honest) - len(self.collect_decisions().first)
 
     def host(self, node: int) -> type[Country]:
         """Return `Country`, the class of honest parties."""

@@ -11,8 +11,11 @@ import numpy as np
 from ...agents.conducts import Conduct
 from ...agents.conducts.breach import Breach
 from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.ring import Ring
 from ...agents.conducts.slander import Slander
 from ...agents.conducts.stubborn import Stubborn
+from ...agents.market.beliefs import Format
+from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.market.traders.shaded import Shaded
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
@@ -39,6 +42,8 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
         for strategy in scenario.used_strategies
     ):
         return "it changes values and costs, which traders without a constraint ignore; use conduct=extreme"
+    if type(scenario.conduct) is Ring and _ignores_losing_bids(scenario):
+        return 'it only withdraws losing bids; for a ring that also bids less, use conduct="ring + bluff(share=0.5)"'
     if isinstance(conduct, Misreport) and scenario.placement.is_fixed:
         values, costs = _possible_units(scenario)
         if not any(map(any, (*values, *costs))):
@@ -123,6 +128,13 @@ def largest_ring(scenario: MarketScenario) -> float:
     return max(
         sum(sorted(map(len, side), reverse=True)[: scenario.traitors]) for side in _possible_units(scenario)
     )
+
+
+def _ignores_losing_bids(scenario: MarketScenario) -> bool:
+    """Return whether the winner pays its own bid, which it makes as if all other bidders competed."""
+    pays_own_bid = getattr(scenario.institution, "format", None) is Format.FIRST_PRICE
+    are_in_equilibrium = all(type(strategy) is Equilibrium for strategy in scenario.used_strategies)
+    return pays_own_bid and are_in_equilibrium and not can_deals_break(scenario)
 
 
 def _repeats_its_quote(scenario: MarketScenario) -> bool:

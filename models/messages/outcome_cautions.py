@@ -1,158 +1,116 @@
-"""Cautions about sweeps whose successes do not show that a protocol tolerates traitors."""
+"""Cautions about sweeps whose traitors are missing or too weak, or whose lying sender decides the score."""
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from ...agents.messages.protocols import Problem, protocols
+from ...agents.conducts import conducts
+from ...agents.conducts.named import Named
+from ...agents.messages.protocols import Faults
+from ...core.by_party import FromAttribute
 from ...core.cautions import Caution, CautionKind
+from ...core.errors import InputError
+from ..attacks import BYZANTINE
 from ..scenario import Scenario
+from ..verdict import Kind, Property
+from .run_settings import number_settings, read_levels
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["list_tolerance_cautions", "list_validity_cautions"]
-
-_REQUIRED = ["agreement", "validity", "integrity", "termination"]
-_ALL_ONES = 'initial="bits(p=1)"'
-_DRAWN_PLACEMENTS = r"(?:random|worst|highest-degree)(?:\(.*)?"
-_CONDUCTS_WITH_OWN_NODES = r"\{|\b(?:named|attribute|adaptive)\b"
+__all__ = ["list_attack_cautions", "list_sender_cautions", "list_tolerance_cautions"]
 
 
-def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
-    """Return a caution for each problem with successes that neither a proof nor a test of validity supports.
-
-    A user who lists the inputs, or who makes the sender a traitor, has asked for such runs.
-    """
-    if not {*_REQUIRED, "decided", "covered", "vacuous", "value", "traitor_nodes"} <= set(runs.columns):
-        return []
-    has_succeeded = runs[_REQUIRED].isin(["held"]).all(axis=1) & runs["decided"].gt(0)
-    is_unproven = (has_succeeded & runs["covered"].eq(False)).astype(bool)
-    if not is_unproven.any():
-        return []
-
-    cases = _tabulate_cases(runs, scenario_class, is_unproven)
-    problems = cases["problem"]
-    return [
-        *_list_consensus_cautions(cases[problems == Problem.CONSENSUS]),
-        *_list_broadcast_cautions(cases[problems == Problem.BROADCAST]),
-        *_list_commit_cautions(
-            cases[problems == Problem.COMMIT], is_alone=problems.nunique(dropna=False) == 1
-        ),
-        *_list_own_protocol_cautions(cases[problems.isna()]),
-    ]
-
-
-def _tabulate_cases(
-    runs: "pd.DataFrame", scenario_class: type[Scenario], is_unproven: "pd.Series[bool]"
-) -> "pd.DataFrame":
-    """Return the settings of the runs as strings, with each protocol's `problem` and three columns of marks.
-
-    Of the unproven successes, `vacuous` marks those in which any decision was valid, and `fallback` those in which the
-    valid decision was the protocol's fallback. `drawn` marks the runs in which chance or its degree can make
-    the sender a traitor.
-    """
-    cases = runs.filter(["initial.p"]).copy()
-    for name in ("protocol", "initial", "placement", "conduct"):
-        default = scenario_class.model_fields[name].get_default(call_default_factory=True)
-        cases[name] = runs[name].astype(str) if name in runs.columns else str(default)
-
-    # a user's class is not imported for this, so its problem and its fallback are missing
-    names = cases["protocol"].str.partition("(")[0]
-    built_in = {name: protocols[name] for name in set(names) & set(protocols)}
-    cases["problem"] = names.map({name: protocol.problem for name, protocol in built_in.items()})
-    fallbacks = names.map({name: protocol.fallback for name, protocol in built_in.items()})
-    fallbacks = fallbacks.mask(names == "phase-king", 0)  # it declares none, but counts a missing vote as 0
-
-    is_vacuous = runs["vacuous"].astype(str).str.contains(r"\bvalidity\b")
-    cases["vacuous"] = is_unproven & is_vacuous
-    cases["fallback"] = is_unproven & ~is_vacuous & runs["value"].astype(float).eq(fallbacks.astype(float))
-    cases["drawn"] = (
-        runs["traitor_nodes"].astype(str).ne("")
-        & cases["placement"].str.fullmatch(_DRAWN_PLACEMENTS)
-        & ~cases["placement"].str.contains("spare-witnesses")
-        & ~cases["conduct"].str.contains(_CONDUCTS_WITH_OWN_NODES)
-    )
-    return cases[~cases["initial"].str.startswith("given")]
-
-
-def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
-    reasons = []
-    if cases["vacuous"].any():
-        reasons.append("mixed inputs permit any decision")
-    if cases["fallback"].any():
-        reasons.append("all inputs were the fallback, which parties decide even if nothing arrives")
-    return _describe_untested_successes(
-        "in consensus", cases["vacuous"] | cases["fallback"], " or ".join(reasons), _ALL_ONES
-    )
-
-
-def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
-    has_faulty_sender = cases["vacuous"] & cases["drawn"]
-    reasons = []
-    if has_faulty_sender.any():
-        reasons.append("the sender was a traitor")
-    if cases["fallback"].any():
-        reasons.append("the sender's input was the fallback, which parties decide even if nothing arrives")
-    fix = " and ".join([_ALL_ONES, *_list_sender_fixes(cases)])
-    return _describe_untested_successes(
-        "of a broadcast", has_faulty_sender | cases["fallback"], " or ".join(reasons), fix
-    )
-
-
-def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caution]:
-    """Advise random votes, unless the runs have them. Other problems need equal inputs, and thus their own sweep."""
-    has_random_votes = cases["initial"].eq("bits") & (cases.get("initial.p", 0.5) == 0.5)
-    fix = (
-        'initial="bits(p=0.5)"'
-        if is_alone
-        else "a separate sweep of the commit protocol with the default inputs"
-    )
-    return _describe_untested_successes(
-        "of a commit", cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix
-    )
-
-
-def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
-    fix = _ALL_ONES
-    if sender_fixes := _list_sender_fixes(cases):
-        fix += f", and in a broadcast also {' and '.join(sender_fixes)}"
-    can_be_fixed = cases["drawn"] | cases["initial"].ne("bits(p=1.0)")
-    return _describe_untested_successes(
-        "of your protocol", cases["vacuous"] & can_be_fixed, "any decision was permitted", fix
-    )
-
-
-def _list_sender_fixes(cases: "pd.DataFrame") -> list[str]:
-    """Return the settings that keep the sender of a broadcast honest, and still let the traitors act."""
-    fixes = []
-    drawn = set(cases.loc[cases["drawn"], "placement"])
-    if "random" in drawn:
-        fixes.append('placement="spare-witnesses"')
-    elif drawn:
-        fixes.append(f'placement="spare-witnesses(of={min(drawn)})"')
-
-    # these conducts lie only about their own input, and only the sender has one
-    used = {conduct.partition("(")[0] for conduct in cases.loc[cases["drawn"] | cases["fallback"], "conduct"]}
-    if idle := sorted(used & {"colluding", "equivocating"}):
-        fixes.append(f'conduct="corrupting" in place of {" or ".join(idle)}')
-    return fixes
-
-
-def _describe_untested_successes(
-    problem: str, is_untested: "pd.Series[bool]", reason: str, fix: str
+def list_attack_cautions(
+    runs: "pd.DataFrame", scenario_class: type[Scenario], properties: Sequence[Property]
 ) -> list[Caution]:
-    """Return a caution about the marked runs, if there are any."""
-    count = int(is_untested.sum())
+    """Return a caution if traitors broke nothing where a guarantee is missing, and some standard attacks are untried.
+
+    Runs that differ only in conduct and placement form one setting. A user who chooses crashes wants no lies.
+    """
+    safety = [claim.name for claim in properties if claim.kind is Kind.SAFETY]
+    if not {*safety, "covered", "termination", "traitor_nodes"} <= set(runs.columns):
+        return []
+    runs = runs[runs["traitor_nodes"].fillna("").ne("")]
+    if "liars" in runs.columns:  # faulty clients are among these nodes, but have a conduct of their own
+        runs = runs[read_levels(runs, scenario_class, "traitors").ne("0")]
+    tried = {conduct.partition("(")[0] for conduct in read_levels(runs, scenario_class, "conduct")}
+    if tried >= set(scenario_class.standard_attacks):
+        return []
+    is_chosen = any(name.partition(".")[0] == "conduct" for name in runs.columns)
+    if is_chosen:
+        runs = runs[_mark_liars(runs, scenario_class)]
+    if runs.empty:
+        return []
+
+    is_unproven = ~runs["covered"].astype(bool)
+    marks = runs[[]].assign(
+        broken=runs[safety].isin(["violated"]).any(axis=1),
+        finished=runs["termination"].isin(["held"]) & ~(is_unproven & _mark_abandoned_broadcasts(runs)),
+        unproven=is_unproven,
+        lossy=_mark_lossy_channels(runs, scenario_class),
+    )
+    shares = marks.groupby(number_settings(runs, scenario_class, pooled=("conduct", "placement"))).mean()
+    if is_chosen:
+        doubtful = shares.query("(unproven > 0 and finished > 0) or (lossy > 0 and finished > 0.5)")
+    else:  # the default is a crash, which is itself a strong attack on lossy links
+        doubtful = shares.query("unproven > 0 and finished == 1")
+
+    count = int(doubtful["broken"].eq(0).sum())
     if not count:
         return []
-    successes = "1 success" if count == 1 else f"{count:,} successes"
-    finding = f"{successes} outside the proven bounds did not test validity"
+    settings = "1 setting" if count == 1 else f"{count:,} settings"
     caution = Caution(
-        f"{finding}, because {reason}; to test it, use {fix}",
-        CautionKind.UNTESTED_VALIDITY,
-        results=("succeeded", "solved"),
-        caption=f"{successes} {problem} did not test validity",
+        f"safety held in {settings} outside the proven bounds or with lossy links, but these traitors may be too weak; "
+        f'sweep with conduct="{BYZANTINE}" to try {", ".join(scenario_class.standard_attacks)}',
+        CautionKind.MILD_CONDUCT,
+        subject="conduct",
+        caption=f'these traitors may be too weak; try conduct="{BYZANTINE}"',
     )
     return [caution]
+
+
+def list_sender_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+    """Return a caution if nobody followed a lying sender, both within the proven bounds and beyond them."""
+    if not {"covered", "termination"} <= set(runs.columns):
+        return []
+    refusals = runs[_mark_abandoned_broadcasts(runs) & _mark_liars(runs, scenario_class)]
+    if refusals["covered"].nunique() < 2:
+        return []
+    caution = Caution(
+        "if nobody follows a lying sender, succeeded is 1 within the proven bounds and 0 beyond them; also read "
+        "agreement and decided",
+        CautionKind.UNFAIR_COMPARISON,
+        results=("succeeded",),
+        caption="refusing a lying sender is a success only within the proven bounds",
+    )
+    return [caution]
+
+
+def _mark_abandoned_broadcasts(runs: "pd.DataFrame") -> "pd.Series[bool]":
+    """Mark the runs of `generals` that terminated without any decision, which only a faulty sender permits."""
+    return runs["termination"].isin(["held"]) & (runs.get("decided") == 0)
+
+
+def _mark_lossy_channels(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> "pd.Series[bool]":
+    channels = read_levels(runs, scenario_class, "channel").str.replace("loss(p=0.0)", "")
+    return channels.str.contains("loss") & (runs.get("channel.p") != 0)
+
+
+def _mark_liars(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> "pd.Series[bool]":
+    levels = read_levels(runs, scenario_class, "conduct")
+    return levels.isin([level for level in levels.unique() if _is_lie(level)])
+
+
+def _is_lie(level: str) -> bool:
+    """Return whether a conduct does more than crash, or lose and delay messages."""
+    try:
+        conduct = conducts.choose(level)
+    except InputError:  # a user's class is not imported for this
+        return True
+    if isinstance(conduct, FromAttribute):  # only the table of parties shows its conducts
+        return False
+    parts = conduct.by_name.values() if isinstance(conduct, Named) else [conduct]
+    return any(part.faults is Faults.BYZANTINE for part in parts)
 
 
 def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:

@@ -123,6 +123,7 @@ class MessageScenario(PartyScenario):
     """The model accepts protocols that solve one of these problems."""
     least_honest: ClassVar[int] = 2
     """The smallest number of honest parties for which a run can be judged."""
+    standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "colluding", "forging", "random")
     keeps_directions: ClassVar[bool | None] = True
     setup_class: ClassVar[type[MessageSetup]] = MessageSetup
 

@@ -4,7 +4,8 @@
 each candidate, always with the same random numbers, and uses the most harmful candidate. In averaging and in models
 with messages, the most harmful run violates the most properties. If several runs violate equally many properties, the
 widest final range of the honest opinions decides in averaging, and the greatest number of missing decisions or answers
-in models with messages. In `price-ledger`, it leaves the fewest true entries, and random candidates are followed by
+in models with messages. There, a stall counts for more than a faulty sender whom nobody follows.
+In `price-ledger`, it leaves the fewest true entries, and random candidates are followed by
 one more, the placement `witnesses`. With ``of=spare-witnesses``, the witnesses stay honest in all candidates.
 In `biased-averaging`, harm is measured as in averaging, and in `optimisation` by the final `distance`.
 In all other models, the most harmful run is the one in which the honest parties gain least.

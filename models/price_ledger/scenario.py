@@ -125,6 +125,7 @@ class PriceLedgerScenario(PartyScenario):
         description="number of uneventful rounds that end a run which may not be over, such as one with your code",
     )
 
+    standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "forging", "equivocating")
     conduct_hooks: ClassVar[tuple[str, ...]] = ("quote",)
     keeps_directions: ClassVar[bool | None] = True
     sometimes_idle: ClassVar[tuple[str, ...]] = ("guess_error", "patience")

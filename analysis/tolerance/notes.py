@@ -1,0 +1,115 @@
+"""The notes below the table of `Result.tolerance`: what was tried, and why a row differs from its proof."""
+
+from collections.abc import Iterable, Sequence
+from math import prod
+
+import pandas as pd
+
+from ...experiments.result import Result
+from ...models.agreement import AgreementModel
+from ...models.attacks import BYZANTINE
+from ..labels import plural
+from ..plain_frames import label_factor
+from ..runs.setting_columns import get_field_name
+from ..statistics.pairs import list_varied_factors
+from .failures import LIMIT, UNFINISHED
+from .rows import Row
+
+__all__ = ["write_notes"]
+
+_ENOUGH_PLACEMENTS = 20
+_MAX_REASONS = 3
+_MAX_LISTED_LEVELS = 8
+
+
+def write_notes(model: type[AgreementModel], result: Result, rows: Sequence[Row]) -> list[str]:
+    """Return one note on the runs, and those that the rows need as an explanation."""
+    notes = [_describe_trials(model, result, rows)]
+    if any(row.failure == LIMIT for row in rows):
+        notes.append(
+            "limit: the run hit the step or event limit. A longer run could still succeed, or violate safety."
+        )
+    if any(row.tolerated.fails_before(row.proven) and row.failure in (LIMIT, UNFINISHED) for row in rows):
+        notes.append("Fewer are tolerated than proven, because the proof covers only safety.")
+
+    unproven = [row for row in rows if row.proven.fails_before(row.tolerated)]
+    if reasons := list(dict.fromkeys(map(_find_reason_for_missing_proof, unproven))):
+        more = "; see runs.uncovered for the others" if len(reasons) > _MAX_REASONS else ""
+        notes.append(f"More are tolerated than proven: {'; '.join(reasons[:_MAX_REASONS])}{more}.")
+    return notes
+
+
+def _find_reason_for_missing_proof(row: Row) -> str:
+    reasons = row.runs.loc[row.runs["traitors"] == row.proven.failed, "uncovered"]
+    return str(reasons[reasons != ""].iloc[0])
+
+
+def _describe_trials(model: type[AgreementModel], result: Result, rows: Sequence[Row]) -> str:
+    """Return what was tried, and what else the user should try."""
+    runs = result.runs
+    attacks = pd.concat([row.attacks for row in rows])
+    replicates = runs.groupby(runs["run"] // result.replicates).size()  # at each point
+
+    tried = [f"{_format_counts(runs['traitors'], 'traitor')} ({_join_levels(attacks.unique())})"]
+    parameters = model.Scenario.tolerance_criterion.pooled
+    pooled = [factor for factor in list_varied_factors(result) if get_field_name(factor) in parameters]
+    for factor in pooled:
+        levels = label_factor(result, factor, runs[factor]).unique()
+        tried.append(f"{factor} ({_join_levels(levels)})")
+    gaps = ", but not in all combinations" if _lacks_combinations(result, rows, pooled) else ""
+
+    sentences = [
+        f"Tried {' and '.join(tried)} with {_format_counts(replicates, 'replicate')}{gaps}.",
+        "Runs can only refute a claim of tolerance, never prove it.",
+    ]
+    if not set(model.Scenario.standard_attacks) <= set(runs.get("conduct", ())):
+        sentences.append(f'For all standard attacks, use conduct="{BYZANTINE}".')
+    if replicates.min() < _ENOUGH_PLACEMENTS and _has_random_placements(runs):
+        sentences.append(
+            f'Few random placements can miss a weak spot; use {_ENOUGH_PLACEMENTS} replicates or placement="worst".'
+        )
+    return " ".join(sentences)
+
+
+def _lacks_combinations(result: Result, rows: Sequence[Row], pooled: Sequence[str]) -> bool:
+    """Return whether runs are missing, or some row did not try each attack with all numbers and pooled levels."""
+    if result.counts.get("missing"):
+        return True
+    levels = result.runs.loc[result.runs["traitors"] > 0, ["traitors", *pooled]]
+    combinations = prod(levels.nunique())
+    for row in rows:
+        tried = levels.loc[row.attacks.index].assign(attack=row.attacks).drop_duplicates()
+        if tried.empty or len(tried) < combinations * row.attacks.nunique():
+            return True
+    return False
+
+
+def _has_random_placements(runs: pd.DataFrame) -> bool:
+    """Return whether traitors were placed at random, and no search has looked for worse places."""
+    if "placement" not in runs.columns:
+        return True
+    placements = runs.loc[runs["traitors"] > 0, "placement"].astype(str)
+    return bool(
+        placements.isin(["random", "spare-witnesses"]).any() and not placements.str.contains("worst").any()
+    )
+
+
+def _format_counts(counts: Iterable[int], noun: str) -> str:
+    """Return the distinct counts with their noun.
+
+    >>> [_format_counts(counts, "traitor") for counts in ([1, 1], [2, 0, 1], [0, 3, 9])]
+    ['1 traitor', '0 to 2 traitors', '0, 3 and 9 traitors']
+    """
+    *smaller, largest = sorted(set(counts))
+    if not smaller:
+        return plural(largest, noun)
+    if smaller == list(range(smaller[0], largest)):
+        return f"{smaller[0]} to {largest} {noun}s"
+    return f"{_join_levels(smaller)} and {largest} {noun}s"
+
+
+def _join_levels(levels: Iterable[object]) -> str:
+    texts = list(map(str, levels))
+    if len(texts) > _MAX_LISTED_LEVELS:
+        texts[_MAX_LISTED_LEVELS:] = ["..."]
+    return ", ".join(texts)

@@ -1,0 +1,161 @@
+"""Rows: the runs that each row of the table pools, and the numbers of traitors up to which they all passed."""
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ...agents.messages.protocols import protocols
+from ...experiments.result import Result
+from ...models.agreement import AgreementModel
+from ...models.attacks import BYZANTINE
+from ...models.shares import SHARE
+from ..plain_frames import label_factor
+from ..reports.assumptions import has_varying_fault_threshold
+from ..runs.frames import number_groups, select_finished_runs
+from ..runs.setting_columns import get_field_name
+from ..statistics.pairs import list_varied_factors
+from .failures import judge_runs
+
+__all__ = ["Bracket", "Row", "build_rows"]
+
+
+class Bracket(NamedTuple):
+    """The largest swept number of traitors up to which all runs passed a test, and the next swept number.
+
+    `passed` is None if the smallest number failed, and `failed` is None if no number did. Both are None if the test
+    does not apply.
+
+    >>> [str(Bracket(*ends)) for ends in [(2, 3), (0, 3), (4, None), (None, 3), (None, 0), ()]]
+    ['2', '0 to 2', 'all 4 tried', 'below 3', 'none', '']
+    """
+
+    passed: int | None = None
+    failed: int | None = None
+
+    def __str__(self) -> str:
+        if self.failed is None:
+            return "" if self.passed is None else f"all {self.passed} tried"
+        if self.passed is None:
+            return f"below {self.failed}" if self.failed else "none"
+        if self.failed == self.passed + 1:
+            return str(self.passed)
+        return f"{self.passed} to {self.failed - 1}"
+
+    def fails_before(self, other: "Bracket") -> bool:
+        """Return whether this test failed at a number that passed the other one."""
+        return self.failed is not None and other.passed is not None and self.failed <= other.passed
+
+
+class Row(NamedTuple):
+    """One setting against one conduct, or against the standard attacks together."""
+
+    levels: dict[str, Any]
+    """The varied factors that are not pooled, in the user's words."""
+    runs: pd.DataFrame
+    attacks: "pd.Series[str]"
+    """The conduct of each run that has traitors."""
+    tolerated: Bracket
+    safe: Bracket
+    proven: Bracket
+    failure: str | None = None
+    attack: str | None = None
+    run: int | None = None
+
+
+def build_rows(model: type[AgreementModel], result: Result) -> list[Row]:
+    """Return the rows in the order of the sweep. They have a level of `conduct` if it tells them apart."""
+    runs = result.runs
+    pooled = {"traitors", SHARE, *model.Scenario.tolerance_criterion.pooled}
+    varied = [factor for factor in list_varied_factors(result) if get_field_name(factor) not in pooled]
+    factors = [factor for factor in varied if factor != "conduct"]
+    labels = {factor: label_factor(result, factor, runs[factor]) for factor in factors}
+    conducts = _tabulate_conducts(model, result)
+    has_several_groups = conducts["group"].nunique() > 1
+    verdicts = judge_runs(model, runs)
+    has_proof = _mark_runs_with_known_bounds(model, result)
+
+    rows = []
+    for _, setting in runs.groupby(number_groups(runs, factors)):
+        first = setting.index[0]
+        for group, own in _split_by_conduct(setting, conducts["group"]):
+            levels = {factor: labels[factor][first] for factor in factors}
+            if has_several_groups:
+                levels["conduct"] = group
+            attacks = conducts["attack"].reindex(own.index).dropna()
+            row = _build_row(levels, own, attacks, verdicts.loc[own.index])
+            if has_varying_fault_threshold(model, own.drop_duplicates("traitors")):
+                row = row._replace(safe=Bracket())
+            if has_proof[first]:
+                finished = select_finished_runs(own)
+                row = row._replace(proven=_find_bracket(finished["traitors"], finished["covered"]))
+            rows.append(row)
+    return rows
+
+
+def _tabulate_conducts(model: type[AgreementModel], result: Result) -> pd.DataFrame:
+    """Return the `attack` of each run with traitors that are not honest, and the `group` with which it is pooled."""
+    runs = result.runs[result.runs["traitors"] > 0]
+    if "conduct" in result.factors:
+        cells = runs["conduct"].astype(str)
+        attacks = label_factor(result, "conduct", runs["conduct"]).astype(str)
+    else:
+        default = model.Scenario.model_fields["conduct"].get_default(call_default_factory=True)
+        cells = attacks = pd.Series(str(default), index=runs.index)
+
+    built_in = cells.mask(cells.isin(_list_own_labels(result, "conduct")))
+    standard = model.Scenario.standard_attacks
+    is_standard = built_in.isin(standard)
+    tried = attacks[is_standard].unique()
+    pool = BYZANTINE if len(tried) == len(standard) else ", ".join(tried)
+    conducts = pd.DataFrame({"attack": attacks, "group": attacks.mask(is_standard, pool)})
+    return conducts[built_in != "honest"]
+
+
+def _list_own_labels(result: Result, factor: str) -> list[str]:
+    """Return the levels that stand for a user's class. A class `Paxos` has the same label as the built-in protocol."""
+    return [
+        entry["label"] for entry in result.manifest.get("classes", ()) if factor in entry.get("levels", ())
+    ]
+
+
+def _mark_runs_with_known_bounds(model: type[AgreementModel], result: Result) -> "pd.Series[bool]":
+    """Mark the runs of a built-in protocol."""
+    runs = result.runs
+    if "protocol" not in result.factors:
+        return pd.Series("covered" in model.outcomes, index=runs.index)
+    names = runs["protocol"].astype(str).str.extract(r"([^(#]*)", expand=False)
+    return names.isin(list(protocols)) & ~names.isin(_list_own_labels(result, "protocol"))
+
+
+def _split_by_conduct(setting: pd.DataFrame, groups: "pd.Series[str]") -> Iterator[tuple[str, pd.DataFrame]]:
+    """Yield the runs of each group of conducts. Runs without traitors belong to all groups."""
+    groups = groups.reindex(setting.index)
+    is_baseline = setting["traitors"].eq(0)
+    if is_baseline.all():
+        yield "", setting
+    for group in groups.dropna().unique():
+        yield group, setting[groups.eq(group) | is_baseline]
+
+
+def _build_row(
+    levels: dict[str, Any], runs: pd.DataFrame, attacks: "pd.Series[str]", verdicts: pd.DataFrame
+) -> Row:
+    tolerated = _find_bracket(runs["traitors"], verdicts["tolerated"])
+    safe = _find_bracket(runs["traitors"], verdicts["safe"])
+    row = Row(levels, runs, attacks, tolerated, safe, proven=Bracket())
+    if tolerated.failed is None:
+        return row
+    example = verdicts.loc[runs["traitors"] == tolerated.failed, "rank"].idxmin()
+    return row._replace(
+        failure=verdicts["failure"][example], attack=attacks.get(example), run=int(runs["run"][example])
+    )
+
+
+def _find_bracket(traitors: "pd.Series[int]", has_passed: "pd.Series[bool]") -> Bracket:
+    passed = None
+    for count in sorted(map(int, traitors.unique())):
+        if not has_passed[traitors == count].all():
+            return Bracket(passed, count)
+        passed = count
+    return Bracket(passed)

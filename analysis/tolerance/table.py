@@ -1,0 +1,156 @@
+"""The table of `Result.tolerance`: a DataFrame of numbers, whose printed form claims only what was tried."""
+
+from collections.abc import Sequence
+from html import escape
+from textwrap import fill
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ...core.errors import InputError, escape_control_characters
+from ...core.printing import escape_unprintable_text
+from ...experiments.result import Result
+from ...experiments.user_code.loading import find_known_model
+from ...models.agreement import AgreementModel
+from ...models.attacks import BYZANTINE, list_models_with_attacks
+from ...models.shares import SHARE
+from ..reports.assumptions import describe_assumptions
+from ..runs.cautions import format_caution
+from ..statistics.cells import align_columns
+from .notes import write_notes
+from .rows import Row, build_rows
+
+__all__ = ["PrintedForm", "build_tolerance_table"]
+
+_WIDTH = 100
+_NUMBERS = ("tolerated", "safe", "proven", "fails_at", "run")
+
+
+class PrintedForm(NamedTuple):
+    """The text of each cell, and the paragraphs below the rows."""
+
+    cells: pd.DataFrame
+    notes: list[str]
+    assumptions: str
+    cautions: list[str]
+
+    def format_rows(self) -> list[str]:
+        """Return the heading and the rows."""
+        return align_columns((str(name), texts.tolist()) for name, texts in self.cells.items())
+
+
+@escape_unprintable_text
+class _Tolerance(pd.DataFrame):
+    """A DataFrame with a printed form. Once a user does more than select or sort, pandas prints the numbers."""
+
+    _metadata = ["_numbers", "_form"]  # noqa: RUF012 (pandas copies these attributes to derived frames)
+    _numbers: pd.DataFrame | None = None
+    _form: PrintedForm
+
+    @property
+    def _constructor(self) -> type["_Tolerance"]:
+        return _Tolerance
+
+    def __repr__(self) -> str:
+        form = self._select_form()
+        if form is None:
+            return repr(pd.DataFrame(self))
+        paragraphs = [*filter(None, [*form.notes, form.assumptions])]
+        if form.cautions:
+            paragraphs += ["", *form.cautions]
+        wrapped = [fill(text, _WIDTH, break_long_words=False, break_on_hyphens=False) for text in paragraphs]
+        return "\n".join([*form.format_rows(), *wrapped])
+
+    def _repr_html_(self) -> Any:
+        form = self._select_form()
+        if form is None or not pd.get_option("display.notebook_repr_html"):
+            return pd.DataFrame(self)._repr_html_()  # type: ignore[operator]
+        notes = [f"<p>{escape(text)}</p>" for text in (*form.notes, form.assumptions) if text]
+        cautions = [f"<p><b>{escape(text)}</b></p>" for text in form.cautions]
+        return "".join([form.cells.to_html(index=False, border=0), *notes, *cautions])
+
+    def _select_form(self) -> PrintedForm | None:
+        """Return the printed form of the remaining rows and columns; None if their values have changed."""
+        numbers = self._numbers
+        if numbers is None or self.empty or self.index.names != [None]:
+            return None
+        if not (set(self.index) <= set(numbers.index) and set(self.columns) <= set(numbers.columns)):
+            return None
+        if not numbers.loc[self.index, self.columns].equals(pd.DataFrame(self)):
+            return None
+        cells = self._form.cells.loc[self.index].filter(list(self.columns))
+        return None if cells.empty else self._form._replace(cells=cells)
+
+
+def build_tolerance_table(result: Result) -> _Tolerance:
+    """Return how many traitors each setting of a sweep withstood. This implements `Result.tolerance`."""
+    model = _find_model_with_attacks(result)
+    is_swept = not {"traitors", SHARE}.isdisjoint(result.factors)
+    rows = build_rows(model, result) if is_swept and len(result.runs) else []
+    if all(row.attacks.empty for row in rows):
+        raise InputError(
+            f"tolerance() needs runs with traitors that attack, and the factor traitors or {SHARE}; sweep with "
+            f'traitors=[0, 1, 2] and conduct="{BYZANTINE}"'
+        )
+
+    numbers = _tabulate_numbers(rows)
+    assumptions = describe_assumptions(result.without_absolute_paths().runs, brief=True)
+    table = _Tolerance(numbers, copy=True)
+    table._numbers = numbers
+    table._form = PrintedForm(
+        cells=_format_cells(numbers, rows),
+        notes=[escape_control_characters(note) for note in write_notes(model, result, rows)],
+        assumptions=" ".join(assumptions).replace("`", ""),
+        cautions=[format_caution(caution) for caution in result.cautions],
+    )
+    return table
+
+
+def _find_model_with_attacks(result: Result) -> type[AgreementModel]:
+    model = find_known_model(result.model)
+    if model is not None and model.Scenario.standard_attacks:
+        return model
+    fix = "for other models, use summary(against={'traitors': 0})"
+    if model is None:
+        fix += ", and for a subclass of one of these, Result.open(folder, model=YourClass)"
+    raise InputError(
+        f"tolerance() needs a sweep of one of the models {', '.join(list_models_with_attacks())}; {fix}"
+    )
+
+
+def _tabulate_numbers(rows: Sequence[Row]) -> pd.DataFrame:
+    records = [
+        {
+            **row.levels,
+            "tolerated": row.tolerated.passed,
+            "safe": row.safe.passed,
+            "proven": row.proven.passed,
+            "fails_at": row.tolerated.failed,
+            "failure": row.failure,
+            "attack": row.attack,
+            "run": row.run,
+        }
+        for row in rows
+    ]
+    return pd.DataFrame(records).astype(dict.fromkeys(_NUMBERS, "Int64"))
+
+
+def _format_cells(numbers: pd.DataFrame, rows: Sequence[Row]) -> pd.DataFrame:
+    """Return the texts of the cells, without the empty columns."""
+    cells = pd.DataFrame(index=numbers.index)
+    for factor in rows[0].levels:
+        cells[factor] = [_format_level(row.levels[factor]) for row in rows]
+    cells["tolerated"] = [str(row.tolerated) for row in rows]
+    cells["safe"] = [str(row.safe) for row in rows]
+    cells["proven"] = [str(row.proven) for row in rows]
+    for name in ("fails_at", "failure", "attack", "run"):
+        cells[name] = [
+            "" if pd.isna(value) else escape_control_characters(str(value)) for value in numbers[name]
+        ]
+    return cells.loc[:, cells.ne("").any()]
+
+
+def _format_level(level: Any) -> str:
+    if pd.isna(level):
+        return "none"
+    return f"{level:.12g}" if isinstance(level, float) else escape_control_characters(str(level))

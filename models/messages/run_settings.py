@@ -1,0 +1,34 @@
+"""The settings in a frame of runs, as the cautions about outcomes need them."""
+
+from collections.abc import Collection
+from typing import TYPE_CHECKING
+
+from ..scenario import Scenario
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["number_settings", "read_levels"]
+
+
+def read_levels(runs: "pd.DataFrame", scenario_class: type[Scenario], name: str) -> "pd.Series[str]":
+    """Return a parameter of each run as a string. Without a column, all runs have its default."""
+    import pandas as pd
+
+    if name in runs.columns:
+        return runs[name].astype(str)
+    default = scenario_class.model_fields[name].get_default(call_default_factory=True)
+    return pd.Series(str(default), index=runs.index)
+
+
+def number_settings(
+    runs: "pd.DataFrame", scenario_class: type[Scenario], pooled: Collection[str]
+) -> "pd.Series[int]":
+    """Return a number for each run, which it shares with the runs that differ only in the `pooled` parameters."""
+    import pandas as pd
+
+    fields = scenario_class.model_fields.keys() - set(pooled)
+    factors = [name for name in runs.columns if name.partition(".")[0] in fields]
+    if not factors:
+        return pd.Series(0, index=runs.index)
+    return runs[factors].astype(str).groupby(factors, dropna=False).ngroup()
