@@ -40,6 +40,7 @@ __all__ = [
     "Assumptions",
     "Feature",
     "Theory",
+    "ToleranceCriterion",
     "add_parameters_to_signature_and_docstring",
     "features",
     "parse_enum_members",
@@ -257,3 +258,26 @@ class Assumptions(Generic[S]):
     def count_tolerated_faults(self, scenario: S) -> int | None:
         """Return the number that the parameter `f` stands for; None if the model does not compute one."""
         return None
+
+
+@dataclasses.dataclass(frozen=True, kw_only=True)
+class ToleranceCriterion:
+    """When a run has withstood its traitors. By default, all properties of the model must hold.
+
+    Parameters
+    ----------
+    success
+        A quantity, such as "succeeded", that decides in place of the properties.
+    optional
+        The properties that only some protocols promise. They fail a run if they are violated, but not if they are
+        inconclusive.
+    safety
+        The properties whose violation makes a run unsafe; by default, all safety properties.
+    pooled
+        The parameters that an adversary could choose, apart from the conduct. All their levels must pass.
+    """
+
+    success: str = ""
+    optional: tuple[str, ...] = ()
+    safety: tuple[str, ...] = ()
+    pooled: tuple[str, ...] = ("placement",)

@@ -22,8 +22,8 @@ from ..core.parameters import (
     is_of_accord,
 )
 from ..core.signatures import read_annotations
-from .attacks import ToleranceCriterion, explain_misplaced_byzantine, is_byzantine
-from .declarations import TRAITOR_COUNTS
+from ..core.standard_attacks import explain_misplaced_byzantine, is_byzantine
+from .declarations import TRAITOR_COUNTS, ToleranceCriterion
 from .limits import Sizes
 from .seeds import seed_global_numbers
 from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_traitor_share, has_traitor_share

@@ -14,9 +14,9 @@ from itertools import chain
 
 import pandas as pd
 
+from ...core.standard_attacks import BYZANTINE
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
-from ...models.attacks import BYZANTINE
 from ...models.scenario import Traitors
 from ...models.shares import SHARE as TRAITOR_SHARE
 from ..labels import plural

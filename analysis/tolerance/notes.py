@@ -5,9 +5,9 @@ from math import prod
 
 import pandas as pd
 
+from ...core.standard_attacks import BYZANTINE
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ...models.attacks import BYZANTINE
 from ..labels import plural
 from ..plain_frames import label_factor
 from ..runs.setting_columns import get_field_name

@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ...agents.messages.protocols import protocols
+from ...core.standard_attacks import BYZANTINE
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
-from ...models.attacks import BYZANTINE
 from ...models.shares import SHARE
 from ..plain_frames import label_factor
 from ..reports.assumptions import has_varying_fault_threshold
@@ -146,7 +146,7 @@ def _build_row(
     row = Row(levels, runs, attacks, tolerated, safe, proven=Bracket())
     if tolerated.failed is None:
         return row
-    example = verdicts.loc[runs["traitors"] == tolerated.failed, "rank"].idxmin()
+    example: Any = verdicts.loc[runs["traitors"] == tolerated.failed, "rank"].idxmin()
     return row._replace(
         failure=verdicts["failure"][example], attack=attacks.get(example), run=int(runs["run"][example])
     )

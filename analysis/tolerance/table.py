@@ -9,14 +9,14 @@ import pandas as pd
 
 from ...core.errors import InputError, escape_control_characters
 from ...core.printing import escape_unprintable_text
+from ...core.standard_attacks import BYZANTINE, list_models_with_attacks
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
-from ...models.attacks import BYZANTINE, list_models_with_attacks
 from ...models.shares import SHARE
 from ..reports.assumptions import describe_assumptions
 from ..runs.cautions import format_caution
-from ..statistics.cells import align_columns
+from ..statistics.cells import align_columns, drop_empty_columns
 from .notes import write_notes
 from .rows import Row, build_rows
 
@@ -147,7 +147,7 @@ def _format_cells(numbers: pd.DataFrame, rows: Sequence[Row]) -> pd.DataFrame:
         cells[name] = [
             "" if pd.isna(value) else escape_control_characters(str(value)) for value in numbers[name]
         ]
-    return cells.loc[:, cells.ne("").any()]
+    return drop_empty_columns(cells)
 
 
 def _format_level(level: Any) -> str:

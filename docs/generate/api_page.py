@@ -76,7 +76,7 @@ _TASKS = {
 }
 _MEMBERS = {
     "accord.Result": "open runs steps parties deals offers failed select only changes to_pandas summary plot latex "
-    "robustness report replay shrink",
+    "robustness tolerance report replay shrink",
     "accord.Society": "links meetings rewire hear spread imitate",
     "accord.Study": "run",
     "accord.agents.Party": "say send decide data random rng",

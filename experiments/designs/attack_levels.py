@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...core.errors import InputError
-from ...models.attacks import BYZANTINE, is_byzantine
+from ...core.standard_attacks import BYZANTINE, is_byzantine
 from ...models.scenario import Scenario
 from .factors import build_part
 from .levels import expand_levels
@@ -37,7 +37,7 @@ def expand_attacks(scenario_class: type[Scenario], factors: Mapping[str, Any]) -
     listed = [build_part(field, level) for level in given if not is_byzantine(level)]
     unlisted = [attack for attack in attacks if build_part(field, attack) not in listed]
 
-    levels = []
+    levels: list[Any] = []
     for level in given:
         levels += unlisted if is_byzantine(level) else [level]
     return {**factors, "conduct": levels}

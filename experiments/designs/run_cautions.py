@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import shorten_text
-from ...models.attacks import BYZANTINE
+from ...core.standard_attacks import BYZANTINE
 from .design import Design
 
 __all__ = ["merge_run_cautions"]

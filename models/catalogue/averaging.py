@@ -31,9 +31,8 @@ from ...agents.traitor import Traitor
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ..agreement import AgreementModel, AnyScenario
-from ..attacks import ToleranceCriterion
 from ..deals.quotes import average_quotes
-from ..declarations import Feature, Theory
+from ..declarations import Feature, Theory, ToleranceCriterion
 from ..limits import Sizes
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..networks.built import build, check_enough_honest_parties

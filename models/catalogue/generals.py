@@ -33,8 +33,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
-from ..attacks import ToleranceCriterion
-from ..declarations import Alternative
+from ..declarations import Alternative, ToleranceCriterion
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.assumptions import MessageAssumptions
 from ..messages.base import CONNECTIVITY, MessageModel

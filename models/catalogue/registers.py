@@ -20,7 +20,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.stores.registers.base import Consistency
 from ...agents.stores.registers.register import Version
-from ..attacks import ToleranceCriterion
+from ..declarations import ToleranceCriterion
 from ..messages.assumptions import MessageAssumptions
 from ..records import Column
 from ..stores.base import StoreModel

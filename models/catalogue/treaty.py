@@ -23,12 +23,11 @@ from pydantic import Field
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.server import Country
-from ..attacks import ToleranceCriterion
 from ..bargaining.domains import Domain, domains
 from ..deals.base import DealingModel, summarise_gains, tabulate_gains
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..declarations import Feature, Theory
+from ..declarations import Feature, Theory, ToleranceCriterion
 from ..limits import UTILITIES, Sizes
 from ..messages.assumptions import MessageAssumptions
 from ..messages.base import CONNECTIVITY, MessageModel

@@ -9,7 +9,7 @@ from ...agents.messages.protocols import Faults
 from ...core.by_party import FromAttribute
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
-from ..attacks import BYZANTINE
+from ...core.standard_attacks import BYZANTINE
 from ..scenario import Scenario
 from ..verdict import Kind, Property
 from .run_settings import number_settings, read_levels
@@ -25,7 +25,7 @@ def list_attack_cautions(
 ) -> list[Caution]:
     """Return a caution if traitors broke nothing where a guarantee is missing, and some standard attacks are untried.
 
-    Runs that differ only in conduct and placement form one setting. A user who chooses crashes wants no lies.
+    Runs that differ only in conduct, placement and inputs form one setting. A user who chooses crashes wants no lies.
     """
     safety = [claim.name for claim in properties if claim.kind is Kind.SAFETY]
     if not {*safety, "covered", "termination", "traitor_nodes"} <= set(runs.columns):
@@ -49,7 +49,9 @@ def list_attack_cautions(
         unproven=is_unproven,
         lossy=_mark_lossy_channels(runs, scenario_class),
     )
-    shares = marks.groupby(number_settings(runs, scenario_class, pooled=("conduct", "placement"))).mean()
+    shares = marks.groupby(
+        number_settings(runs, scenario_class, pooled=("conduct", *scenario_class.tolerance_criterion.pooled))
+    ).mean()
     if is_chosen:
         doubtful = shares.query("(unproven > 0 and finished > 0) or (lossy > 0 and finished > 0.5)")
     else:  # the default is a crash, which is itself a strong attack on lossy links

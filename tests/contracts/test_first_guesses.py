@@ -92,8 +92,12 @@ def test_a_conduct_in_the_wrong_place() -> None:
 
 
 def test_only_conducts_of_the_model_are_suggested() -> None:
-    names = read_advice(lambda: sweep_ledger(traitors=1, conduct="byzantine"), r"did you mean (.*)\?")
-    assert sweep_ledger(traitors=1, conduct=re.findall("'(.*?)'", names)).failed.empty
+    names = read_advice(
+        lambda: accord.sweep("averaging", traitors=1, conduct="two-faced"), r"did you mean (.*)\?"
+    )
+    assert accord.sweep(
+        "averaging", max_steps=5, traitors=1, conduct=re.findall("'(.*?)'", names)
+    ).failed.empty
 
 
 def test_an_attribute_as_a_keyword() -> None:

@@ -1,6 +1,7 @@
 """If a flat line proves nothing, the output says so, and its advice reveals the effect."""
 
 import re
+from ast import literal_eval
 
 import accord
 import pytest
@@ -16,28 +17,34 @@ def sweep(name, settings):
 
 
 def read_advice(text):
-    return dict(re.findall(r'(\w+)="(.*?)"', text))
+    return {name: literal_eval(value) for name, value in re.findall(r'(\w+)=(".*?"|\[".*?"\])', text)}
+
+
+def list_kinds(result):
+    return [caution.kind for caution in result.cautions]
 
 
 def test_equal_inputs_show_that_phase_king_fails_on_a_path():
     settings = {"protocol": "phase-king", "network": "path(n=10)", "traitors": [0, 2]}
     result = sweep("generals", settings)
-    (caution,) = result.cautions
-    assert caution.kind == "untested-validity"
-    assert "3 successes" in list_caption_cautions(result, ["succeeded"])[0]
+    assert list_kinds(result) == ["mild-conduct", "untested-validity"]
+    caution = result.cautions[1]
+    assert "3 successes" in list_caption_cautions(result, ["succeeded"])[1]
     assert "Outside the proven bounds: 3 of 6 runs" in repr(result.summary())
 
     advised = sweep("generals", settings | read_advice(caution))
-    assert advised.runs["succeeded"].tolist() == [1, 1, 1, 0, 0, 0]
+    assert advised.select(initial="bits(p=1)").runs["succeeded"].tolist() == [1, 1, 1, 0, 0, 0]
     assert not advised.cautions
 
 
 def follow_validity_advice(settings, replicates=8):
-    (caution,) = accord.sweep("generals", settings, replicates=8, seed=1, workers=1).cautions
-    assert caution.kind == "untested-validity"
-    advised = accord.sweep(
-        "generals", settings | read_advice(caution), replicates=replicates, seed=1, workers=1
-    )
+    settings = {"initial": "bits(p=0)"} | settings  # the input 1 would test the validity of a broadcast
+    if "traitors" in settings:
+        settings.setdefault("conduct", "silent")
+    cautions = accord.sweep("generals", settings, replicates=8, seed=1, workers=1).cautions
+    assert cautions[-1].kind == "untested-validity"
+    advice = read_advice(" ".join(cautions))
+    advised = accord.sweep("generals", settings | advice, replicates=replicates, seed=1, workers=1)
     assert not advised.cautions
     return advised.runs
 
@@ -55,14 +62,27 @@ def test_the_advice_on_a_broadcast_shows_which_placements_a_wheel_survives():
         {"network": "ring(n=7)", "traitors": 1, "placement": "last"},
         {"network": "ring(n=7)", "traitors": 1, "placement": "worst(draws=2)"},
         {"protocol": ["oral-messages", "signed-messages", "dolev-strong"], "channel": "loss(p=1)"},
-        # three generals cannot tolerate one traitor (Lamport, Shostak and Pease 1982)
-        {"network": "complete(n=3)", "traitors": 1, "conduct": "equivocating"},
-        {"network": "complete(n=3)", "traitors": 1, "conduct": "colluding"},
     ],
     ids=str,
 )
 def test_a_broadcast_that_cannot_deliver_fails_after_one_piece_of_advice(settings):
     assert not follow_validity_advice({"protocol": "oral-messages", **settings})["succeeded"].any()
+
+
+@pytest.mark.parametrize("conduct", ["equivocating", "colluding"])
+def test_the_advice_shows_that_three_generals_cannot_tolerate_a_traitor(conduct):
+    # Lamport, Shostak and Pease (1982)
+    runs = follow_validity_advice(
+        {"protocol": "oral-messages", "network.n": 3, "traitors": 1, "conduct": conduct}
+    )
+    assert runs.loc[runs["conduct"] == "silent", "validity"].tolist() == ["violated"] * 8
+
+
+def test_a_broadcast_needs_no_advice_if_other_runs_of_its_setting_tested_validity():
+    settings = {"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2, "conduct": "silent"}
+    result = sweep("generals", settings | {"initial": ["bits(p=0)", "bits(p=1)"]})
+    assert not result.cautions
+    assert list_kinds(result.select(initial="bits(p=0)")) == ["untested-validity"]
 
 
 def test_random_votes_test_the_validity_of_a_commit():
@@ -86,9 +106,12 @@ def test_random_votes_test_the_validity_of_a_commit():
     ids=str,
 )
 def test_a_chosen_traitorous_sender_gets_no_advice(choice):
-    result = sweep("generals", {"protocol": "oral-messages", "network.n": 3, "traitors": 1, **choice})
+    result = sweep(
+        "generals",
+        {"protocol": "oral-messages", "network.n": 3, "traitors": 1, "conduct": "silent", **choice},
+    )
     assert result.runs["succeeded"].all()
-    assert not result.cautions
+    assert list_kinds(result) == (["mild-conduct"] if choice.get("conduct") == "equivocating" else [])
 
 
 @pytest.mark.parametrize("conduct", ["silent", "crash"])
@@ -170,7 +193,7 @@ def test_raising_the_named_limit_serves_all_commands(limit):
 
 def test_f_alone_adds_no_traitors():
     assert [caution.kind for caution in sweep("generals", {"f": [0, 1]}).cautions] == ["no-traitors"]
-    assert not sweep("generals", {"f": [0, 1], "traitors": [0, 1]}).cautions
+    assert not sweep("generals", {"f": [0, 1], "traitors": [0, 1], "conduct": "silent"}).cautions
 
 
 @pytest.mark.parametrize("conduct", ["silent", "crash(at=40)"])
@@ -212,7 +235,7 @@ def test_the_browser_has_the_cautions_of_the_sweep(name, factor):
     [
         (
             {"protocol": "phase-king", "channel": "loss(p=1)", "initial": "bits(p=0)"},
-            {"initial": "bits(p=1)"},
+            {"initial": ["bits", "bits(p=0)", "bits(p=1)"]},
         ),
         (
             {"network": "star(n=7)", "traitors": 1, "placement": "highest-degree"},
@@ -225,5 +248,5 @@ def test_successes_by_zeros_or_by_a_silent_hub_are_untested(factors, fix):
     (advice,) = [
         text for text in accord.sweep("generals", factors).cautions if text.kind == "untested-validity"
     ]
-    assert all(f'{name}="{value}"' in advice for name, value in fix.items())
+    assert fix.items() <= read_advice(advice).items()
     assert "untested-validity" not in {text.kind for text in accord.sweep("generals", factors | fix).cautions}

@@ -1,17 +1,15 @@
-"""Standard attacks: the conducts for which ``conduct="byzantine"`` stands, and what it means to withstand them.
+"""The word "byzantine", which stands for a model's standard attacks, and the advice if it is in the wrong place.
 
 No single conduct breaks every protocol that can be broken, so a claim of tolerance needs several. A scenario lists them
-in `standard_attacks`, and says in `tolerance_criterion` how `Result.tolerance` judges a run.
+in `standard_attacks`.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 
-from ..core.catalogue import find_catalogue
+from .catalogue import find_catalogue
 
 __all__ = [
     "BYZANTINE",
-    "ToleranceCriterion",
     "explain_misplaced_byzantine",
     "is_byzantine",
     "list_models_with_attacks",
@@ -19,29 +17,6 @@ __all__ = [
 
 BYZANTINE = "byzantine"
 """The level of `conduct` that a sweep replaces by the standard attacks."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class ToleranceCriterion:
-    """When a run has withstood its traitors. By default, all properties of the model must hold.
-
-    Parameters
-    ----------
-    success
-        A quantity, such as "succeeded", that decides in place of the properties.
-    optional
-        The properties that only some protocols promise. They fail a run if they are violated, but not if they are
-        inconclusive.
-    safety
-        The properties whose violation makes a run unsafe; by default, all safety properties.
-    pooled
-        The parameters that an adversary could choose, apart from the conduct. All their levels must pass.
-    """
-
-    success: str = ""
-    optional: tuple[str, ...] = ()
-    safety: tuple[str, ...] = ()
-    pooled: tuple[str, ...] = ("placement",)
 
 
 def is_byzantine(level: object) -> bool:

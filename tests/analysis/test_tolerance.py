@@ -1,0 +1,241 @@
+"""`Result.tolerance` gives the known bounds, and claims only what was tried."""
+
+import re
+
+import accord
+import pandas as pd
+import pytest
+from accord.__main__ import main
+
+
+def sweep(model="generals", replicates=3, **factors):
+    return accord.sweep(model, **{"conduct": "byzantine", **factors}, replicates=replicates, seed=1)
+
+
+def read_columns(table, *names):
+    return [[None if pd.isna(value) else value for value in table[name]] for name in names]
+
+
+def read_printed_row(table, row=0):
+    heading, *lines = repr(table).splitlines()
+    return dict(zip(heading.split(), re.split(r"  +", lines[row]), strict=False))
+
+
+def read_text(table):
+    return " ".join(repr(table).split())
+
+
+@pytest.fixture(scope="module")
+def quorums():
+    protocols = [f"ratification(quorum={quorum})" for quorum in (6, 7, 9)]
+    return sweep(protocol=protocols, network="complete(n=9)", f=2, traitors=range(6), replicates=10)
+
+
+def test_a_quorum_trades_safety_against_liveness(quorums):
+    # a quorum q of n is safe against 2q - n - 1 traitors, and live against n - q
+    table = quorums.tolerance()
+    assert read_columns(table, "tolerated", "safe", "proven") == [[2, 2, 0], [2, 4, 5], [2, 2, 2]]
+    assert table["fails_at"].tolist() == [3, 3, 1]
+    assert table["failure"].tolist() == ["agreement", "unfinished", "unfinished"]
+    assert table["attack"].tolist() == ["colluding", "silent", "silent"]
+    assert "only safety" in read_text(table)
+    assert "only safety" not in read_text(quorums.select(protocol="ratification(quorum=7)").tolerance())
+
+
+def test_the_named_runs_show_the_failures(quorums):
+    fork, stall, veto = (quorums.replay(run).verdict for run in quorums.tolerance()["run"])
+    assert (fork.agreement, stall.termination, veto.termination) == ("violated", "inconclusive", "violated")
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "expected"),
+    [
+        # connectivity must exceed 2f (Dolev 1982)
+        (
+            "generals",
+            {"network": ["complete(n=7)", "wheel(n=7)", "ring(n=7)"]},
+            [[2, 1, 0], [None] * 3, [2, 1, 0]],
+        ),
+        (
+            "servers",
+            {
+                "protocol": ["raft", "pbft"],
+                "placement": "first",
+                "commands": 2,
+                "max_steps": 400,
+                "replicates": 3,
+            },
+            [[0, 2]] * 3,
+        ),
+        (
+            "averaging",
+            {"rule": ["linear", "w-msr(f=2)", "w-msr"], "max_steps": 200},
+            [[0, 2, 2], [0, 2, None], [None] * 3],
+        ),
+        (
+            "price-ledger",
+            {
+                "mechanism": ["averaging", "quorum(size=3)", "merkle"],
+                "network": "complete(n=13)",
+                "witnesses": 5,
+                "traitors": range(5),
+                "replicates": 5,
+            },
+            [[0, 2, 4], [0, 2, 4], [None] * 3],
+        ),
+    ],
+)
+def test_known_bounds(model, factors, expected):
+    result = sweep(model, **{"network": "complete(n=7)", "traitors": range(4), "replicates": 10} | factors)
+    assert read_columns(result.tolerance(), "tolerated", "safe", "proven") == expected
+
+
+@pytest.mark.parametrize(
+    ("traitors", "value", "text"),
+    [([0, 1], 1, "all 1 tried"), ([0, 3], 0, "0 to 2"), ([3, 4], None, "below 3"), ([0, 2, 3], 2, "2")],
+)
+def test_the_printed_form_leaves_untried_numbers_open(quorums, traitors, value, text):
+    table = quorums.select(traitors=traitors, protocol="ratification(quorum=6)").tolerance()
+    assert read_columns(table, "tolerated") == [[value]]
+    assert read_printed_row(table)["tolerated"] == text
+    assert ("fails_at" in read_printed_row(table)) == (3 in traitors)
+    assert f"<td>{text}</td>" in table._repr_html_()
+
+
+def test_only_unchanged_numbers_keep_their_printed_form(quorums):
+    table = quorums.tolerance()
+    assert read_printed_row(table.sort_values("tolerated")[["safe"]]) == {"safe": "all 5 tried"}
+    for changed in (
+        table.set_index("protocol"),
+        table.T,
+        table.describe(),
+        pd.concat([table, table.assign(safe=1)]),
+    ):
+        assert "tried" not in repr(changed)
+    table.loc[2, "safe"] = 1
+    assert "tried" not in repr(table)
+
+
+def test_a_lying_sender_does_not_make_a_ring_look_perfect():
+    table = sweep(network="ring(n=7)", traitors=[0, 1], placement="first", conduct="equivocating").tolerance()
+    assert table["tolerated"].tolist() == [0]
+    assert "20 replicates" not in read_text(table)
+
+
+def test_a_failure_without_traitors_names_no_attack():
+    table = sweep(traitors=[0, 1], max_steps=1).tolerance()
+    assert read_columns(table, "tolerated", "fails_at", "failure", "attack") == [
+        [None],
+        [0],
+        ["limit"],
+        [None],
+    ]
+    assert read_printed_row(table)["tolerated"] == "none"
+    assert "limit: " in read_text(table)
+
+
+def test_a_lost_quorum_is_not_blamed_on_the_limit():
+    table = sweep("servers", conduct="silent", traitors=[2, 3], commands=1, max_steps=150).tolerance()
+    assert read_columns(table, "tolerated", "safe", "failure") == [[2], [3], ["unfinished"]]
+
+
+def test_opinions_that_stay_apart_are_safe():
+    table = sweep("averaging", network="complete(n=7)", conduct="equivocating", traitors=[0, 2]).tolerance()
+    assert read_columns(table, "tolerated", "safe", "failure") == [[0], [2], ["unfinished"]]
+
+
+def test_a_treaty_may_outvote_a_country():
+    result = sweep("treaty", traitors=[0, 1])
+    assert "inconclusive" in set(result.select(traitors=0).runs["consent"])
+    assert result.tolerance()["tolerated"].tolist() == [0]
+
+
+class Broken(accord.Traitor):
+    def quote(self, listener):
+        raise ValueError("a typo")
+
+
+def test_other_conducts_have_their_own_rows_and_an_error_is_not_safe():
+    conducts = ["byzantine", "crash(at=50)", Broken]
+    with pytest.warns(accord.agents.SettingWarning, match="crash"):
+        result = sweep(
+            f=1,
+            traitors=range(3),
+            conduct=conducts,
+            placement=["first", "last"],
+            control={"conduct": "honest"},
+        )
+    table = result.tolerance()
+    assert table["conduct"].tolist() == ["byzantine", "crash(at=50)", "broken"]
+    assert read_columns(table, "tolerated", "safe", "failure") == [
+        [1, 2, 0],
+        [1, 2, 0],
+        ["agreement", None, "error"],
+    ]
+    assert "bracha needs" not in read_text(table)
+    assert "configured to tolerate 1 traitor, and there are 2" in read_text(table)
+
+
+def test_a_sweep_with_only_errors_has_a_table():
+    table = sweep(f=1, traitors=[1, 2], conduct=Broken).tolerance()
+    assert read_columns(table, "tolerated", "safe", "proven", "failure") == [
+        [None],
+        [None],
+        [None],
+        ["error"],
+    ]
+
+
+def test_nested_attacks_share_the_runs_without_traitors():
+    nested = {"traitors > 0": {"conduct": "byzantine"}}
+    table = accord.sweep("averaging", network="complete(n=5)", traitors=[0, 1], nested=nested).tolerance()
+    assert table["tolerated"].tolist() == [0]
+    assert "not in all combinations" not in read_text(table)
+
+
+def test_the_note_admits_gaps_and_few_placements():
+    text = read_text(sweep(traitors=range(3), where="traitors < 2 or conduct == 'silent'").tolerance())
+    assert "not in all combinations" in text
+    assert 'use 20 replicates or placement="worst"' in text
+    for advice in ({"replicates": 20}, {"placement": "worst"}):
+        assert "Few random" not in read_text(sweep(traitors=[0, 1], **advice).tolerance())
+
+
+def test_shares_become_numbers_of_traitors():
+    networks = accord.named({"Small": "complete(n=4)", "Large": "complete(n=8)"})
+    table = sweep(network=networks, traitor_share=[0, 0.25, 0.5]).tolerance()
+    assert read_columns(table, "network", "tolerated", "fails_at") == [["Small", "Large"], [1, 2], [2, 4]]
+
+
+@pytest.mark.parametrize(
+    ("model", "factors"),
+    [
+        ("market", {"traitors": [0, 1]}),
+        ("generals", {}),
+        ("generals", {"traitors": [0, 1], "conduct": "honest"}),
+    ],
+)
+def test_a_sweep_without_attacks_is_refused(model, factors):
+    with pytest.raises(accord.InputError, match=r"tolerance\(\) needs"):
+        accord.sweep(model, factors).tolerance()
+
+
+@pytest.mark.parametrize(
+    ("command", "has_table"),
+    [
+        ("sweep generals traitors=0..2 conduct=byzantine", True),
+        ("run mine.toml", True),
+        ("sweep generals traitors=1 conduct=byzantine", False),
+        ("sweep generals traitors=0..2 conduct=silent,colluding,forging,random", False),
+    ],
+)
+@pytest.mark.usefixtures("blank_figures")
+def test_the_shell_and_the_summary_lead_to_the_table(command, has_table, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    study = 'question = "How many?"\nmodel = "generals"\n[factors]\ntraitors = "0..2"\nconduct = "byzantine"'
+    (tmp_path / "mine.toml").write_text(study)
+    with pytest.raises(SystemExit) as ending:
+        main([*command.split(), "--out", "out"])
+    assert not ending.value.code
+    assert ("fails_at" in capsys.readouterr().out) == has_table
+    assert ("result.tolerance()" in repr(accord.resume("out").summary())) == has_table
