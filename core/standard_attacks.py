@@ -33,8 +33,8 @@ def explain_misplaced_byzantine(attacks: Sequence[str], conducts: Sequence[str])
     """Return what to write where one conduct is needed, given a model's standard attacks and all its conducts."""
     if attacks:
         return (
-            f'conduct="{BYZANTINE}" stands for several attacks, so it needs a sweep over a grid or sample, and '
-            f"cannot be a named level or a control; use such a sweep, or choose among {', '.join(attacks)}"
+            f"{BYZANTINE} stands for several attacks, but one conduct is needed here; use accord.sweep with a plain "
+            f'conduct="{BYZANTINE}" (not named, joined, paired or as a control), or choose among {", ".join(attacks)}'
         )
     return (
         f'conduct="{BYZANTINE}" stands for the standard attacks in a sweep of {", ".join(list_models_with_attacks())}, '

@@ -22,7 +22,7 @@ from ..core.parameters import (
     is_of_accord,
 )
 from ..core.signatures import read_annotations
-from ..core.standard_attacks import explain_misplaced_byzantine, is_byzantine
+from ..core.standard_attacks import BYZANTINE, explain_misplaced_byzantine
 from .declarations import TRAITOR_COUNTS, ToleranceCriterion
 from .limits import Sizes
 from .seeds import seed_global_numbers
@@ -149,7 +149,10 @@ class Scenario(Parameters):
                 with seed_global_numbers((*values, merged)):
                     super().__init__(*values, **merged)
             except InputError as error:
-                if is_byzantine(parameters.get("conduct")) and "unknown conduct" in str(error):
+                if (
+                    f"unknown conduct '{BYZANTINE}'" in str(error).lower()
+                    and "conduct" in type(self).model_fields
+                ):
                     conducts = type(self).choices("conduct")
                     raise InputError(explain_misplaced_byzantine(self.standard_attacks, conducts)) from None
                 refusal = advise_on_settings(type(self), parameters) or str(error)

@@ -6,10 +6,12 @@ the user set, so the values come from rebuilt scenarios, which hold all paramete
 """
 
 from collections.abc import Hashable, Mapping
+from contextlib import suppress
 from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...core.errors import InputError
 from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
@@ -26,7 +28,7 @@ from ..runs.stored_scenarios import read_valid_scenario
 from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
 from .escaping import format_code
 
-__all__ = ["describe_assumptions", "has_varying_fault_threshold"]
+__all__ = ["describe_assumptions", "does_f_follow_traitors"]
 
 _USER_CLASS_PARAMETERS = ("conduct", "mechanism", "rule", "protocol", "tactic", "rivals", "trader", "sellers")
 """The parameters whose value can be a user's class."""
@@ -64,16 +66,19 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
     return sentences
 
 
-def has_varying_fault_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> bool:
-    """Return whether the default of `f` sets the protocol or rule up for different numbers of faults in these runs."""
-    scenarios = _rebuild_points(model, runs).scenarios.values()
+def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> bool:
+    """Return whether the number of traitors decides `f` or `rule.f` in the runs of one setting."""
+    scenarios = list(_rebuild_points(model, runs).scenarios.values())
     if not scenarios:  # the default protocol does not always fit in the place of a user's class
         has_number = "f" in runs.columns and runs["f"].notna().all()
         return "f" in model.Scenario.model_fields and not has_number
-    return (
-        len({fingerprint_fault_thresholds(model.reported_assumptions, scenario) for scenario in scenarios})
-        > 1
-    )
+
+    with suppress(InputError):  # the sweep may have only one number of traitors
+        scenarios.append(scenarios[0].but(traitors=0))
+    thresholds = {
+        fingerprint_fault_thresholds(model.reported_assumptions, scenario) for scenario in scenarios
+    }
+    return len(thresholds) > 1
 
 
 def _rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> _Points:

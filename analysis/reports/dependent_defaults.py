@@ -184,7 +184,7 @@ def _advise_fixed_threshold(factors_by_parameter: Mapping[_Parameter, list[str]]
     """Return how to hold `f` fixed, if it follows the traitors. Its effects could be mistaken for theirs."""
     for (name, _), factors in factors_by_parameter.items():
         if name in _FAULT_THRESHOLDS and not {"traitors", SHARE}.isdisjoint(factors):
-            return [f"To hold `{name}` fixed, set it, as in `{name}=1`."]
+            return [f"To hold `{name}` fixed, give it a value, such as `{name}=1`."]
     return []
 
 

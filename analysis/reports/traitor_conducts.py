@@ -34,7 +34,7 @@ _MAX_DETAILED_CONDUCTS = 4  # more conducts than these are named without their p
 def describe_conducts(runs: pd.DataFrame, *, offers_attacks: bool = False) -> list[str]:
     """Return the line that names the conduct of each kind of traitors; empty if no run has any.
 
-    With `offers_attacks`, a default conduct is followed by the way to the model's standard attacks.
+    With `offers_attacks`, it also suggests `byzantine` if the conduct is the default.
     """
     model = find_model_class(runs)
     if model is None:

@@ -1,4 +1,5 @@
 """Tolerance: how many traitors each setting of a sweep withstood. Read `table.py` first.
 
-`failures.py` judges each run, `rows.py` pools the runs of each setting, and `notes.py` says what was tried.
+`failures.py` judges each run, and `rows.py` pools the runs of each setting. `notes.py` says what was tried, and
+`advice.py` what else to try.
 """

@@ -56,5 +56,6 @@ def _mark_successes(model: type[AgreementModel], finished: pd.DataFrame) -> "pd.
 
 
 def _list_safety_properties(model: type[AgreementModel]) -> list[str]:
-    declared = model.Scenario.tolerance_criterion.safety
-    return list(declared) or [claim.name for claim in model.properties if claim.kind is Kind.SAFETY]
+    if declared := model.Scenario.tolerance_criterion.safety:
+        return list(declared)
+    return [claim.name for claim in model.properties if claim.kind is Kind.SAFETY]

@@ -5,37 +5,44 @@ from math import prod
 
 import pandas as pd
 
-from ...core.standard_attacks import BYZANTINE
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ..labels import plural
 from ..plain_frames import label_factor
 from ..runs.setting_columns import get_field_name
 from ..statistics.pairs import list_varied_factors
+from .advice import advise_further_trials
 from .failures import LIMIT, UNFINISHED
 from .rows import Row
 
 __all__ = ["write_notes"]
 
-_ENOUGH_PLACEMENTS = 20
 _MAX_REASONS = 3
 _MAX_LISTED_LEVELS = 8
 
 
 def write_notes(model: type[AgreementModel], result: Result, rows: Sequence[Row]) -> list[str]:
     """Return one note on the runs, and those that the rows need as an explanation."""
-    notes = [_describe_trials(model, result, rows)]
+    replicates = result.runs.groupby(result.runs["run"] // result.replicates).size()  # at each point
+    sentences = [
+        _describe_trials(model, result, rows, replicates),
+        "Runs can only refute a claim of tolerance, never prove it.",
+        *advise_further_trials(model.Scenario, result.runs, rows, int(replicates.min())),
+    ]
+    notes = [" ".join(sentences)]
     if any(row.failure == LIMIT for row in rows):
         notes.append(
             "limit: the run hit the step or event limit. A longer run could still succeed, or violate safety."
         )
-    if any(row.tolerated.fails_before(row.proven) and row.failure in (LIMIT, UNFINISHED) for row in rows):
-        notes.append("Fewer are tolerated than proven, because the proof covers only safety.")
+    if any(row.tolerated.fails_before(row.proven) and row.failure == UNFINISHED for row in rows):
+        notes.append("Runs failed within the proven bounds, because the proof covers only safety.")
 
     unproven = [row for row in rows if row.proven.fails_before(row.tolerated)]
     if reasons := list(dict.fromkeys(map(_find_reason_for_missing_proof, unproven))):
         more = "; see runs.uncovered for the others" if len(reasons) > _MAX_REASONS else ""
-        notes.append(f"More are tolerated than proven: {'; '.join(reasons[:_MAX_REASONS])}{more}.")
+        notes.append(
+            f"Some settings passed outside the proven bounds: {'; '.join(reasons[:_MAX_REASONS])}{more}."
+        )
     return notes
 
 
@@ -44,31 +51,21 @@ def _find_reason_for_missing_proof(row: Row) -> str:
     return str(reasons[reasons != ""].iloc[0])
 
 
-def _describe_trials(model: type[AgreementModel], result: Result, rows: Sequence[Row]) -> str:
-    """Return what was tried, and what else the user should try."""
+def _describe_trials(
+    model: type[AgreementModel], result: Result, rows: Sequence[Row], replicates: Iterable[int]
+) -> str:
+    """Return what was tried."""
     runs = result.runs
     attacks = pd.concat([row.attacks for row in rows])
-    replicates = runs.groupby(runs["run"] // result.replicates).size()  # at each point
 
     tried = [f"{_format_counts(runs['traitors'], 'traitor')} ({_join_levels(attacks.unique())})"]
     parameters = model.Scenario.tolerance_criterion.pooled
     pooled = [factor for factor in list_varied_factors(result) if get_field_name(factor) in parameters]
     for factor in pooled:
         levels = label_factor(result, factor, runs[factor]).unique()
-        tried.append(f"{factor} ({_join_levels(levels)})")
+        tried.append(f"each level of {factor} ({_join_levels(levels)})")
     gaps = ", but not in all combinations" if _lacks_combinations(result, rows, pooled) else ""
-
-    sentences = [
-        f"Tried {' and '.join(tried)} with {_format_counts(replicates, 'replicate')}{gaps}.",
-        "Runs can only refute a claim of tolerance, never prove it.",
-    ]
-    if not set(model.Scenario.standard_attacks) <= set(runs.get("conduct", ())):
-        sentences.append(f'For all standard attacks, use conduct="{BYZANTINE}".')
-    if replicates.min() < _ENOUGH_PLACEMENTS and _has_random_placements(runs):
-        sentences.append(
-            f'Few random placements can miss a weak spot; use {_ENOUGH_PLACEMENTS} replicates or placement="worst".'
-        )
-    return " ".join(sentences)
+    return f"Tried {' and '.join(tried)} with {_format_counts(replicates, 'replicate')}{gaps}."
 
 
 def _lacks_combinations(result: Result, rows: Sequence[Row], pooled: Sequence[str]) -> bool:
@@ -82,16 +79,6 @@ def _lacks_combinations(result: Result, rows: Sequence[Row], pooled: Sequence[st
         if tried.empty or len(tried) < combinations * row.attacks.nunique():
             return True
     return False
-
-
-def _has_random_placements(runs: pd.DataFrame) -> bool:
-    """Return whether traitors were placed at random, and no search has looked for worse places."""
-    if "placement" not in runs.columns:
-        return True
-    placements = runs.loc[runs["traitors"] > 0, "placement"].astype(str)
-    return bool(
-        placements.isin(["random", "spare-witnesses"]).any() and not placements.str.contains("worst").any()
-    )
 
 
 def _format_counts(counts: Iterable[int], noun: str) -> str:

@@ -11,7 +11,7 @@ from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.shares import SHARE
 from ..plain_frames import label_factor
-from ..reports.assumptions import has_varying_fault_threshold
+from ..reports.assumptions import does_f_follow_traitors
 from ..runs.frames import number_groups, select_finished_runs
 from ..runs.setting_columns import get_field_name
 from ..statistics.pairs import list_varied_factors
@@ -34,6 +34,8 @@ class Bracket(NamedTuple):
     failed: int | None = None
 
     def __str__(self) -> str:
+        if self.failed is None and self.passed == 0:
+            return "only 0 tried"
         if self.failed is None:
             return "" if self.passed is None else f"all {self.passed} tried"
         if self.passed is None:
@@ -84,7 +86,7 @@ def build_rows(model: type[AgreementModel], result: Result) -> list[Row]:
                 levels["conduct"] = group
             attacks = conducts["attack"].reindex(own.index).dropna()
             row = _build_row(levels, own, attacks, verdicts.loc[own.index])
-            if has_varying_fault_threshold(model, own.drop_duplicates("traitors")):
+            if does_f_follow_traitors(model, own.drop_duplicates("traitors")):
                 row = row._replace(safe=Bracket())
             if has_proof[first]:
                 finished = select_finished_runs(own)

@@ -307,7 +307,7 @@ def may_have_preferred_the_sender(scenario: "GeneralsScenario | TreatyScenario")
 
 
 def may_have_missed_a_stall(scenario: "GeneralsScenario") -> bool:
-    """Return whether, in addition, another placement can leave termination inconclusive."""
+    """Return whether `worst` can choose between a faulty sender and a run whose termination is inconclusive."""
     if not may_have_preferred_the_sender(scenario):
         return False
     if scenario.network.is_random or scenario.max_steps or scenario.max_events or has_own_code(scenario):

@@ -12,7 +12,7 @@ from ...core.errors import InputError
 from ...core.standard_attacks import BYZANTINE
 from ..scenario import Scenario
 from ..verdict import Kind, Property
-from .run_settings import number_settings, read_levels
+from .run_settings import number_settings, read_parameter
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -23,41 +23,15 @@ __all__ = ["list_attack_cautions", "list_sender_cautions", "list_tolerance_cauti
 def list_attack_cautions(
     runs: "pd.DataFrame", scenario_class: type[Scenario], properties: Sequence[Property]
 ) -> list[Caution]:
-    """Return a caution if traitors broke nothing where a guarantee is missing, and some standard attacks are untried.
-
-    Runs that differ only in conduct, placement and inputs form one setting. A user who chooses crashes wants no lies.
-    """
+    """Return a caution if traitors broke nothing where a guarantee is missing, and not all attacks were tried."""
     safety = [claim.name for claim in properties if claim.kind is Kind.SAFETY]
     if not {*safety, "covered", "termination", "traitor_nodes"} <= set(runs.columns):
         return []
     runs = runs[runs["traitor_nodes"].fillna("").ne("")]
     if "liars" in runs.columns:  # faulty clients are among these nodes, but have a conduct of their own
-        runs = runs[read_levels(runs, scenario_class, "traitors").ne("0")]
-    tried = {conduct.partition("(")[0] for conduct in read_levels(runs, scenario_class, "conduct")}
-    if tried >= set(scenario_class.standard_attacks):
-        return []
-    is_chosen = any(name.partition(".")[0] == "conduct" for name in runs.columns)
-    if is_chosen:
-        runs = runs[_mark_liars(runs, scenario_class)]
-    if runs.empty:
-        return []
+        runs = runs[read_parameter(runs, scenario_class, "traitors").ne("0")]
 
-    is_unproven = ~runs["covered"].astype(bool)
-    marks = runs[[]].assign(
-        broken=runs[safety].isin(["violated"]).any(axis=1),
-        finished=runs["termination"].isin(["held"]) & ~(is_unproven & _mark_abandoned_broadcasts(runs)),
-        unproven=is_unproven,
-        lossy=_mark_lossy_channels(runs, scenario_class),
-    )
-    shares = marks.groupby(
-        number_settings(runs, scenario_class, pooled=("conduct", *scenario_class.tolerance_criterion.pooled))
-    ).mean()
-    if is_chosen:
-        doubtful = shares.query("(unproven > 0 and finished > 0) or (lossy > 0 and finished > 0.5)")
-    else:  # the default is a crash, which is itself a strong attack on lossy links
-        doubtful = shares.query("unproven > 0 and finished == 1")
-
-    count = int(doubtful["broken"].eq(0).sum())
+    count = _count_unshaken_settings(runs, scenario_class, safety) if len(runs) else 0
     if not count:
         return []
     settings = "1 setting" if count == 1 else f"{count:,} settings"
@@ -69,6 +43,35 @@ def list_attack_cautions(
         caption=f'these traitors may be too weak; try conduct="{BYZANTINE}"',
     )
     return [caution]
+
+
+def _count_unshaken_settings(runs: "pd.DataFrame", scenario_class: type[Scenario], safety: list[str]) -> int:
+    """Count the settings that look good, perhaps only because of their traitors. A setting pools what they control."""
+    pooled = ("conduct", *scenario_class.tolerance_criterion.pooled)
+    settings = number_settings(runs, scenario_class, pooled)
+    names = read_parameter(runs, scenario_class, "conduct").str.partition("(")[0]
+    attacks = scenario_class.standard_attacks
+    attack_counts = names.where(names.isin(attacks)).groupby(settings).transform("nunique")
+
+    is_examined = attack_counts < len(attacks)
+    is_chosen = any(name.partition(".")[0] == "conduct" for name in runs.columns)
+    if is_chosen:  # a user who chooses crashes wants no lies
+        is_examined &= _mark_liars(runs, scenario_class)
+
+    is_unproven = ~runs["covered"].astype(bool)
+    marks = runs[[]].assign(
+        broken=runs[safety].isin(["violated"]).any(axis=1),
+        finished=runs["termination"].isin(["held"]) & ~(is_unproven & _mark_abandoned_broadcasts(runs)),
+        unproven=is_unproven,
+        lossy=_mark_lossy_channels(runs, scenario_class),
+    )
+    shares = marks[is_examined].groupby(settings[is_examined]).mean()
+    safe = shares[shares["broken"] == 0]
+    if not is_chosen:  # the default is a crash, which is itself a strong attack on lossy links
+        return int((safe["unproven"].gt(0) & safe["finished"].eq(1)).sum())
+    survives_without_proof = safe["unproven"].gt(0) & safe["finished"].gt(0)
+    mostly_survives_losses = safe["lossy"].gt(0) & safe["finished"].gt(0.5)
+    return int((survives_without_proof | mostly_survives_losses).sum())
 
 
 def list_sender_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
@@ -94,12 +97,12 @@ def _mark_abandoned_broadcasts(runs: "pd.DataFrame") -> "pd.Series[bool]":
 
 
 def _mark_lossy_channels(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> "pd.Series[bool]":
-    channels = read_levels(runs, scenario_class, "channel").str.replace("loss(p=0.0)", "")
+    channels = read_parameter(runs, scenario_class, "channel").str.replace("loss(p=0.0)", "")
     return channels.str.contains("loss") & (runs.get("channel.p") != 0)
 
 
 def _mark_liars(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> "pd.Series[bool]":
-    levels = read_levels(runs, scenario_class, "conduct")
+    levels = read_parameter(runs, scenario_class, "conduct")
     return levels.isin([level for level in levels.unique() if _is_lie(level)])
 
 

@@ -8,10 +8,10 @@ from ..scenario import Scenario
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["number_settings", "read_levels"]
+__all__ = ["number_settings", "read_parameter"]
 
 
-def read_levels(runs: "pd.DataFrame", scenario_class: type[Scenario], name: str) -> "pd.Series[str]":
+def read_parameter(runs: "pd.DataFrame", scenario_class: type[Scenario], name: str) -> "pd.Series[str]":
     """Return a parameter of each run as a string. Without a column, all runs have its default."""
     import pandas as pd
 

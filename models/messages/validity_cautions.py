@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from ...agents.messages.protocols import Problem, protocols
 from ...core.cautions import Caution, CautionKind
 from ..scenario import Scenario
-from .run_settings import number_settings, read_levels
+from .run_settings import number_settings, read_parameter
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -50,12 +50,12 @@ def _tabulate_cases(
 
     Runs have the same `setting` if they differ only in inputs and placements. `tested` marks those that tested
     validity. Of the `unproven` successes, `vacuous` marks those in which any decision was valid, and `fallback` those
-    in which the valid decision was the protocol's fallback. `drawn` marks the runs in which chance or its degree can
-    make the sender a traitor.
+    in which the valid decision was the protocol's fallback. `drawn` marks the runs in which a random or degree-based
+    placement can pick the sender.
     """
     cases = runs.filter(["initial.p"]).copy()
     for name in ("protocol", "initial", "placement", "conduct"):
-        cases[name] = read_levels(runs, scenario_class, name)
+        cases[name] = read_parameter(runs, scenario_class, name)
     cases["setting"] = number_settings(runs, scenario_class, pooled=("initial", "placement"))
 
     # a user's class is not imported for this, so its problem and its fallback are missing
@@ -138,7 +138,7 @@ def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
 
 def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caution]:
     """Advise random votes, unless the runs have them. Other problems need equal inputs, and thus their own sweep."""
-    has_random_votes = _read_share_of_ones(cases).eq(0.5)
+    has_random_votes = _read_share_of_ones(cases).eq(0.5).groupby(cases["setting"]).transform("any")
     fix = (
         'initial="bits(p=0.5)"'
         if is_alone

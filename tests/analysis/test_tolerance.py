@@ -122,6 +122,44 @@ def test_a_lying_sender_does_not_make_a_ring_look_perfect():
     assert "20 replicates" not in read_text(table)
 
 
+@pytest.mark.parametrize(("model", "protocol"), [("treaty", "ratification"), ("generals", "dolev-strong")])
+def test_the_note_says_if_the_sender_was_always_a_traitor(model, protocol):
+    settings = {"protocol": protocol, "network": "ring(n=7)", "f": 1, "traitors": [0, 2]}
+    assert 'also try placement="spare-witnesses"' in read_text(
+        sweep(model, **settings, placement="first").tolerance()
+    )
+    advised = sweep(model, 8, **settings, placement=["first", "spare-witnesses"]).tolerance()
+    assert advised["tolerated"].tolist() == [0]
+
+
+@pytest.mark.parametrize(
+    ("model", "settings", "placement"),
+    [
+        (
+            "generals",
+            {"protocol": "bracha(echo=3)", "f": 1, "traitors": 1, "placement": "spare-witnesses"},
+            "first",
+        ),
+        (
+            "price-ledger",
+            {"mechanism": "merkle", "network": "complete(n=13)", "witnesses": 4, "traitors": 4},
+            "witnesses",
+        ),
+    ],
+)
+def test_the_advised_placement_finds_a_hidden_failure(model, settings, placement):
+    settings = {"network": "complete(n=7)"} | settings
+    table = sweep(model, 20, **settings).tolerance()
+    assert table["fails_at"].isna().all()
+    assert f'also try placement="{placement}"' in read_text(table)
+    advised = sweep(model, **settings | {"placement": placement}).tolerance()
+    assert advised["fails_at"].tolist() == [settings["traitors"]]
+
+
+def test_safe_needs_a_fixed_f_even_with_one_number_of_traitors():
+    assert read_columns(sweep(traitors=1, f=[None, 1]).tolerance(), "safe") == [[None, 1]]
+
+
 def test_a_failure_without_traitors_names_no_attack():
     table = sweep(traitors=[0, 1], max_steps=1).tolerance()
     assert read_columns(table, "tolerated", "fails_at", "failure", "attack") == [
@@ -198,7 +236,7 @@ def test_the_note_admits_gaps_and_few_placements():
     assert "not in all combinations" in text
     assert 'use 20 replicates or placement="worst"' in text
     for advice in ({"replicates": 20}, {"placement": "worst"}):
-        assert "Few random" not in read_text(sweep(traitors=[0, 1], **advice).tolerance())
+        assert "few random" not in read_text(sweep(traitors=[0, 1], **advice).tolerance())
 
 
 def test_shares_become_numbers_of_traitors():

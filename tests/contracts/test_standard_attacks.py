@@ -64,6 +64,7 @@ def test_the_attacks_break_each_protocol_exactly_beyond_its_bound(name):
     "call",
     [
         lambda: Generals(**ONE_LIAR),
+        lambda: accord.sweep("generals", traitors=1, conduct="byzantine + crash"),
         lambda: Market(**ONE_LIAR),
         lambda: accord.sweep("market", ONE_LIAR),
         lambda: accord.sweep("generals", traitors=1, conduct=accord.named({"Liars": "byzantine"})),
@@ -81,6 +82,16 @@ def test_the_word_is_refused_where_one_conduct_is_needed(call):
 def test_a_condition_cannot_test_for_the_word():
     with pytest.raises(accord.InputError, match="write conduct in"):
         accord.sweep("generals", ONE_LIAR, where="conduct != 'byzantine'")
+
+
+def test_attacks_at_other_settings_do_not_excuse_a_weak_liar():
+    factors = {"network": "complete(n=7)", "f": 2, "traitors": [1, 3], "conduct": ["byzantine", "replaying"]}
+    result = accord.sweep("generals", factors, where="traitors == 1 or conduct == 'replaying'")
+    assert "mild-conduct" in list_kinds(result)
+
+
+def test_a_commit_is_not_told_to_use_inputs_that_it_has():
+    assert not sweep(protocol="two-phase-commit", initial=INPUTS, **ONE_LIAR).cautions
 
 
 def test_other_idle_conducts_keep_their_caution():
@@ -130,6 +141,13 @@ def test_the_advice_exposes_a_naive_server(server, failure, initial):
     advised = sweep(**settings, conduct="byzantine", initial=INPUTS, replicates=10)
     assert advised.tolerance()[["fails_at", "failure"]].to_numpy().tolist() == [failure]
     assert list_kinds(advised) == (["no-lies"] if server is Optimist else [])
+
+
+def test_a_comparison_warns_if_only_some_protocols_relay():
+    settings = {"protocol": ["phase-king", Majority], "network": "ring(n=5)", "replicates": 1}
+    with pytest.warns(accord.agents.SettingWarning, match="set relay=True for all"):
+        sweep(**settings)
+    assert "decisive-setting" not in list_kinds(sweep(**settings, relay=True))
 
 
 def test_one_lie_that_arrives_is_enough():

@@ -32,7 +32,8 @@ def test_a_class_of_the_user_does_not_hide_the_assumptions():
 
     text = describe_sweep("averaging", {"rule": "w-msr", "traitors": [1, 3], "conduct": Fixed()})
     assert text.endswith(
-        "placement=random. In these runs, rule.f follows traitors. To hold rule.f fixed, set it, as in rule.f=1."
+        "placement=random. In these runs, rule.f follows traitors. "
+        "To hold rule.f fixed, give it a value, such as rule.f=1."
     )
 
 
@@ -92,13 +93,13 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         (
             "averaging",
             {"rule": ["linear", "trimmed-mean"], "traitors": [1, 3]},
-            "rule.f follows traitors. To hold rule.f fixed, set it, as in rule.f=1.",
+            "rule.f follows traitors. To hold rule.f fixed, give it a value, such as rule.f=1.",
         ),
         ("averaging", {"rule": "trimmed-mean(f=2)", "traitors": [1, 3]}, ""),
         (
             "averaging",
             {"rule": "w-msr", "traitor_share": [0.1, 0.3]},
-            "rule.f follows traitor_share. To hold rule.f fixed, set it, as in rule.f=1.",
+            "rule.f follows traitor_share. To hold rule.f fixed, give it a value, such as rule.f=1.",
         ),
         (
             "averaging",
@@ -108,9 +109,13 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         (
             "generals",
             {"protocol": "flood-set", "traitors": [0, 1]},
-            "f follows traitors. To hold f fixed, set it, as in f=1.",
+            "f follows traitors. To hold f fixed, give it a value, such as f=1.",
         ),
-        ("generals", {"traitors": [0, 1]}, "f follows traitors. To hold f fixed, set it, as in f=1."),
+        (
+            "generals",
+            {"traitors": [0, 1]},
+            "f follows traitors. To hold f fixed, give it a value, such as f=1.",
+        ),
         ("generals", {"f": [0, 1]}, ""),
         ("generals", {"f": 1, "network.n": [4, 7]}, "protocol.echo follows network.n."),
         ("generals", {"f": 1, "traitors": [0, 1]}, ""),
