@@ -1,7 +1,7 @@
 """Run the benchmarks. Most of them compare accord with another program on the same machine.
 
-python -m benchmarks          run all benchmarks except those of the tests (more than an hour)
-python -m benchmarks sweep    run the benchmarks whose names contain "sweep"
+`python -m benchmarks` runs all benchmarks except those of the tests, which takes more than an hour.
+`python -m benchmarks sweep` runs the benchmarks whose names contain "sweep".
 
 Each benchmark has its own process, so that it inherits no memory and no cache from another one.
 """

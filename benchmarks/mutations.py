@@ -1,7 +1,7 @@
 """The share of planted faults that the quick tests of markets, negotiations, reputation and settlement catch.
 
-    python -m benchmarks.mutations --size 100 --seed 5     plant 100 faults, one at a time
-    python -m benchmarks.mutations --seed 5 --only 3 17    repeat two of them, after you have added tests
+`python -m benchmarks.mutations --size 100 --seed 5` plants 100 faults, one at a time. After you have added tests,
+`python -m benchmarks.mutations --seed 5 --only 3 17` repeats two of them.
 
 Cosmic Ray changes the code. The sample first draws a place, and then one of the changes at this place, so that an
 operator with many replacements counts no more than a number. Each change is made in a copy of the repository. It is

@@ -98,6 +98,6 @@ def measure() -> Iterator[str]:
         "sparse product (target at most 12)"
     )
     if find_spec("ndlib") is None:
-        yield "NDlib is not installed: pip install -e '.[bench]'"
+        yield 'NDlib is not installed: pip install -e ".[bench]"'
     else:
         yield from _compared()

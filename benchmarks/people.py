@@ -1,7 +1,7 @@
 """Traders and negotiators compared with people, on data that were not used for tuning.
 
-python -m benchmarks.people FOLDER         repeat docs/compared-with-people.md, and write FOLDER/markets.png
-python -m benchmarks.people FOLDER tune    also compare settings on the odd games and the first half of the talks
+`python -m benchmarks.people FOLDER` repeats docs/compared-with-people.md, and writes FOLDER/markets.png.
+`python -m benchmarks.people FOLDER tune` also compares settings on the odd games and the first half of the talks.
 
 FOLDER has the authors' repositories Trading-in-a-Black-Box and CaSiNo. The script runs the two blocks of the page, and
 adds the distances, the baselines and the markets without an order book.

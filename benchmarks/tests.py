@@ -1,8 +1,7 @@
 """Processor time of the tests, with all processes that they start.
 
-    python -m benchmarks.tests                  all tests
-    python -m benchmarks.tests --tier quick     those of `make test`
-    python -m benchmarks.tests tests/commands   those of a folder
+`python -m benchmarks.tests` measures all tests. Add `--tier quick` for those of `make test`, or name a folder, such as
+`tests/commands`.
 
 This module is also the plugin of pytest that adds up the time of each folder. The first run after an installation takes
 longer, because Python and numba compile their code. The benchmark needs Linux.

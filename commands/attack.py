@@ -76,8 +76,8 @@ def attack(
 
     \b
     accord attack averaging traitors=1 network=petersen --response final_mean
-    accord attack generals traitors=1 network='complete(n=5)' protocol=phase-king --response agreement
-    accord attack servers traitors=1 'conduct=crash(at=0..100)' --response latency --workers 2
+    accord attack generals traitors=1 "network=complete(n=5)" protocol=phase-king --response agreement
+    accord attack servers traitors=1 "conduct=crash(at=0..100)" --response latency --workers 2
     """
     from accord.analysis.questions.attack import attack as attack_
     from accord.analysis.questions.attack_report import write_attack
@@ -123,8 +123,8 @@ def incentives(
     the folder given with --out. If the search is interrupted, the same command continues it.
 
     \b
-    accord incentives market 'valuation=private-values(buyers=3)' institution=first-price trader=truthful periods=1
-    accord incentives dispatch 'conduct=misreport(factor=1..2)' --budget 20 --replicates 10 --checks 20
+    accord incentives market "valuation=private-values(buyers=3)" institution=first-price trader=truthful periods=1
+    accord incentives dispatch "conduct=misreport(factor=1..2)" --budget 20 --replicates 10 --checks 20
     """
     from accord.analysis.questions.incentives import incentives as search
     from accord.analysis.questions.incentives_report import write_incentives

@@ -31,7 +31,7 @@ def explore(
         list[str] | None,
         typer.Option(
             metavar="VALUES",
-            help="Inputs of the parties, such as 0,1,1, or all for every combination of 0 and 1. Default: all if the "
+            help='Inputs of the parties, such as "0,1,1", or all for every combination of 0 and 1. Default: all if the '
             "search is short, and otherwise 0 for party 0, and 1 for all others. A repeated option continues the list.",
         ),
     ] = None,
@@ -84,9 +84,9 @@ def explore(
     unless all promised properties are proved.
 
     \b
-    accord explore minimum --n 3 --crashes 1 --inputs 0,1,1
-    accord explore 'ben-or(coin=zero)' --f 1 --inputs 0,1,1
-    accord explore 'bracha(echo=2, amplify=2, deliver=2)' --n 4 --traitors 1 --property agreement
+    accord explore minimum --n 3 --crashes 1 --inputs "0,1,1"
+    accord explore "ben-or(coin=zero)" --f 1 --inputs "0,1,1"
+    accord explore "bracha(echo=2, amplify=2, deliver=2)" --n 4 --traitors 1 --property agreement
     accord explore ticket --n 3
     """
     from accord.analysis.styles.state_graph import check_format, save_states

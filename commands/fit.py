@@ -42,13 +42,13 @@ def fit(
         list[str] | None,
         typer.Option(
             metavar="SETTINGS",
-            help="An alternative to compare, given by what differs: 'trader=zip trader.spread=0.01..0.4'. "
+            help='An alternative to compare, given by what differs: "trader=zip trader.spread=0.01..0.4". '
             "You can repeat this option.",
         ),
     ] = None,
     columns: Annotated[
         list[str] | None,
-        typer.Option(metavar="NAMES", help="Use only these columns of the data, such as alpha,price=paid."),
+        typer.Option(metavar="NAMES", help='Use only these columns of the data, such as "alpha,price=paid".'),
     ] = None,
     ignore: Annotated[
         list[str] | None,
@@ -66,7 +66,7 @@ def fit(
     ] = None,
     where: Annotated[
         list[str] | None,
-        typer.Option(metavar="CONDITION", help="Use only these rows of the data, such as 'wave == 2'."),
+        typer.Option(metavar="CONDITION", help='Use only these rows of the data, such as "wave == 2".'),
     ] = None,
     keep: Annotated[
         list[str] | None,

@@ -66,10 +66,10 @@ Settings = Annotated[
     typer.Option(
         "--set",
         metavar="FACTOR=LEVELS",
-        help="One or more levels (values) of a factor (a parameter of the model): traitors=0,1,2 or traitors=0..4 or "
-        "discount=0.5..0.9..0.1 or 'network=ring(n=9)'. If only some combinations have the factor, add a condition: "
-        "'conduct=silent,random if traitors > 0'. A string or a path with a comma needs quotes of its own: "
-        "'tactic.role=\"Be tough, but fair.\"'.",
+        help='One or more levels (values) of a factor (a parameter of the model): "traitors=0,1,2" or traitors=0..4 or '
+        'discount=0.5..0.9..0.1 or "network=ring(n=9)". If only some combinations have the factor, add a condition: '
+        '"conduct=silent,random if traitors > 0". A string or a path with a comma needs quotes of its own: '
+        "\"tactic.role='Be tough, but fair.'\".",
     ),
 ]
 MoreSettings = Annotated[
@@ -81,7 +81,7 @@ Design = Annotated[
         metavar="NAME|FILE.csv",
         help="The points to run: grid (all combinations of levels, the default), paired (first levels, second levels, "
         "...), a sample (such as random, latin-hypercube or sobol), or a table with a column for each factor, such as "
-        "points.csv or 'file(path=points.xlsx, sheet=2)'. "
+        'points.csv or "file(path=points.xlsx, sheet=2)". '
         "Samples accept ranges such as tolerance=0.001..0.1 or network.n=10..1000..log.",
     ),
 ]
@@ -94,7 +94,8 @@ Where = Annotated[
     typer.Option(
         metavar="EXPR",
         help="Run only the combinations of levels that satisfy this expression, such as "
-        "'traitors <= `network.n` - 2'. If you repeat this option, all expressions must hold.",
+        '"traitors <= f". If you repeat this option, all expressions must hold. A name with a dot needs backquotes, '
+        "and the expression then needs single quotes in all shells except cmd.exe.",
     ),
 ]
 Control = Annotated[

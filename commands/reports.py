@@ -50,7 +50,7 @@ def plot(
         typer.Option(
             "--set",
             metavar="FACTOR=LEVELS",
-            help="Use only the runs with these levels of a factor: weights=uniform or traitors=0,1.",
+            help='Use only the runs with these levels of a factor: weights=uniform or "traitors=0,1".',
         ),
     ] = None,
     against: Annotated[
@@ -190,7 +190,7 @@ def odd(
 
     \b
     accord odd averaging
-    accord odd averaging rule=linear,w-msr traitors=2
+    accord odd averaging "rule=linear,w-msr" traitors=2
     accord odd results/traitors
     """
     from accord.analysis.reports.odd import write_odd

@@ -54,7 +54,7 @@ def sensitivity(
     results/MODEL-METHOD, or to the folder given with --out. If it is interrupted, the same command continues.
 
     \b
-    accord sensitivity averaging network=karate traitors=0..6 rule=linear,w-msr --response steps
+    accord sensitivity averaging network=karate traitors=0..6 "rule=linear,w-msr" --response steps
     accord sensitivity mine.py:MyModel size=10..50 p=0.1..0.9 --response Gini --method morris
     """
     from accord.analysis.questions.sensitivity import ResponseError

@@ -190,9 +190,9 @@ def sweep(
     """Run a model with every combination of the given parameter values, or with the points of another design.
 
     \b
-    accord sweep averaging --set network=karate,ring traitors=0..3 --replicates 20 --out results/first
+    accord sweep averaging --set "network=karate,ring" traitors=0..3 --replicates 20 --out results/first
     accord sweep averaging tolerance=0.001..0.1..log traitors=0..3 --design sobol --points 64
-    accord sweep mine.py:MyModel --set size=10,20 --workers 2
+    accord sweep mine.py:MyModel --set "size=10,20" --workers 2
     """
     import_libraries()
     from accord.experiments.designs.planning import build_plan
@@ -262,7 +262,7 @@ def resume(
 
     \b
     accord resume results/traitors --workers 2
-    accord resume results/traitors --retry crashed,timeout --time-limit 60
+    accord resume results/traitors --retry "crashed,timeout" --time-limit 60
     """
     check_sweep(folder)
     import_libraries()

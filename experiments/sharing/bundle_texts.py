@@ -43,12 +43,29 @@ differ, and says whether the run ended as recorded.
 _CODE = """
 ## Code of the authors
 
-The runs need code that is not part of accord. accord imports it only after you have named it once. Read the code first,
-and then run these commands in this folder:
+The runs need code that is not part of accord. accord imports it only after you have named it once. Read the code first.
+"""
+
+_NAMING = """
+Then run these commands in this folder:
 
 ```
 {commands}
 ```
+"""
+
+_MODEL_IN_SCRIPT = """
+`{code}` has the script with the model `{name}`. In Python, use `Result.open({sweep!r}).replay({run}, {name})`.
+"""
+
+_MODEL_IN_MODULE = """
+To name the model on Linux or macOS, run this command in this folder:
+
+```
+PYTHONPATH={code} {command}
+```
+
+On Windows, first set the environment variable `PYTHONPATH` to `{code}`, and begin the command with `accord`.
 """
 
 _OMITTED_DATA = """
@@ -69,17 +86,28 @@ commands below read these records, and need no server. New runs need one: set `A
 _CONTINUE = """
 ## Open, repeat and continue
 
-Run these commands in this folder:
+In this folder, check that the files with the runs are unchanged, and write the report again:
 
 ```
-accord verify .      # check that the files with the runs are unchanged
-accord plot .        # write the report again
-{repeat}```
+accord verify .
+accord plot .
+```
 """
 
-_REPEAT = """\
-accord replay . {run:<4} {code}# repeat a run, and compare it with its record
-accord resume .      {code}# compute missing runs
+_REPLAY = """
+Repeat a run, and compare it with its record:
+
+```
+{command}
+```
+"""
+
+_RESUME = """
+Compute missing runs:
+
+```
+{command}
+```
 """
 
 _NOT_IMPORTED = """
@@ -93,13 +121,13 @@ _NOT_IMPORTED = """
 _CONTINUE_QUESTION = """
 ## Open and repeat
 
-`report.md` has the answer, if the authors have written it. Each sweep is a folder of results, such as `{sweep}`. Run
-these commands in this folder:
+`report.md` has the answer, if the authors have written it. Each sweep is a folder of results, such as `{sweep}`. In
+this folder, check that the files of all sweeps are unchanged:
 
 ```
-accord verify .  # check that the files of all sweeps are unchanged
-{replay}```
-
+accord verify .
+```
+{replay}
 If you ask the same question again in a new folder, `accord compare` shows whether its runs are equal to these.
 """
 
@@ -125,11 +153,11 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
         {".": result}, manifest, packages, title=title, what="a sweep", settings="`manifest.json`"
     )
     options = _list_code_options(result, manifest, Path())
-    repeat = ""
+    text += _CONTINUE
     if options is not None:
-        code = f"{format_shell_command(*options)}  " if options else ""
-        repeat = _REPEAT.format(run=_choose_run(result), code=code)
-    text += _CONTINUE.format(repeat=repeat)
+        replay = format_shell_command("accord", "replay", ".", _choose_run(result), *options)
+        text += _REPLAY.format(command=replay)
+        text += _RESUME.format(command=format_shell_command("accord", "resume", ".", *options))
 
     toml = format_study(manifest)
     consent = (
@@ -214,7 +242,7 @@ def question_readme(
     replay = ""
     if options is not None:
         command = format_shell_command("accord", "replay", place, _choose_run(first), *options)
-        replay = f"{command}  # repeat a run, and compare it with its record\n"
+        replay = _REPLAY.format(command=command)
     return text + _CONTINUE_QUESTION.format(sweep=place, replay=replay)
 
 
@@ -224,18 +252,6 @@ def _beginning(
     """Return the sections that all READMEs have. `words` fill the gaps of the first section."""
     place, first = next(iter(sweeps.items()))
     counts = sum((Counter(each.counts) for each in sweeps.values()), Counter[str]())
-    model, inside = manifest["plan"]["model"], Path(place)
-    addresses = [_from_above(each["address"], inside) for each in manifest.get("parts", {}).values()]
-    commands = [format_shell_command("accord", "show", each) for each in addresses]
-    classes = read_given_classes(manifest)
-    options = _list_code_options(first, manifest, inside)
-    if options is not None and not all(given.obstacle for given in classes):
-        named = ["--model", _from_above(model, inside)] if ".py:" in model else []
-        named += _name_files(classes, inside)
-        commands.append(format_shell_command("accord", "replay", place, _choose_run(first), *named))
-    elif ":" in model and not any(given.form == "model" for given in classes):
-        code = locate_source_copies(inside, manifest.get("source", {})).as_posix()
-        commands.append(_naming(_from_above(model, inside), place, _choose_run(first), code))
     text = _README.format(
         **words,
         runs=", ".join(f"{count:,} {status}" for status, count in counts.items()),
@@ -245,8 +261,9 @@ def _beginning(
             "python", "-m", "pip", "install", "--constraint", "constraints.txt", ".", *packages
         ),
     )
-    text += _CODE.format(commands="\n".join(commands)) if commands else ""
-    text += _explain_obstacles(manifest, inside, has_commands=options is not None)
+    has_commands = _list_code_options(first, manifest, Path(place)) is not None
+    text += _explain_naming(first, manifest, place, has_commands=has_commands)
+    text += _explain_obstacles(manifest, Path(place), has_commands=has_commands)
     if omitted := list_omitted_data_files(sweeps.values()):
         text += _OMITTED_DATA.format(files="\n".join(f"- `{name}`" for name in omitted))
     return text + (_ANSWERS if manifest.get("answers") else "")
@@ -277,14 +294,33 @@ def _choose_run(result: Result) -> int:
     return int(runs[uses.argmax()])
 
 
-def _naming(model: str, sweep: str, run: int, code: str) -> str:
-    """Return the command that names the authors' model. `code` is the folder with its files."""
-    if model.startswith("__main__:"):
-        name = model.partition(":")[2]
-        call = f"Result.open({sweep!r}).replay({run}, {name})"
-        return f"# {code} has the script with the model {name}; in Python, use {call}"
-    path = "" if ".py:" in model else f"PYTHONPATH={code} "
-    return path + format_shell_command("accord", "replay", sweep, run, "--model", model)
+def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, has_commands: bool) -> str:
+    """Return the section that says how to name the authors' code; empty if there is nothing to name."""
+    inside = Path(sweep)
+    model = _from_above(manifest["plan"]["model"], inside)
+    addresses = [_from_above(part["address"], inside) for part in manifest.get("parts", {}).values()]
+    commands = [format_shell_command("accord", "show", address) for address in addresses]
+    classes = read_given_classes(manifest)
+    run = _choose_run(result)
+
+    text = ""
+    if has_commands and not all(given.obstacle for given in classes):
+        named = ["--model", model] if ".py:" in model else []
+        named += _name_files(classes, inside)
+        commands.append(format_shell_command("accord", "replay", sweep, run, *named))
+    elif ":" in model and not any(given.form == "model" for given in classes):
+        code = locate_source_copies(inside, manifest.get("source", {})).as_posix()
+        command = format_shell_command("accord", "replay", sweep, run, "--model", model)
+        if ".py:" in model:
+            commands.append(command)
+        elif model.startswith("__main__:"):
+            text = _MODEL_IN_SCRIPT.format(code=code, name=model.partition(":")[2], sweep=sweep, run=run)
+        else:
+            text = _MODEL_IN_MODULE.format(code=code, command=command)
+
+    if commands:
+        text = _NAMING.format(commands="\n".join(commands)) + text
+    return _CODE + text if text else ""
 
 
 def _origin(result: Result) -> Iterator[str]:

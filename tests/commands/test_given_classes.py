@@ -116,7 +116,7 @@ def run_as_main(code: str, file: str | None) -> None:
 def run_command(line: str) -> None:
     forget_code()
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(sys, "argv", shlex.split(line, comments=True))
+        patch.setattr(sys, "argv", shlex.split(line))
         try:
             main()
         except SystemExit as end:

@@ -41,7 +41,7 @@ ROOT = Path(accord.__file__).resolve().parent
 FIGURES = ROOT / "docs" / "figures"
 EXAMPLE = re.compile(
     r"^```python\n(?P<code>(?s:.*?))^```\n(?:\n```text\n(?P<text>(?s:.*?))^```\n)?"
-    r"|^```console\n\$ (?P<command>(?:.*\\\n)*.*\n)(?P<printed>(?s:.*?))^```\n",
+    r"|^```console\n\$ (?P<command>.*\n)(?P<printed>(?s:.*?))^```\n",
     re.MULTILINE,
 )
 FILE = re.compile(r"^<!-- file: (\S+) -->\s*```\w*\n(.*?)^```", re.MULTILINE | re.DOTALL)
@@ -137,7 +137,7 @@ def _block(example: re.Match, printed: str) -> str:
 
 
 def _command(example: re.Match) -> str:
-    program, *arguments = shlex.split(example["command"].replace("\\\n", " "), comments=True)
+    program, *arguments = shlex.split(example["command"])
     assert program == "accord", f"a console block runs only accord, and not {program}"
     with redirect_stdout(io.StringIO()) as printed, pytest.raises(SystemExit) as end:
         main(arguments)

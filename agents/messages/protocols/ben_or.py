@@ -20,7 +20,7 @@ near n/2. With n <= 2f + 2 an adversary can raise the mean number of rounds to 2
 
 ``coin=zero`` and ``coin=own`` replace the coin by the value 0, or by the party's own value. The protocol is then
 deterministic, and must fail [3]_: parties still never disagree, but an adversary can prevent every decision forever,
-even if no party crashes. ``accord explore ben-or(coin=zero)`` finds such a run.
+even if no party crashes. ``accord explore "ben-or(coin=zero)"`` finds such a run.
 
 With thresholds other than the defaults ``propose=n // 2 + 1, adopt=1, decide=f + 1`` parties may decide different
 values, or never decide.
