@@ -21,6 +21,7 @@ from typing import IO, Any, Final
 from uuid import uuid4
 
 from ...core.errors import InputError
+from ...core.files_in_use import retry_while_in_use
 from ...core.shell import format_shell_command
 
 __all__ = ["ANSWERS", "EDITION", "PACKED", "PROMPT_SET", "Answer", "AnswerFiles", "content_of", "is_answer"]
@@ -125,9 +126,9 @@ class AnswerFiles:
             for other in others:  # their folders can be deleted after a merge
                 for name in other._names(_SET_ASIDE):
                     self._set_aside(other._file(name).read_bytes())
-            _sync_and_close_file(file).replace(self._file(PACKED))
+            retry_while_in_use(_sync_and_close_file(file).replace, self._file(PACKED))
         for name in singles:
-            self._file(name).unlink(missing_ok=True)
+            retry_while_in_use(self._file(name).unlink, missing_ok=True)
         return len(seen)
 
     def _records(self) -> Iterator[tuple[str, bytes, bytes | None]]:
@@ -143,7 +144,7 @@ class AnswerFiles:
         path = self._file(f"set-aside-{sha256(content).hexdigest()[:16]}.txt")
         with self._draft() as file:
             file.write(content)
-            _sync_and_close_file(file).replace(path)
+            retry_while_in_use(_sync_and_close_file(file).replace, path)
         return path
 
     @contextmanager
@@ -155,7 +156,7 @@ class AnswerFiles:
             with draft.open("xb") as file:
                 yield file
         finally:
-            draft.unlink(missing_ok=True)
+            retry_while_in_use(draft.unlink, missing_ok=True)
 
     def _names(self, pattern: re.Pattern[str]) -> list[str]:
         return sorted(each.name for each in self.path.glob("*.txt") if pattern.fullmatch(each.name))
@@ -206,7 +207,7 @@ class AnswerFiles:
 
                 with FileLock(self._file(".lock")):
                     if not single.exists():
-                        draft.replace(single)
+                        retry_while_in_use(draft.replace, single)
         return self._own(key) or answer
 
 

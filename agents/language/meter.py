@@ -12,6 +12,7 @@ from typing import Any
 from weakref import WeakKeyDictionary
 
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.files_in_use import retry_while_in_use, write_text_file
 from .answer_files import Answer, AnswerFiles
 from .records import Records
 from .server import HaltError
@@ -128,8 +129,8 @@ class Meter:
             before = self._file.read_text(encoding="utf-8") if self._file.exists() else json.dumps(self._own)
             yield (state := json.loads(before))
             if (after := json.dumps(state)) != before:  # in one step, because a time limit can kill a worker
-                self._file.with_suffix(".new").write_text(after, encoding="utf-8", newline="\n")
-                self._file.with_suffix(".new").replace(self._file)
+                write_text_file(self._file.with_suffix(".new"), after)
+                retry_while_in_use(self._file.with_suffix(".new").replace, self._file)
 
 
 _chosen: ContextVar[Meter | None] = ContextVar("meter", default=None)

@@ -7,6 +7,7 @@ from itertools import chain, groupby
 from pathlib import Path
 from urllib.parse import unquote
 
+from ...core.files_in_use import write_text_file
 from ...models.files.safe_names import file_name
 from .first_screen import FirstScreen
 from .line_kinds import Heading, TableLine
@@ -44,7 +45,7 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     report = Report(path)
     report.first_screen = first
     text = "\n".join(_replace_repeated_tables([*first.to_markdown(), *lines]))
-    path.write_text(text.rstrip() + "\n", encoding="utf-8", newline="\n")
+    write_text_file(path, text.rstrip() + "\n")
 
     body = _convert_to_html(path)
     head = (
@@ -54,7 +55,7 @@ def write_document(first: FirstScreen, lines: Iterable[str], path: Path) -> Repo
     page = (
         f'<!doctype html>\n<html lang="en"><head>{head}</head>\n<body><main>\n{body}</main></body></html>\n'
     )
-    path.with_suffix(".html").write_text(page, encoding="utf-8", newline="\n")
+    write_text_file(path.with_suffix(".html"), page)
     return report
 
 

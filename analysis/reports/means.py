@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from ...core.files_in_use import write_text_file
 from ...experiments.result import Result
 from ...models.records import Column
 from ..labels import axis_label, heading
@@ -84,7 +85,7 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     means = summarise_result(result, outcomes)
     latex = format_latex_table(result, means, outcomes) + "\n"
     (folder / "tables").mkdir(parents=True, exist_ok=True)
-    (folder / "tables" / "means.tex").write_text(latex, encoding="utf-8", newline="\n")
+    write_text_file(folder / "tables" / "means.tex", latex)
 
     columns = result.columns["runs"]
     definitions = [(outcome, columns[outcome]) for outcome in outcomes if outcome in columns]

@@ -24,6 +24,7 @@ import pandas as pd
 
 from ...core.errors import InputError
 from ...core.fields import explained
+from ...core.files_in_use import write_text_file
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
 from ...experiments.designs.attack_levels import expand_attacks
@@ -175,9 +176,9 @@ def write_odd(
 
     folder = Path(folder)
     folder.mkdir(parents=True, exist_ok=True)
-    (folder / "references.bib").write_text(references.format_bibtex() + "\n", encoding="utf-8", newline="\n")
+    write_text_file(folder / "references.bib", references.format_bibtex() + "\n")
     path = folder / "odd.md"
-    path.write_text(text, encoding="utf-8", newline="\n")
+    write_text_file(path, text)
     return path
 
 

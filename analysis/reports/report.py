@@ -14,6 +14,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from ...core.files_in_use import write_text_file
 from ...experiments.folders.links import check_destination
 from ...experiments.result import Result
 from ...experiments.study import Study
@@ -280,7 +281,7 @@ def _describe_failed_runs(result: Result) -> list[str]:
 def _write_citations(result: Result, folder: Path) -> list[str]:
     """Return the section of the report with the works to cite, and write them to a BibTeX file."""
     references = collect_references(result.runs)
-    (folder / "citations.bib").write_text(references.format_bibtex() + "\n", encoding="utf-8", newline="\n")
+    write_text_file(folder / "citations.bib", references.format_bibtex() + "\n")
     return [
         Heading("How to cite"),
         "",

@@ -11,6 +11,7 @@ from typing import Any
 
 import pandas as pd
 
+from ...core.files_in_use import write_text_file
 from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import headings
 from ..statistics.cells import drop_empty_columns, format_cells
@@ -68,13 +69,13 @@ def _list_text_columns(table: pd.DataFrame) -> list[str]:
 def write_csv(table: pd.DataFrame, path: Path) -> None:
     """Write a table to a CSV file, which spreadsheets can open safely."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(format_csv(table), encoding="utf-8", newline="")
+    write_text_file(path, format_csv(table))
 
 
 def write_latex(table: pd.DataFrame, caption: str, path: Path) -> None:
     """Write the excerpt of a table to a LaTeX file. The name of the file is also the label of the table."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(typeset_table(table, caption, path.stem) + "\n", encoding="utf-8", newline="")
+    write_text_file(path, typeset_table(table, caption, path.stem) + "\n")
 
 
 def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) -> list[str]:

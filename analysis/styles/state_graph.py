@@ -9,6 +9,7 @@ from matplotlib.collections import LineCollection
 from matplotlib.figure import Figure
 
 from ...core.errors import InputError
+from ...core.files_in_use import retry_while_in_use
 from .lettering import keep_as_text
 from .style import BLACK, BLUE, GREEN, GREY, ORANGE, PAGE, VERMILION, style
 
@@ -41,7 +42,7 @@ def save_states(graph: "nx.DiGraph[int]", path: Path | str) -> Path:
         return path
     with style(), mpl.rc_context({"svg.hashsalt": "accord"}):
         metadata = {"Date": None, "Creator": None} if path.suffix == ".svg" else None
-        _draw_graph(graph).savefig(path, bbox_inches="tight", metadata=metadata)
+        retry_while_in_use(_draw_graph(graph).savefig, path, bbox_inches="tight", metadata=metadata)
     return path
 
 

@@ -25,6 +25,8 @@ from matplotlib.patches import Patch
 from matplotlib.text import Text
 from matplotlib.typing import ColorType
 
+from ...core.files_in_use import retry_while_in_use
+
 __all__ = [
     "BLACK",
     "BLUE",
@@ -232,7 +234,9 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
             engine.execute(figure)
             figure.set_dpi(dpi)
         figure.set_layout_engine(None)
-        figure.savefig(png, metadata={"Software": None})
-        figure.savefig(pdf, metadata={"CreationDate": None, "Producer": None, "Creator": None})
+        retry_while_in_use(figure.savefig, png, metadata={"Software": None})
+        retry_while_in_use(
+            figure.savefig, pdf, metadata={"CreationDate": None, "Producer": None, "Creator": None}
+        )
         figure.set_layout_engine(engine)
     return png, pdf

@@ -12,6 +12,7 @@ from ...analysis.reports import methods
 from ...analysis.reports.escaping import format_code_block
 from ...analysis.reports.first_screen import FirstScreen
 from ...analysis.reports.line_kinds import Heading
+from ...core.files_in_use import write_text_file
 from ...experiments.frames.column_page import pages
 from ...experiments.result import Result
 
@@ -34,7 +35,7 @@ def reproduction_lines(_: Callable[..., list[str]], result: Result, session: int
 
 def write_lines(lines: Iterable[str], path: Path) -> Path:
     """Write the lines of a report, and return its path."""
-    path.write_text("\n".join(lines).rstrip() + "\n", encoding="utf-8", newline="\n")
+    write_text_file(path, "\n".join(lines).rstrip() + "\n")
     return path
 
 

@@ -16,6 +16,7 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 from ...core.errors import InputError, optional
+from ...core.files_in_use import retry_while_in_use
 from ...core.named_objects import named_in
 from ...models.files import digest
 from .block import Block, Job
@@ -140,7 +141,7 @@ def compute_on_cluster(
     )
     tasks = _Tasks(client, order, iter(blocks), time_limit, named)
     for draft in folder.glob(DRAFTS):  # from a session that was killed
-        draft.unlink()
+        retry_while_in_use(draft.unlink)
     warned = False
     try:
         for packet in tasks.packets():
@@ -157,7 +158,7 @@ def compute_on_cluster(
             try:
                 yield Packet(packet.runs, packet.statuses, draft.read_bytes())
             finally:
-                draft.unlink()
+                retry_while_in_use(draft.unlink)
     finally:
         tasks.cancel()
 

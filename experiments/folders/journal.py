@@ -22,6 +22,7 @@ from typing import IO
 from zlib import crc32
 
 from ...core.errors import InputError
+from ...core.files_in_use import retry_while_in_use
 from ...core.shell import format_shell_command
 
 __all__ = ["Journal", "entry", "examined", "read_journal"]
@@ -39,7 +40,9 @@ class Journal:
     def __init__(self, path: Path) -> None:
         self.path = path
         self.size = sum(_HEAD.size + len(each) for each in read_journal(path))
-        self._file = os.open(path, os.O_WRONLY | os.O_CREAT | getattr(os, "O_BINARY", 0), 0o644)
+        self._file = retry_while_in_use(
+            os.open, path, os.O_WRONLY | os.O_CREAT | getattr(os, "O_BINARY", 0), 0o644
+        )
         os.ftruncate(self._file, self.size)
 
     def append(self, payload: bytes) -> None:

@@ -9,6 +9,7 @@ from typing import Self
 from filelock import FileLock, Timeout
 
 from ...core.errors import InputError
+from ...core.files_in_use import retry_while_in_use
 from .links import refuse_symbolic_links
 from .sessions import now
 
@@ -52,7 +53,7 @@ class Lock:
     def release(self) -> None:
         """Let other processes write to the folder."""
         with suppress(OSError):
-            self._writer.unlink(missing_ok=True)
+            retry_while_in_use(self._writer.unlink, missing_ok=True)
         self._lock.release()
 
     def __enter__(self) -> Self:

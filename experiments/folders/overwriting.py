@@ -15,6 +15,7 @@ from typing import TypeVar
 
 from ...agents.language.answer_files import ANSWERS
 from ...core.errors import InputError
+from ...core.files_in_use import FileInUseError, retry_while_in_use
 from ..designs.parts import Part
 from ..executors.dry import is_dry
 from ..maintenance.contents import besides_results
@@ -62,7 +63,7 @@ def continue_or_restart_folder(
         return attempt()
     except (InputError, OSError):
         if not os.path.lexists(folder):  # for example, the server of a language model does not answer
-            old.rename(folder)
+            retry_while_in_use(old.rename, folder)
             _LOG.warning("no run has started, so %s is again called %s", old, folder, extra={"stderr": True})
         raise
 
@@ -119,6 +120,8 @@ def _move_folder_aside(folder: Path) -> Path:
     names = (folder.with_name(f"{folder.name}.old-{number}") for number in count(1))
     old = next(name for name in names if not os.path.lexists(name))
     try:
-        return folder.rename(old)
+        return retry_while_in_use(folder.rename, old)
+    except FileInUseError as error:
+        raise InputError(str(error)) from None
     except OSError as error:
         raise InputError(f"{folder} cannot be renamed ({error.strerror}); {ANOTHER_FOLDER}") from None

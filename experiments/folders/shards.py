@@ -19,6 +19,7 @@ import pyarrow.parquet as pq
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
+from ...core.files_in_use import FileInUseError, retry_while_in_use
 from ...core.shell import format_shell_command
 from ...models.records import Column
 from ..executors.packet import CAUTIONS_COLUMN, unpack
@@ -75,7 +76,9 @@ def write_tables(folder: Path, number: int, tables: Tables) -> None:
         if len(table):
             _write(path, table)
         else:
-            path.unlink(missing_ok=True)  # it belongs to an earlier shard whose runs were deleted
+            retry_while_in_use(
+                path.unlink, missing_ok=True
+            )  # it belongs to an earlier shard whose runs were deleted
 
 
 def _write(path: Path, table: pa.Table) -> None:
@@ -89,7 +92,7 @@ def _write(path: Path, table: pa.Table) -> None:
 
 def _record_checksum(path: Path, content: bytes) -> None:
     sums = path.with_name(CHECKSUMS)
-    with sums.open("a+b") as lines:
+    with retry_while_in_use(sums.open, "a+b") as lines:
         # a kill or a full disk can leave an incomplete line at the end
         if lines.tell():
             lines.seek(-1, os.SEEK_END)
@@ -347,7 +350,7 @@ def _read(
     """
     recorded = recorded_checksums(path.parent).get(path.name)
     try:
-        content = path.read_bytes()
+        content = retry_while_in_use(path.read_bytes)
         if recorded is not None and sha256(content).hexdigest() != recorded:
             raise _build_damage_error(path)
         file = pq.ParquetFile(pa.BufferReader(content), page_checksum_verification=True, pre_buffer=False)
@@ -355,6 +358,8 @@ def _read(
             columns = [each for each in file.schema_arrow.names if each in optional]
         # if a program ends soon after Arrow has started threads, Arrow can abort it
         table = file.read(columns, use_threads=len(content) > _LARGE)
+    except FileInUseError:  # the file is not damaged, so nothing may repair it
+        raise
     except (pa.ArrowException, OSError) as error:
         raise _build_damage_error(path) from error
     if not {*(columns or ())} <= {*table.column_names}:
@@ -370,7 +375,7 @@ def check_file(path: Path) -> None:
     recorded = recorded_checksums(path.parent).get(path.name)
     if recorded is None or not path.exists():
         _read(path)
-    elif sha256(path.read_bytes()).hexdigest() != recorded:
+    elif sha256(retry_while_in_use(path.read_bytes)).hexdigest() != recorded:
         raise _build_damage_error(path)
 
 

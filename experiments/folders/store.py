@@ -21,6 +21,7 @@ from ...agents.language.records import Answer, Records, recorded_in
 from ...core.cautions import Caution, collect_cautions
 from ...core.display import serialise_choices
 from ...core.errors import InputError, SettingWarning, shorten_text
+from ...core.files_in_use import FileInUseError, find_file_in_use, retry_while_in_use
 from ...core.side_effects import SideEffectError
 from ...core.user_line import warn_at_user_line
 from ...models.declarations import features
@@ -216,7 +217,7 @@ class Store:
                     self._pack_answers()
                 write_manifest(self.folder, self._manifest)
                 if not self._journal.size:
-                    self._journal.path.unlink(missing_ok=True)
+                    retry_while_in_use(self._journal.path.unlink, missing_ok=True)
                 compact(self.folder, self._layout)
         finally:
             self._journal.close()
@@ -433,7 +434,7 @@ class Store:
         finished = {number for number, names in files.items() if shard_file("runs", number) in names}
         waiting = {number for number, names in files.items() if journal_file(number) in names}
         for number in waiting & finished:
-            (self.folder / journal_file(number)).unlink()
+            retry_while_in_use((self.folder / journal_file(number)).unlink)
 
         free = next(number for number in count() if number not in finished)
         self._number = min(waiting - finished, default=free)
@@ -458,6 +459,8 @@ class Store:
                 if hasattr(self, "done")
                 else ""
             )
+            if path := find_file_in_use(error):
+                raise StorageError(f"{FileInUseError.of(path)}{kept}") from error
             raise StorageError(f"{self.folder}: {_trouble(error)}{kept}") from error
 
 

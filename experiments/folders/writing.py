@@ -6,6 +6,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from ...core.files_in_use import retry_while_in_use
+
 __all__ = ["write_file_atomically"]
 
 
@@ -15,14 +17,14 @@ def write_file_atomically(path: Path, write: Callable[[Any], object], *, synced:
     After a power cut, this holds only if the content is `synced`, which takes some milliseconds.
     """
     draft = path.with_name(f"{path.name}.tmp")
-    draft.unlink(missing_ok=True)  # in a folder of unknown origin, it can be a link
+    retry_while_in_use(draft.unlink, missing_ok=True)  # in a folder of unknown origin, it can be a link
     try:
         with draft.open("wb") as file:
             write(file)
             file.flush()
             if synced:
                 os.fsync(file.fileno())
-        draft.replace(path)
+        retry_while_in_use(draft.replace, path)
     except BaseException:
         with suppress(OSError):
             draft.unlink()

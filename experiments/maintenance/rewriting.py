@@ -18,6 +18,7 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
 from ...core.errors import InputError
+from ...core.files_in_use import retry_while_in_use
 from ...core.shell import format_shell_command
 from ...models.files import as_recorded
 from ..folders.file_names import (
@@ -103,7 +104,8 @@ def rewritten(folder: Path, replaced: Collection[int]) -> Iterator[NewShards]:
     versions. If the block raises an exception, nothing changes.
     """
     draft = folder / _DRAFT
-    rmtree(draft, ignore_errors=True)
+    if draft.exists():
+        retry_while_in_use(rmtree, draft)
     draft.mkdir()
     try:
         shards = NewShards(draft, max(shard_files(folder), default=-1) + 1)
@@ -117,7 +119,7 @@ def rewritten(folder: Path, replaced: Collection[int]) -> Iterator[NewShards]:
         text = f"{_checksum(order)}\n{order}"
         for name in _REPLACED:
             write_file_atomically(draft / name, lambda file: file.write(text.encode()))
-        draft.replace(folder / _READY)
+        retry_while_in_use(draft.replace, folder / _READY)
     except BaseException:
         rmtree(draft, ignore_errors=True)
         raise
@@ -187,7 +189,7 @@ def complete(folder: Path) -> None:
     if (ready / CHECKSUMS).exists() and not _is_intact(ready):
         # the checksums are moved first, so the old shards are still complete
         _LOG.warning("%s is damaged; the old files remain", ready)
-        rmtree(ready)
+        retry_while_in_use(rmtree, ready)
     else:
         _replace(folder)
 
@@ -197,14 +199,14 @@ def _replace(folder: Path) -> None:
     ready = folder / _READY
     checksums, replaced = _order(ready) or ({}, [])
     for path in _new_files(ready):
-        path.replace(folder / path.name)
+        retry_while_in_use(path.replace, folder / path.name)
     for name in checksums.keys() & {MANIFEST, MANIFEST_COPY}:
         if (folder / name).exists() and not _is_unchanged(folder / name, checksums[name]):
             # an old manifest does not fit the new shards, and its copy can replace it
-            (folder / name).unlink()
+            retry_while_in_use((folder / name).unlink)
     for name in replaced:
-        (folder / name).unlink(missing_ok=True)
-    rmtree(ready)
+        retry_while_in_use((folder / name).unlink, missing_ok=True)
+    retry_while_in_use(rmtree, ready)
 
 
 def _new_files(draft: Path) -> list[Path]:

@@ -20,6 +20,7 @@ from typing import Any
 import numpy as np
 
 from ...core.errors import InputError
+from ...core.files_in_use import retry_while_in_use
 from ...core.shell import format_shell_command
 from ...models.files import has_checksum
 from ...models.networks.stored import is_network_file_intact
@@ -242,7 +243,7 @@ def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     for fault in found:
         journal = folder / journal_file(fault.number)
         if fault.problem == "duplicated":
-            journal.unlink(missing_ok=True)
+            retry_while_in_use(journal.unlink, missing_ok=True)
         if fault.file != journal.name:
             removed.add(fault.number)
         elif fault.problem == "damaged":
@@ -258,7 +259,7 @@ def _remove(folder: Path, numbers: Collection[int]) -> None:
     # a shard without its file of runs is not valid, so delete this file first
     for name in sorted(names, key=lambda each: not each.startswith("runs-")):
         if name.endswith(".parquet"):  # if the journal still exists, it has the runs
-            (folder / name).unlink()
+            retry_while_in_use((folder / name).unlink)
     recorded = recorded_checksums(folder)
     write_checksums(
         folder, {name: each for name, each in recorded.items() if shard_number(name) not in numbers}

@@ -21,6 +21,7 @@ from ...agents.bargaining.preferences._base import along
 from ...agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ...agents.bargaining.profile import Profile
 from ...core.errors import InputError
+from ...core.files_in_use import FileInUseError, write_text_file
 from ..files.safe_names import file_name
 
 __all__ = ["save"]
@@ -44,7 +45,9 @@ def save(
         raise InputError(f"{path}: unknown kind of file {file.suffix!r}; use .toml, or .xml for Genius")
     try:
         for destination, text in written.items():
-            destination.write_text(text, encoding="utf-8", newline="\n")
+            write_text_file(destination, text)
+    except FileInUseError as error:
+        raise InputError(str(error)) from None
     except OSError as error:
         raise InputError(f"{path}: cannot be written ({error.strerror}); check the folder") from None
     return tuple(written)
