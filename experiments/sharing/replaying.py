@@ -1,5 +1,6 @@
 """Replaying: repeat a run, and compare it with its record."""
 
+import re
 from collections.abc import Callable, Mapping
 from logging import getLogger
 from typing import Any
@@ -15,10 +16,13 @@ from ..frames.unanswered import status_by_ending
 from ..maintenance.meanings import PARTIES
 from ..user_code.model_types import has_network
 from ..user_code.origins import describe_differing_versions
+from ..user_code.table_differences import are_close_floats
 
 __all__ = ["VersionWarning", "replay_and_compare_run"]
 
 _LOG = getLogger(__name__)
+_FLOAT = re.compile(r"(?<![^\s(\[{])(-?\d+(?:\.\d+(?:e[-+]\d+)?|e[-+]\d+))(?![^,)\]}])")
+"""A float as Python writes it, alone or as an item of a list, a tuple or a dict."""
 
 
 class VersionWarning(UserWarning):
@@ -142,8 +146,27 @@ def _describe_failure(error: BaseException) -> dict[str, Any]:
 
 
 def _same(recorded: Any, found: Any) -> bool:
-    """Return whether a value equals the recorded value. Columns with mixed types are recorded as text."""
+    """Return whether a value equals the recorded value. Columns with mixed types are recorded as text.
+
+    Floats may differ by rounding, because the last bit of a function such as the sine depends on the system. Integers
+    and words must be equal.
+    """
     missing = [each is None or each != each for each in (recorded, found)]
     if any(missing):
         return all(missing)
-    return is_same(recorded, str(found) if isinstance(recorded, str) else found)
+    if isinstance(recorded, list) and isinstance(found, list):
+        return len(recorded) == len(found) and all(map(_same, recorded, found))
+    if isinstance(recorded, float) and isinstance(found, float):
+        return are_close_floats(recorded, found)
+
+    is_word = isinstance(found, str) and not found.startswith(("(", "[", "{"))
+    if isinstance(recorded, str) and not is_word:
+        return _are_close_texts(recorded, str(found))
+    return is_same(recorded, found)
+
+
+def _are_close_texts(recorded: str, found: str) -> bool:
+    """Return whether the texts of two values, such as dicts, differ at most in the rounding of their floats."""
+    before = [float(number) for number in _FLOAT.findall(recorded)]
+    now = [float(number) for number in _FLOAT.findall(found)]
+    return _FLOAT.sub("0.0", recorded) == _FLOAT.sub("0.0", found) and _same(before, now)

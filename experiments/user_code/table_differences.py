@@ -11,7 +11,7 @@ from ..designs.levels import make_repr_stable
 from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
 
-__all__ = ["find_difference"]
+__all__ = ["are_close_floats", "find_difference"]
 
 _MESA_TIMES = "time", "mesa_time"
 """The names of the column with a model's time. Runs on Mesa 3.3 lack it, but have the same results."""
@@ -67,6 +67,11 @@ def _pair_cells_of_unequal_columns(
             yield _CellPair(name, run, before, now)
 
 
+def are_close_floats(before: float, now: float) -> bool:
+    """Return whether two floats are equal up to the rounding errors that differ between systems."""
+    return isclose(before, now, rel_tol=1e-9, abs_tol=1e-12)
+
+
 def _is_missing(value: Any) -> bool:
     return value is None or bool(value != value)  # only NaN differs from itself
 
@@ -78,7 +83,7 @@ def _is_close(before: Any, now: Any) -> bool:
     if _is_missing(before) or _is_missing(now):
         return _is_missing(before) and _is_missing(now)
     try:
-        return before == now or isclose(float(before), float(now), rel_tol=1e-9, abs_tol=1e-12)
+        return before == now or are_close_floats(float(before), float(now))
     except (TypeError, ValueError):
         texts = {make_repr_stable(str(value)) for value in (before, now)}
         return len(texts if type(before) is type(now) else {*map(str.lower, texts)}) == 1

@@ -1,13 +1,14 @@
 """Replaying: one warning names all changes of versions, and the result of the replayed run."""
 
+import math
 import re
 import warnings
 from typing import Any
 
 import numpy as np
 import pytest
-from accord.experiments import VersionWarning
-from accord.experiments.sharing.replaying import replay_and_compare_run
+from accord.experiments import VersionWarning, compare, sweep
+from accord.experiments.sharing.replaying import _same, replay_and_compare_run
 from accord.models import Averaging, Negotiation
 
 CODE = {"accord": "9b84cd4471996bdb", "model": None}
@@ -38,7 +39,7 @@ def test_nothing_is_said_when_nothing_has_changed(model: Any) -> None:
 def test_all_changes_and_the_outcome_are_reported_in_one_line(model: Any) -> None:
     row = {"status": "ok", "seconds": 3.0, "since_removed": 1, **model.recorded().run}
     assert told(lambda: model, OLD, NEW, row) == [f"{MADE}it ended as recorded"]
-    row |= {"end": row["end"] + 1e-12, "arrival": "violated", "turns": None}
+    row |= {"end": row["end"] + 1e-6, "arrival": "violated", "turns": None}
     assert told(lambda: model, OLD, NEW, row) == [f"{MADE}these columns differ: arrival, end, turns"]
 
 
@@ -137,3 +138,41 @@ def test_a_property_that_an_earlier_version_did_not_have_is_no_difference(later:
     assert row["vacuous"] == "within_capacity"
     assert told(lambda: model, OLD, NEW, row | later | {"vacuous": ""}) == [f"{MADE}it ended as recorded"]
     assert told(lambda: model, OLD, NEW, row | later | {"vacuous": "validity"})[0].endswith("differ: vacuous")
+
+
+@pytest.mark.parametrize(
+    ("recorded", "found", "is_same"),
+    [
+        (0.3, 0.1 + 0.2, True),
+        (0.0, -1e-16, True),
+        ([[0.3], [math.nan]], [[0.1 + 0.2], [math.nan]], True),
+        ("0.3", 0.1 + 0.2, True),
+        ("[0.3, 0.0]", [0.1 + 0.2, -1e-16], True),
+        ("{'a': 0.3}", str({"a": 0.1 + 0.2}), True),
+        (0.3, 0.30000001, False),
+        (math.inf, 1e308, False),
+        ([0.3], [0.3, 0.3], False),
+        (10**12, 10**12 + 1, False),
+        (str([10**12]), [10**12 + 1], False),
+        ("1.10", "1.1", False),
+        ("{'a': 0.3}", "{'b': 0.3}", False),
+        ("{'a': 0.3}", "{'a': 0.4}", False),
+    ],
+)
+def test_only_floats_may_differ_and_only_by_rounding(recorded: Any, found: Any, is_same: bool) -> None:
+    assert _same(recorded, found) == is_same
+
+
+def test_a_negotiation_replays_with_another_sine_but_compare_stays_exact(
+    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    settings = {"network": "wheel(n=12)", "seed": 1, "replicates": 3}
+    recorded = sweep("negotiation", **settings)
+    sine = math.sin
+    monkeypatch.setattr(math, "sin", lambda angle: math.nextafter(sine(angle), 1))
+    assert not compare(recorded, sweep("negotiation", **settings)).empty
+
+    with caplog.at_level("DEBUG", logger="accord"):
+        for run in range(3):
+            recorded.replay(run)
+    assert caplog.text.count("ended as recorded") == 3
