@@ -1,7 +1,9 @@
 """The server of the pages. It runs in this process and needs no internet connection."""
 
 import socket
+import sys
 import threading
+import traceback
 import webbrowser
 from collections.abc import Callable, Iterable
 from pathlib import Path
@@ -69,6 +71,7 @@ def serve(
     from solara.server.starlette import app
 
     app.add_exception_handler(404, _nowhere)
+    app.add_exception_handler(500, _report_server_error)
     address = f"http://{_bracket_ipv6_host(host)}:{listener.getsockname()[1]}{path}"
     listener.listen()  # from now on, requests wait until the server runs
     tell(address)
@@ -93,6 +96,15 @@ async def _nowhere(request: Any, error: Any) -> Any:
     return HTMLResponse('<p>There is no such page. <a href="/">Show all models</a></p>', 404)
 
 
+async def _report_server_error(request: Any, error: Exception) -> Any:
+    """Print the cause of a failed request. The page omits it, because other people may see the page."""
+    from starlette.responses import PlainTextResponse
+
+    sys.stderr.write(f"accord: the request for {request.url.path!r} has failed:\n")
+    traceback.print_exception(error)
+    return PlainTextResponse("Internal Server Error. The terminal of accord watch shows the cause.", 500)
+
+
 def _listen(host: str, port: int) -> socket.socket:
     """Return a socket that is bound to this host and port."""
     try:
@@ -102,7 +114,8 @@ def _listen(host: str, port: int) -> socket.socket:
             f"--host {host}: there is no such host; omit --host to serve only this machine"
         ) from None
     listener = socket.socket(family, kind, proto)
-    listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    if sys.platform != "win32":  # on Windows, this option would let two servers share a port
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     try:
         listener.bind(where)
     except OSError as error:
