@@ -13,6 +13,7 @@ __all__ = ["check_commas"]
 
 _WORDS = re.compile(r"[^\s+]\s+[^\s+]")  # the text form of a part has blanks only in brackets and around +
 _CATALOGUE = re.compile(r"[a-z0-9][\w.:-]*(?:\s*\+\s*[\w.:-]+|\s+_+)*")
+_CLASS = re.compile(r"([^\s+][^+]*\.py):\w+")
 _MOST = 20  # largest number of levels whose combinations are compared with files
 
 
@@ -39,13 +40,25 @@ def check_commas(factor: str, text: str) -> None:
                     f"{factor}: a comma separates levels, but {quote_value(path)} is one file; "
                     f"write {format_text_argument(factor, path)}"
                 )
-    if _seems_one(factor, text, [outermost(each) for each in bare if not is_existing_permitted_file(each)]):
+    levels = [_hide_class_paths(level) for level in bare if not is_existing_permitted_file(level)]
+    if _seems_one(factor, text, levels):
         found = f"{len(parts)} levels" if len(parts) > 1 else "one level without its last comma"
         typer.echo(
             f"warning  {factor} has {found}, because a comma separates levels; for several strings, put each one in "
             f"quotes; for one text, write {format_text_argument(factor, text.strip())}",
             err=True,
         )
+
+
+def _hide_class_paths(level: str) -> str:
+    """Return the `outermost` text of a level, with a plain name for each class in a file, such as x/mine.py:Liar."""
+
+    def hide_path(found: re.Match[str]) -> str:
+        path = level[found.start(1) : found.end(1)]
+        is_sentence = " " in path and not is_existing_permitted_file(path)
+        return found[0] if is_sentence else "class"
+
+    return _CLASS.sub(hide_path, outermost(level))
 
 
 def _seems_one(factor: str, text: str, levels: list[str]) -> bool:

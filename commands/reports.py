@@ -19,6 +19,7 @@ from accord.commands.options import (
 )
 from accord.core.errors import InputError, UnknownNameError
 from accord.core.hints import find_similar_names
+from accord.core.text_form import has_address_colon
 
 from .outcome_lines import write_report
 
@@ -204,7 +205,7 @@ def odd(
             raise InputError(f"the runs in {source} already have their levels; remove {', '.join(levels)}")
         folder = out or Path(source)
         path = write_odd(Result.open(source, model), folder)
-    elif source in load_catalogue("model") or ":" in source:
+    elif source in load_catalogue("model") or has_address_colon(source):
         if model is not None:
             raise InputError(f"--model needs a folder of results, but {source} is a model; remove --model")
         kind = load_model(source)

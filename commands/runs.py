@@ -16,6 +16,7 @@ from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.commands.options import Code, Model, check_writable, single_levels_of
 from accord.core.errors import InputError, quote_value
 from accord.core.shell import format_shell_command
+from accord.core.text_form import has_address_colon
 
 if TYPE_CHECKING:
     from accord.experiments import Result
@@ -92,7 +93,7 @@ def replay(
     given = [*(settings or []), *(more or [])]
     messages: list[LogMessage] = []
     is_new = any("=" in each for each in given) or (
-        not where.exists() and (str(where) in load_catalogue("model") or ":" in str(where))
+        not where.exists() and (str(where) in load_catalogue("model") or has_address_colon(str(where)))
     )
     if seed is not None and not is_new:
         raise InputError(f"--seed {seed} needs a model, and {where} has recorded runs; remove --seed")

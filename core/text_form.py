@@ -15,7 +15,9 @@ from .errors import InputError, quote_value, shorten_text
 from .permissions import is_existing_permitted_file
 
 __all__ = [
+    "DRIVE",
     "LONGEST_ADVICE",
+    "has_address_colon",
     "is_path_parameter",
     "outermost",
     "parse_text_form",
@@ -25,7 +27,11 @@ __all__ = [
     "written",
 ]
 
+DRIVE = r"(?<![\w.])[A-Za-z]:(?=[/\\])"
+"""The pattern of the drive that begins a path of Windows. Its colon separates nothing."""
 
+_CLASS = rf"\s*(?:{DRIVE})?[^:]*\.py:[^:]+"
+_PAIR = re.compile(rf"([^:]+|{_CLASS}):({_CLASS}|\s*(?:{DRIVE})?[^:]+)")
 _BARE = re.compile(r"[A-Za-z_][\w./-]*\Z")
 _WORDS = {"true": True, "false": False, "none": None}
 _CALL = re.compile(r"\s*((?:[\w.-]+\.py:)?[A-Za-z0-9_][\w.-]*)\s*(?:\((.*)\))?\s*\Z", re.DOTALL)
@@ -102,6 +108,15 @@ def is_path_parameter(parameter: str) -> bool:
     return parameter.rpartition(".")[2] in ("path", "profiles", "prompts")
 
 
+def has_address_colon(text: str) -> bool:
+    r"""Return whether a text has the colon of an address such as "mine.py:Class", and not only that of a drive.
+
+    >>> has_address_colon(r"C:\x\mine.py:Model"), has_address_colon(r"C:\x\results")
+    (True, False)
+    """
+    return ":" in re.sub(DRIVE, "", text)
+
+
 def outermost(text: str, whole: str | None = None) -> str:
     """Return a text of the same length in which underscores replace everything in brackets or quotes.
 
@@ -159,11 +174,10 @@ def _pair(entry: str) -> list[str]:
     (['ann', ' mine.py:Thief'], ['mine.py:Buyer', ' 0.5'], ['mine.py', 'a'])
     """
     parts = split_outside_brackets(entry, ":")
-    if len(parts) == 3 and parts[1].endswith(".py"):
-        return [parts[0], ":".join(parts[1:])]
-    if len(parts) == 3 and parts[0].endswith(".py"):
-        return [":".join(parts[:2]), parts[2]]
-    return parts
+    found = _PAIR.fullmatch(outermost(entry)) if len(parts) > 2 else None
+    if found is None:
+        return parts
+    return [entry[: found.end(1)], entry[found.start(2) :]]
 
 
 def text_to_value(text: str, *, is_path: bool = False) -> Any:

@@ -24,6 +24,7 @@ from ...core.hints import find_terms
 from ...core.name_search import summary
 from ...core.printing import escape_unprintable_text
 from ...core.shell import format_shell_command
+from ...core.text_form import has_address_colon
 from .catalogue_entries import (
     CORE_MODELS,
     KINDS,
@@ -179,18 +180,18 @@ def _is_class_address(name: str) -> bool:
 
 def _explain_name(name: str) -> str:
     """Explain a base class of agents, a file, a kind or an entry. Each case imports only what it needs."""
-    prefix, colon, entry = name.rpartition(":")
+    prefix, _, entry = name.partition(":")
     if name in _AGENT_CLASSES:  # a search for "Negotiator" would find the model `negotiation`
         from ... import agents
 
         return f"accord.{name} (base class of your own agents)\n\n{getdoc(getattr(agents, name))}"
-    if prefix == "parties":  # a table of parties, as in "parties:people.csv"
+    if name.startswith("parties:"):  # a table of parties, as in "parties:people.csv"
         from ...models.parties.tables import tables
 
         return str(tables.choose(entry).summary)
     if _is_network_file(name):
         return _summarise_network(name)
-    if colon:
+    if has_address_colon(name):
         return _explain_name_of_kind(parse_kind(prefix), entry)
     return _explain_name_of_any_kind(name)
 
@@ -277,7 +278,7 @@ def _is_network_file(name: str) -> bool:
     """Return whether a name stands for the file of a network, as "links.csv" and "file(path=links.csv)" do."""
     if name.startswith("file("):
         return True
-    if is_kind(name.rpartition(":")[0]):  # "domain:issues.csv" is left to the catalogue that it names
+    if is_kind(name.partition(":")[0]):  # "domain:issues.csv" is left to the catalogue that it names
         return False
 
     suffix = Path(name).suffix.lower()

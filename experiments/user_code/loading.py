@@ -15,6 +15,7 @@ from ...core.code_owners import is_local_module
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
+from ...core.text_form import has_address_colon
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.mesa_model import adapted
@@ -254,9 +255,9 @@ def find_known_model(text: str) -> type[AgreementModel] | None:
 
 def imported(text: str, folder: Path | None = None) -> Any:
     """Import the object that the user has named, such as "file.py:Class". Never call this for a name from results."""
-    place, colon, name = text.rpartition(":")
-    if not colon:
+    if not has_address_colon(text):
         return models[text]
+    place, _, name = text.rpartition(":")
     if place.endswith(".py"):
         module = _read((folder or Path()) / place)
     elif place == "__main__":

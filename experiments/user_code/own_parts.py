@@ -28,6 +28,7 @@ from ...core.errors import InputError
 from ...core.parameters import OWN_NAME, Parameters
 from ...core.permissions import is_existing_permitted_file
 from ...core.shell import format_shell_command
+from ...core.text_form import DRIVE
 from ..designs.labelled_levels import LabelledLevels, replace_values
 from .loading import file_address, from_here, imported, make_address_absolute, relative
 from .model_source import ModelSource, locate_source_copies
@@ -44,9 +45,10 @@ __all__ = [
     "store_parts",
 ]
 
-_PART = re.compile(r"([^\s(),=\[\]{}'\"+:]+\.py):([A-Za-z_]\w*)")
+_PART = re.compile(rf"((?:{DRIVE})?[^\s(),=\[\]{{}}'\"+:]+\.py):([A-Za-z_]\w*)")
 _FIRST = re.compile(r"(.+?\.py):([A-Za-z_]\w*)")
 _IN_SENTENCE = re.compile(r"\w \Z")
+_BEFORE_KEY = re.compile(r"\{(?:[^\[}]*,)?\s*\Z")
 _GUEST = re.compile(r"""(?:negmas\(\s*(?:agent\s*=)?|\bagent['"]?\s*:)[\s'"\\]*([\w.:-]*)""")
 _NAME = re.compile(r"[\w.-]+:\w+")
 
@@ -116,6 +118,11 @@ def _with_parts(text: str, folder: Path) -> str:
         return _import(first[1], first[2], folder) + _with_parts(text[first.end() :], folder)
 
     def imported_name(found: re.Match[str]) -> str:
+        key, colon, path = found[1].partition(":")
+        if colon and _BEFORE_KEY.search(text, 0, found.start()) and not text.startswith(":", found.end()):
+            return (
+                f"{key}:{_import(path, found[2], folder)}"  # in {a:/x/mine.py:Liar}, the letter is no drive
+            )
         is_prose = _IN_SENTENCE.search(text, 0, found.start()) and not is_existing_permitted_file(
             str(folder / found[1])
         )
