@@ -22,6 +22,7 @@ from ...experiments.folders.other_programs import protect
 from ...experiments.folders.overwriting import continue_or_restart_folder
 from ...experiments.folders.questions import QUESTION, read_search_file
 from ...experiments.folders.refusal import ANOTHER_FOLDER, CannotContinueError
+from ...experiments.folders.separators import unify_paths
 from ...experiments.folders.writing import write_file_atomically
 from ...experiments.user_code.stored_files import line_end_variants
 
@@ -112,6 +113,7 @@ def round_seed(seed: int, number: int) -> int:
 
 def _is_same(name: str, before: Any, now: Any) -> bool:
     """Return whether two questions have the same entry. The parts of an earlier version can lack a new parameter."""
+    before, now = unify_paths([before, now])
     if name != "factors" or not isinstance(before, dict) or before.keys() != now.keys():
         return bool(before == now)
     return bool(common(before, now) == common(now, before))

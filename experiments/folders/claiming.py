@@ -72,9 +72,10 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
 
 def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> None:
     """Refuse a folder if a file of the user has changed. `files` has the present checksums, by path."""
-    for path in sorted(files.keys() & stored.checksums.keys()):
-        if stored.recorded_checksum(path, files[path]) != stored.checksums[path]:
-            copy = stored.copy(path)
+    for path, checksum in sorted(files.items()):
+        recorded = stored.find_recorded_path(path)
+        if stored.recorded_checksum(path, checksum) != stored.checksums.get(recorded, checksum):
+            copy = stored.copy(recorded)
             remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
             raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)
 

@@ -84,6 +84,13 @@ class Layout:
             return np.ones(self.total, dtype=np.bool_)
         return self.part.runs(len(self.design), self.replicates)
 
+    def replace_levels(self, runs: pa.Table) -> pa.Table:
+        """Return a table of runs in which the columns of the factors have the labels of this layout."""
+        settings = self.settings_of(runs["run"].to_numpy())
+        for factor in self.design.levels:
+            runs = runs.set_column(runs.column_names.index(factor), factor, settings[factor])
+        return runs
+
     def settings_of(self, runs: NDArray[np.int64]) -> dict[str, Any]:
         """Return the columns that the numbers of the runs determine: run, factors, replicate and seed."""
         columns: dict[str, Any] = {"run": pa.array(runs)}

@@ -118,9 +118,7 @@ def read_frame(
     table, declared = read_table(folder, frame, layout, kept, columns), layout.columns[frame]
     if "results_folder" in declared and table.num_columns:
         # the levels can name files, whose paths have changed if the folder has moved
-        settings = layout.settings_of(table.column("run").to_numpy())
-        for factor in layout.design.levels:
-            table = table.set_column(table.column_names.index(factor), factor, settings[factor])
+        table = layout.replace_levels(table)
     # shards do not store the model and the folder, because they are the same for all runs
     same = {"model": layout.model_name or layout.model} if frame == "runs" else {}
     if "results_folder" in declared:

@@ -1,7 +1,7 @@
 """Growing: extend the results in a folder to a larger sweep, which has more levels or more replicates.
 
 The finished runs get the numbers that they have in the larger sweep. Its results are therefore the same as if all runs
-were computed at once.
+were computed at once. In the same way, the runs from another system get the separators that the sweep's paths have now.
 """
 
 import json
@@ -29,6 +29,7 @@ from ..folders.identities import (
 )
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files, read_manifest_and_layout, write_manifest
+from ..folders.separators import find_path_objects, unify_label, unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shard_tables import Tables
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
@@ -52,12 +53,14 @@ def grow(folder: Path, plan: Plan) -> bool:
         return False
     manifest, layout = read_manifest_and_layout(folder)
     recorded, identity = manifest["identity"], json.loads(json.dumps(plan.identity()))
-    identity = get_stored_files(folder, manifest).with_recorded_checksums(identity)
+    stored = get_stored_files(folder, manifest)
+    identity = stored.with_recorded_checksums(identity)
+    files = {path: stored.recorded_checksum(path, found) for path, found in plan.inputs.hash_files().items()}
     numbers = np.arange(layout.total)
     numbers = places[numbers // layout.replicates] * plan.replicates + numbers % layout.replicates
     mend(folder, manifest, layout)
     finished, _ = read_run_numbers_and_statuses(folder, layout)
-    if plan.until is None:
+    if plan.until is None and plan.layout.total > layout.total:
         _LOG.warning(
             "%s already contains %d of the %d runs of this larger sweep",
             folder,
@@ -76,6 +79,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     larger = {
         **manifest,
         "identity": {**identity, **first},
+        "files": stored.original_text(files),
         "plan": {**manifest["plan"], **described},
         "sessions": sessions,
     }
@@ -111,7 +115,8 @@ def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] 
         return None
     if plan.listed_seeds[: layout.replicates] != layout.listed_seeds:
         return None
-    levels = [recorded["factors"], identity["factors"]]
+    paths = set(find_path_objects(plan.design.levels.values()))
+    levels = unify_paths([recorded["factors"], identity["factors"]], paths)
     if "trade-range" not in manifest.get("corrections", ()):  # such runs never derived a range or a k
         levels = with_former_defaults(levels)
     places = _places(layout.design, levels[0], plan.layout.design, levels[1])
@@ -186,7 +191,8 @@ def _same_levels(levels: Sequence[tuple[Any, Any]], among: Sequence[tuple[Any, A
             same = (
                 number
                 for number, (other, name) in enumerate(among)
-                if label == name and not difference(common(value, other), common(other, value))
+                if unify_label(label) == unify_label(name)
+                and not difference(common(value, other), common(other, value))
             )
             found[place] = next(same, -1)
     return np.array(found, dtype=np.int64)

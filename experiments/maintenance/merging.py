@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable
+from dataclasses import replace
 from logging import getLogger
 from pathlib import Path
 from typing import Any
@@ -26,6 +27,7 @@ from ..folders.manifest import (
     write_manifest,
 )
 from ..folders.other_programs import is_left_over
+from ..folders.separators import unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
 from ..folders.writing import write_file_atomically
@@ -89,6 +91,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
             f"restore it, or repair it with {format_shell_command('accord', 'resume', folder)}"
         )
     check_same_answers([folder, *sources])
+    names = get_stored_files(first, manifest).name_levels_without_absolute_paths(layout.design)
+    layout = replace(layout, names=names)
     folder.mkdir(parents=True, exist_ok=True)
     with Lock(folder):
         if known:
@@ -149,6 +153,7 @@ def _check_same_sweep(one: Path, manifest: Any, source: Path, other: Any) -> Non
     identities = [
         get_stored_files(folder, each).with_unix_checksums(each["identity"]) for folder, each in pairs
     ]
+    identities = unify_paths(identities)
     other_run, levels = (
         describe_identity_difference(*identities),
         [identity["factors"] for identity in identities],
@@ -185,6 +190,8 @@ def _add_runs(
             frame: table.filter(pa.array(~finished[table["run"].to_numpy()]))
             for frame, table in tables.items()
         }
+        if "runs" in chosen:  # a part from another system can have other separators in its paths
+            chosen["runs"] = layout.replace_levels(chosen["runs"])
         shards.add({frame: table for frame, table in chosen.items() if len(table)})
     return np.concatenate(runs), statuses
 

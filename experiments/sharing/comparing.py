@@ -19,6 +19,7 @@ from ..designs.levels import level_to_label
 from ..folders.identities import common, get_seed_argument
 from ..folders.manifest import get_stored_files
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
+from ..folders.separators import unify_path
 from ..frames.interval_choice import record_padding, use_interval, watch_padding
 from ..maintenance.verifying import check_question
 from ..result import Result
@@ -303,7 +304,7 @@ def _same_rounds(one: Collection[str], other: Collection[str]) -> list[tuple[str
 def _portable(result: Result, settings: Any) -> Any:
     """Return recorded settings in which files are equal if their contents are, whatever their paths and line ends."""
     files = get_stored_files(result.folder, result.manifest)
-    names = {path: Path(path).name for path in files.checksums}
+    names = {path: Path(unify_path(path)).name for path in files.checksums}
     return renamed(without_paths(files.with_unix_checksums(settings)), names)
 
 

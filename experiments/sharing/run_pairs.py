@@ -12,6 +12,7 @@ from ..designs.factors import build_part
 from ..designs.levels import level_to_label
 from ..folders.identities import common, with_former_defaults
 from ..folders.manifest import get_stored_files
+from ..folders.separators import unify_paths
 from ..result import Result
 from ..user_code.class_labels import rename_content
 from ..user_code.given_classes import read_given_classes
@@ -61,6 +62,7 @@ def distinct_levels(result: Result, field: str, named: Container[str] = ()) -> t
     names = [each for each in result.factors if each.partition(".")[0] == field]
     factors = {name: _read_levels(result, name, named) for name in names}
     recorded = get_stored_files(result.folder, result.manifest).with_unix_checksums(factors)
+    recorded = unify_paths(recorded)
     if not names:
         return [_default(result, field)], np.zeros(len(result.runs), dtype=np.intp)
     # `result.design` has each level once, but paired levels are recorded with their repetitions

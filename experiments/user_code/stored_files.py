@@ -26,6 +26,7 @@ from ...models.files.safe_names import file_name, with_same_suffix
 from ...models.networks.topologies import topologies
 from ...models.networks.topologies.file import File
 from ..designs.design import Design
+from ..folders.separators import unify_path
 from ..folders.writing import write_file_atomically
 
 __all__ = [
@@ -163,8 +164,17 @@ class StoredFiles:
         """Return canonical settings with the recorded checksums of those files that only have other line ends."""
         return _with_checksums(settings, self.recorded_checksum) if self.checksums else settings
 
+    def find_recorded_path(self, path: str) -> str:
+        """Return a path with the separators with which it was recorded; unchanged if it was not recorded."""
+        return path if path in self.checksums else self._by_unified_path.get(unify_path(path), path)
+
+    @cached_property
+    def _by_unified_path(self) -> dict[str, str]:
+        return {unify_path(path): path for path in self.checksums}
+
     def recorded_checksum(self, path: str, found: str) -> str:
         """Return the recorded checksum of a file if only its line ends have changed, and otherwise `found`."""
+        path = self.find_recorded_path(path)
         recorded = self.checksums.get(path, found)
         return recorded if found == recorded or found in self._digests(path) else found
 
@@ -175,7 +185,7 @@ class StoredFiles:
 
     def intact(self, path: str) -> Path | None:
         """Return the copy of a file, or else the file itself, if it has the recorded content."""
-        places = self.copy(path), Path(path).expanduser()
+        places = self.copy(path), Path(path).expanduser(), Path(unify_path(path)).expanduser()
         return next((each for each in places if has_checksum(str(each), self.checksums[path])), None)
 
     def _digests(self, path: str) -> tuple[str, ...]:

@@ -118,12 +118,11 @@ def test_a_report_waits_for_its_files_and_names_an_open_one(held, capsys):
         held.clear()
 
 
-def test_a_bundle_names_an_open_archive(held):
+def test_a_bundle_waits_for_the_scanner_of_its_draft(held):
     sweep("averaging", SETTINGS, out="out")
-    bundle("out", "out.zip")
-    held["out.zip"] = inf
-    with pytest.raises(PermissionError, match=f"out.zip: this file {IN_USE}"):
-        bundle("out", "out.zip")
+    Path("out.zip.tmp").touch()
+    held["out.zip.tmp"] = 2
+    assert bundle("out", "out.zip").is_file()
 
 
 @pytest.mark.parametrize(("platform", "name"), [("linux", "old.txt"), ("win32", "new.txt"), ("win32", ".")])

@@ -24,6 +24,7 @@ from ....experiments.designs.plan_cautions import warn_of_settings
 from ....experiments.executors.running import run_plan
 from ....experiments.folders.identities import describe_identity_difference
 from ....experiments.folders.manifest import read_manifest_and_layout
+from ....experiments.folders.separators import unify_paths
 from ....experiments.result import Result
 from ....experiments.user_code.origins import list_edited_user_code_names
 from ....experiments.user_code.stored_files import line_end_variants
@@ -243,5 +244,6 @@ def _has(folder: Path, identity: Mapping[str, Any]) -> bool:
         there, here = read_manifest_and_layout(folder)[0]["identity"], json.loads(json.dumps(identity))
     except InputError:
         return False
+    there, here = unify_paths([there, here])
     same = there["factors"].keys() == here["factors"].keys() and not describe_identity_difference(there, here)
     return same and not list_edited_user_code_names([there, here])
