@@ -42,7 +42,7 @@ def unify_paths(settings: Any, objects: Container[str] = (), *, is_path: bool = 
 
     path = unify_path(settings)
     found = _OBJECT.fullmatch(path)
-    if found and found[1] in objects:
+    if found and (is_path or found[1] in objects):
         return f"Path({found[1]!r})"
     if path != settings and (is_path or is_existing_permitted_file(path)):
         return path

@@ -2,12 +2,15 @@
 
 import math
 import re
+import subprocess
+import sys
 import warnings
+from pathlib import Path
 from typing import Any
 
 import numpy as np
 import pytest
-from accord.experiments import VersionWarning, compare, sweep
+from accord.experiments import Result, VersionWarning, compare, sweep
 from accord.experiments.sharing.replaying import _same, replay_and_compare_run
 from accord.models import Averaging, Negotiation
 
@@ -163,14 +166,21 @@ def test_only_floats_may_differ_and_only_by_rounding(recorded: Any, found: Any, 
     assert _same(recorded, found) == is_same
 
 
+WITH_ANOTHER_SINE = """
+import math, accord
+sine = math.sin
+math.sin = lambda angle: math.nextafter(sine(angle), 1)
+accord.sweep("negotiation", network="wheel(n=12)", seed=1, replicates=3, out="out")
+"""
+
+
 def test_a_negotiation_replays_with_another_sine_but_compare_stays_exact(
-    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
-    settings = {"network": "wheel(n=12)", "seed": 1, "replicates": 3}
-    recorded = sweep("negotiation", **settings)
-    sine = math.sin
-    monkeypatch.setattr(math, "sin", lambda angle: math.nextafter(sine(angle), 1))
-    assert not compare(recorded, sweep("negotiation", **settings)).empty
+    # another process, because this one keeps the utilities that it has drawn
+    subprocess.run([sys.executable, "-c", WITH_ANOTHER_SINE], cwd=tmp_path, check=True)
+    recorded = Result.open(tmp_path / "out")
+    assert not compare(recorded, sweep("negotiation", network="wheel(n=12)", seed=1, replicates=3)).empty
 
     with caplog.at_level("DEBUG", logger="accord"):
         for run in range(3):
