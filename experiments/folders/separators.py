@@ -11,7 +11,17 @@ from typing import Any
 from ...core.permissions import is_existing_permitted_file
 from ...core.text_form import is_path_parameter
 
-__all__ = ["find_path_objects", "unify_label", "unify_path", "unify_paths"]
+__all__ = [
+    "SEPARATOR",
+    "build_folder_pattern",
+    "find_path_objects",
+    "unify_label",
+    "unify_path",
+    "unify_paths",
+]
+
+SEPARATOR = r"(?:/|\\\\?)"
+"""The pattern of a separator. Python doubles a backslash in quotes, as in the message of a FileNotFoundError."""
 
 _OBJECT = re.compile(r"(.*) #[0-9a-f]{16}")  # the text and the checksum with which an object is recorded
 
@@ -67,3 +77,8 @@ def unify_label(label: Any) -> str:
     'file(path=data/a.csv)'
     """
     return re.sub(r"\\+", "/", str(label)).replace("'", "")
+
+
+def build_folder_pattern(folder: str) -> re.Pattern[str]:
+    """Return a pattern that finds a folder with any separators, including the one that follows it."""
+    return re.compile("".join(re.escape(name) + SEPARATOR for name in unify_path(folder).split("/")))

@@ -7,7 +7,6 @@ has the question, its report, and each of its sweeps in this form.
 """
 
 import json
-import os
 import shutil
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -34,6 +33,7 @@ from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_lay
 from ..folders.old_report import old_report
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
+from ..folders.separators import build_folder_pattern
 from ..folders.shards import write_shards
 from ..folders.writing import write_file_atomically
 from ..maintenance.verifying import check_question, check_runs
@@ -261,7 +261,8 @@ class _Content:
         # the names of these folders can contain blanks, so that no pattern finds where they end
         known = [Path.home(), Path.cwd(), packed.resolve().parent]
         known += [Path(each.rpartition(":")[0]).parent for each in self.addresses if ".py:" in each]
-        self._places = sorted({f"{each}{os.sep}" for each in known if each.name}, key=len, reverse=True)
+        places = sorted({str(place) for place in known if place.name}, key=len, reverse=True)
+        self._places = [build_folder_pattern(place) for place in places]
 
     def files(self) -> Files:
         """Yield the path and the content of each file, relative to the folder."""
@@ -447,5 +448,5 @@ class _Content:
 
     def _without_folders(self, text: str) -> str:
         for place in self._places:
-            text = text.replace(place, "")
+            text = place.sub("", text)
         return without_folders(text)

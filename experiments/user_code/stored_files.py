@@ -26,7 +26,7 @@ from ...models.files.safe_names import file_name, with_same_suffix
 from ...models.networks.topologies import topologies
 from ...models.networks.topologies.file import File
 from ..designs.design import Design
-from ..folders.separators import unify_path
+from ..folders.separators import SEPARATOR, unify_path
 from ..folders.writing import write_file_atomically
 
 __all__ = [
@@ -54,8 +54,9 @@ LIMIT = 16 * 2**20
 
 
 _FOLDERS = re.compile(
-    r"""(?<=['"])(?:[A-Za-z]:[/\\]|/)(?:(?:[^/\\'"\n]|(?<=\w)'(?=\w))+[/\\])+"""  # in quotes, names can contain blanks
-    r"""|(?<![\w:/.<])(?:[A-Za-z]:[/\\]|/)(?:(?:[^\s/\\'"=(),<>]|(?<=\w)'(?=\w))+[/\\])+"""
+    # in quotes, names can contain blanks
+    rf"""(?<=['"])(?:[A-Za-z]:{SEPARATOR}|/)(?:(?:[^/\\'"\n]|(?<=\w)'(?=\w))+{SEPARATOR})+"""
+    rf"""|(?<![\w:/.<])(?:[A-Za-z]:{SEPARATOR}|/)(?:(?:[^\s/\\'"=(),<>]|(?<=\w)'(?=\w))+{SEPARATOR})+"""
 )
 """The folders of an absolute path."""
 

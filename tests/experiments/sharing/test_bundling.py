@@ -170,3 +170,14 @@ def test_the_report_of_a_smaller_sweep_gets_a_warning(
     result.report()
     bundle(folder, tmp_path / "again.zip")
     assert "report.md" not in caplog.text
+
+
+@pytest.mark.parametrize("separator", ["/", "\\", "\\\\"])
+def test_the_authors_folders_are_removed_with_any_separator(
+    home: Path, tmp_path: Path, separator: str
+) -> None:
+    sweep("averaging", {"network": "petersen", "max_steps": 2}, out=home / "out")
+    text = f"{home.as_posix()}/a.csv, 'C:/Users/Ann Lee/b.csv' and D:/private/c.csv"
+    (home / "out" / "report.md").write_text(text.replace("/", separator))
+    folder = unpacked(bundle(home / "out"), tmp_path / "other")
+    assert (folder / "report.md").read_text() == "a.csv, 'b.csv' and c.csv"
