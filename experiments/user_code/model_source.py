@@ -9,6 +9,7 @@ A results folder has copies of the files in ``files/CHECKSUM``, for its readers.
 
 import ast
 import json
+import os
 import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -153,6 +154,8 @@ def locate_source_copies(folder: Path, checksums: Mapping[str, str]) -> Path:
 def _list() -> Path:
     from typer import get_app_dir
 
+    if configuration := os.environ.get("XDG_CONFIG_HOME"):  # typer ignores it on Windows and macOS
+        return Path(configuration) / "accord" / "models.txt"
     return Path(get_app_dir("accord")) / "models.txt"
 
 

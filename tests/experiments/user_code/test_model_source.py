@@ -123,3 +123,13 @@ def test_a_sweep_needs_no_configuration_folder(
     (tmp_path / "file").touch()
     monkeypatch.setenv("XDG_CONFIG_HOME", os.fspath(tmp_path / "file"))
     assert sweep(walk, {"length": 3}, out=tmp_path / "out").counts == {"ok": 1}
+
+
+def test_the_chosen_configuration_folder_applies_on_all_systems(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("typer.get_app_dir", lambda name: tmp_path / "AppData" / name)
+    monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path / "chosen"))
+    (tmp_path / "mine.py").write_text("class Mine: ...")
+    ModelSource.of(f"{tmp_path}/mine.py:Mine").remember()
+    assert list(tmp_path.rglob("models.txt")) == [tmp_path / "chosen" / "accord" / "models.txt"]
