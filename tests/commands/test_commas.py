@@ -1,6 +1,5 @@
 """Tests of commas and other syntax in the texts of settings. Each advice must work as it is printed."""
 
-import shlex
 from pathlib import Path
 from typing import Any
 
@@ -8,6 +7,8 @@ import pytest
 from accord.commands.fit import _split
 from accord.commands.options import nested_levels_of
 from accord.core.errors import InputError
+
+from ..systems import split_command
 
 
 @pytest.fixture(autouse=True)
@@ -22,7 +23,7 @@ def _levels(setting: str) -> Any:
 
 
 def _advised(message: str, after: str) -> Any:
-    (setting,) = shlex.split(message.rpartition(after)[2])
+    (setting,) = split_command(message.rpartition(after)[2])
     return _levels(setting)
 
 

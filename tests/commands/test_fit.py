@@ -22,7 +22,7 @@ def test_fit_finds_the_propensity_of_theory(
     *lines, report, _, replay = capsys.readouterr().out.splitlines()
     folder = Path("results/fit-exchange-germany_incomes")
     assert any(each.startswith("answer   The model reproduces") for each in lines)
-    assert report == f"report   {folder}/report.md"
+    assert report == f"report   {folder / 'report.md'}"
     # the Gamma distribution with the Gini coefficient 0.3145 has the shape 2.96 = 1 + 3 s / (1 - s)
     assert pd.read_csv(folder / "tables" / "parameters.csv")["median"][0] == pytest.approx(0.395, abs=0.04)
     assert called(*replay.split()[2:]) == 0

@@ -1,6 +1,5 @@
 """`verify`, `bundle` and `compare` with the folders of the five questions."""
 
-import shlex
 import shutil
 from collections.abc import Callable
 from pathlib import Path
@@ -11,6 +10,8 @@ import pytest
 from accord.core.errors import NoEffectWarning
 from accord.experiments import compare, verify
 from accord.experiments.folders.questions import sweeps_in
+
+from ..systems import split_command
 
 Called = Callable[..., int]
 
@@ -80,7 +81,7 @@ def test_a_question_is_verified_packed_and_compared(
     *_, advice = capsys.readouterr().out.splitlines()
     # an attack also tries conducts without an effect, and `resume` rightly warns of them
     with catch_warnings(action="default" if question == "attack" else "error", category=NoEffectWarning):
-        assert called(*shlex.split(advice)[2:], "--workers", "1") == 0
+        assert called(*split_command(advice)[2:], "--workers", "1") == 0
     assert compare(folder, there).empty
 
 
@@ -106,7 +107,7 @@ def test_differences_and_losses_are_named(
     assert called("compare", "a", "b", "--out", "differences.csv") == 1
     told = capsys.readouterr().out
     assert "seed=0 | seed=5" in told
-    assert f"only in one folder; for example run 0 of a/{last}" in told
+    assert f"only in one folder; for example run 0 of {Path('a', last)}" in told
     assert Path("differences.csv").read_text().startswith("subfolder,")
     assert called("compare", "a", "a/rounds/000") == 2
     assert "compare two questions, or give one sweep" in capsys.readouterr().err

@@ -23,6 +23,8 @@ from accord.experiments import Result, bundle, compare, merge, read_run, resume,
 from accord.experiments.folders.manifest import manifest_text
 from accord.experiments.maintenance.contents import besides_results
 
+from ..systems import skip_on_windows
+
 Called = Callable[..., int]
 
 GAME = {
@@ -68,6 +70,8 @@ def cloned(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Non
         git("commit", "-m", "Add results")
         git("-c", f"core.autocrlf={for_windows}", "clone", ".", "../clone")
         monkeypatch.chdir(tmp_path / "clone")
+        for file in (tmp_path / "first" / ".git" / "objects").glob("*/*"):
+            file.chmod(0o600)  # Windows deletes no read-only file
         shutil.rmtree(tmp_path / "first")
 
     return clone
@@ -226,6 +230,7 @@ def test_code_cannot_hide_behind_the_names_of_file_managers(tmp_path: Path) -> N
     assert besides_results(tmp_path) == {"._other.py": "code", ".DS_Store": "code"}
 
 
+@skip_on_windows("the test creates files with names that Windows forbids")
 def test_names_in_a_bundle_are_legal_on_windows(caplog: pytest.LogCaptureFixture) -> None:
     names = ["why?.csv", "con.csv", "net.csv", "NET.csv"]
     for name in names:
@@ -248,6 +253,7 @@ def test_names_in_a_bundle_are_legal_on_windows(caplog: pytest.LogCaptureFixture
     assert all(Result.open(folder).replay(run).steps for run in range(4))
 
 
+@skip_on_windows("the test creates files with names that Windows forbids")
 def test_copies_under_the_names_of_earlier_versions_are_found() -> None:
     Path("why?.csv").write_bytes(LINKS)
     sweep("averaging", {**SETTINGS, "network": {"name": "file", "path": "why?.csv"}}, out="r")

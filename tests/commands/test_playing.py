@@ -24,7 +24,11 @@ def test_a_game_explains_invalid_input_is_stored_and_is_never_reused(
         *("no offer to accept", "unknown command 'ofer'", "has no value 0.85", "one value for each issue"),
         "would give you 0.7 points",
         """you offered share=0.8 (0.8 points for you): "It's fair\"""",
-        *("Deal in round 2", "Nash bargaining solution is share=0.5", "accord replay results/game-1 0"),
+        *(
+            "Deal in round 2",
+            "Nash bargaining solution is share=0.5",
+            f"accord replay {Path('results/game-1')} 0",
+        ),
     ):
         assert each in out
     assert called("replay", "results/game-1", "0") == 0

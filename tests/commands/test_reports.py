@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pyarrow.parquet as pq
 import pytest
+from accord.core.shell import format_shell_command
 
 Called = Callable[..., int]
 QUICK = ["network=petersen", "max_steps=20"]
@@ -111,7 +112,7 @@ def test_a_figure_that_was_asked_for_and_cannot_be_drawn_is_an_error(
     assert called("sweep", "negotiation", "--out", "deals") == 0
     assert called("plot", "deals", "--figure", "trajectories", "--measure", "tolerance") == 1
     shown = capsys.readouterr()
-    assert "report   deals/report.md" in shown.out
+    assert f"report   {Path('deals/report.md')}" in shown.out
     assert re.search(
         r"^accord: trajectories is not available: .*needs a model that declares", shown.err, re.MULTILINE
     )
@@ -172,4 +173,4 @@ def test_the_report_of_an_extended_sweep_has_the_command_for_all_runs(
         monkeypatch.setattr("sys.argv", line.split())
         assert called(*line.split()[1:]) == 0
     assert called("plot", "r") == 0
-    assert f"```\n{line}\n```" in Path("r/report.md").read_text()
+    assert f"```\n{format_shell_command(*line.split())}\n```" in Path("r/report.md").read_text()

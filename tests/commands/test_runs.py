@@ -47,7 +47,7 @@ def test_replay_shows_verdict_and_chart_and_writes_it(
     assert "decides 0" in shown
     assert "decides 1" in shown
     assert called("replay", "split", str(runs[1]), "--out", "charts/held.svg") == 0
-    assert capsys.readouterr().out.endswith("chart    charts/held.svg\n")
+    assert capsys.readouterr().out.endswith(f"chart    {Path('charts/held.svg')}\n")
     assert Path("charts/held.svg").read_text().startswith("<?xml")
 
 
@@ -188,8 +188,8 @@ def test_shrink_leaves_a_run_file_that_replay_reads(
     events, left = map(int, re.findall(r"\d+", first))
     assert first == f"shrunk   from {events} to {left} events; agreement is still violated"
     assert left <= 15 < events
-    assert where == f"run      split/shrunk/{runs[0]}.json"
-    assert rest[-1] == f"chart    split/shrunk/{runs[0]}.svg"
+    assert where == f"run      {Path('split/shrunk', str(runs[0]))}.json"
+    assert rest[-1] == f"chart    {Path('split/shrunk', str(runs[0]))}.svg"
     assert called("replay", f"split/shrunk/{runs[0]}.json") == 0
     again = capsys.readouterr()
     assert again.out.splitlines() == rest[:-2]
@@ -252,7 +252,8 @@ def test_an_output_file_that_cannot_be_written_is_reported_before_the_search(
     Path("file").touch()
     assert called("shrink", "split", str(runs[0]), "--out", "file/run.json") == 2
     told = capsys.readouterr()
-    assert told.err == "accord: file/run.json cannot be written (Not a directory); give another --out\n"
+    reason = "No such file or directory" if sys.platform == "win32" else "Not a directory"
+    assert told.err == f"accord: {Path('file/run.json')} cannot be written ({reason}); give another --out\n"
     assert not told.out
 
 
@@ -355,7 +356,7 @@ def test_invalid_replays_are_reported_in_one_line(
         (["shrink", "broken.json", "3"], "broken.json contains one run; remove the run number 3"),
         (
             ["replay", "split/runs-00000.parquet", str(runs[0])],
-            "split/runs-00000.parquet is neither a folder of results nor a run file; use split",
+            f"{Path('split/runs-00000.parquet')} is neither a folder of results nor a run file; use split",
         ),
     ):
         assert called(*arguments) == 2

@@ -1,6 +1,7 @@
 """The command that finds out which parameter of a model matters most."""
 
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 from accord.analysis.questions.sensitivity import sensitivity
@@ -22,8 +23,8 @@ def test_the_command_gives_the_answer_of_the_python_call(
     found = sensitivity("averaging", {**factors, "max_steps": 9}, "steps", samples=4)
     assert found.result.sessions[-1]["runs"] == []
     assert found.report.first_screen.answer[0].replace("`", "") in " ".join(shown.split())
-    assert "results  results/averaging-sobol\n" in shown
-    assert "report   results/averaging-sobol/sensitivity-steps.md\n" in shown
+    assert f"results  {Path('results/averaging-sobol')}\n" in shown
+    assert f"report   {Path('results/averaging-sobol/sensitivity-steps.md')}\n" in shown
 
 
 def test_errors_say_whether_runs_exist(called: Called, capsys: pytest.CaptureFixture[str]) -> None:

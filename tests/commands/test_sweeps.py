@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from accord.experiments import Result
 
+from ..systems import skip_on_windows
 from ..waiting import PATIENCE, wait_until
 
 Called = Callable[..., int]
@@ -94,6 +95,7 @@ def test_runs_that_fail_end_with_one_and_the_rest_is_kept(
 
 
 @pytest.mark.slow
+@skip_on_windows("the test sends a POSIX signal")
 def test_a_stopped_sweep_says_how_to_go_on_and_resume_does(tmp_path: Path) -> None:
     arguments = [
         "sweep",

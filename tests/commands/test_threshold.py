@@ -16,7 +16,7 @@ def test_threshold_names_the_level_and_the_report(
     runs, _, answer, *_, report, _ = capsys.readouterr().out.splitlines()
     assert answer == "answer   At traitors = 1 (50 % interval: only 1)."
     assert runs.endswith("of the 400 runs of the full grid")
-    assert report == "report   results/threshold/averaging/report.md"
+    assert report == f"report   {Path('results/threshold/averaging/report.md')}"
     assert "traitors = 1" in Path("results/threshold/averaging/report.md").read_text()
 
 

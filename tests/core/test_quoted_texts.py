@@ -10,6 +10,8 @@ from accord.models import Averaging
 from hypothesis import given
 from hypothesis import strategies as st
 
+from ..systems import skip_on_windows
+
 
 @pytest.mark.parametrize(
     "path", [r"C:\Users\ann\net.csv", r"data\new.csv", r"\\nas\team\net.csv", r"C:\Ann's\tables\a.csv"]
@@ -46,6 +48,7 @@ def test_every_written_text_is_read_back(text: str) -> None:
     }
 
 
+@skip_on_windows("Windows allows no tab or backslash in the name of a file")
 def test_an_existing_file_decides_what_a_backslash_means(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -6,7 +6,10 @@ import sys
 import pytest
 from accord.core.shell import format_shell_command
 
+from ..systems import skip_on_windows
 
+
+@skip_on_windows("the test needs a POSIX shell")
 def test_a_shell_reads_each_word_back() -> None:
     words = ["""Ann's "new" results""", "$HOME `id` *", "a\\b", "one\ntwo", ""]
     typed = format_shell_command("printf", "%s|", *words)

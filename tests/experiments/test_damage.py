@@ -24,6 +24,8 @@ from accord.core.errors import InputError
 from accord.experiments import Result, Study, bundle, compare, merge, resume, sweep, verify
 from accord.experiments.folders import store
 
+from ..systems import abandon_store
+
 DAMAGES = int(os.environ.get("ACCORD_DAMAGES", "25"))
 FRAMES = ("runs", "steps", "parties")
 NAMED = re.compile(
@@ -82,7 +84,7 @@ def cases(tmp_path_factory: pytest.TempPathFactory, walks_file: Path) -> dict[st
     how = {"replicates": 2, "record": ("steps", "parties")}
 
     with patch.context() as killed:  # two shards, and two runs in the journal
-        killed.setattr(store.Store, "close", lambda self: self._lock.release())
+        killed.setattr(store.Store, "close", abandon_store)
         sweep(model, factors, **how, out=place / "killed")
 
     for part in ("1/2", "2/2"):

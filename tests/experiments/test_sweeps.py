@@ -18,6 +18,7 @@ from accord.experiments import Result, resume, sweep
 from accord.experiments.designs.design import paired
 from accord.experiments.executors.forks import Fork
 
+from ..systems import skip_on_windows
 from ..waiting import PATIENCE
 
 FACTORS: dict[str, Any] = {"drift": [0.0, 1.0], "length": [2, 5], "trouble": ["none", "raise"]}
@@ -170,6 +171,7 @@ def assert_steps_equal(one: Result, two: Result) -> None:
 @pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
+@skip_on_windows("the test forks, and sends a POSIX signal")
 def test_kill_9_loses_only_the_runs_under_way(
     walk: Any, walks_file: Path, tmp_path: Path, errors: Path, workers: int
 ) -> None:
@@ -198,6 +200,7 @@ def test_kill_9_loses_only_the_runs_under_way(
 
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize(("workers", "stop"), [(1, signal.SIGTERM), (2, signal.SIGINT)])
+@skip_on_windows("the test forks, and sends a POSIX signal")
 def test_ctrl_c_and_sigterm_keep_finished_runs_and_explain_how_to_continue(
     walks_file: Path, tmp_path: Path, errors: Path, workers: int, stop: signal.Signals
 ) -> None:

@@ -19,6 +19,7 @@ from accord.experiments.user_code.loading import load_model
 from accord.experiments.user_code.own_modules import FINDER
 from accord.models.catalogue import models
 
+from ...systems import skip_on_windows
 from ...waiting import PATIENCE, with_enough_time
 
 
@@ -51,6 +52,7 @@ def test_a_failing_run_does_not_affect_others(walks: Any) -> None:
 
 
 @pytest.mark.usefixtures("copied_workers")
+@skip_on_windows("Windows has no SIGKILL")
 def test_a_run_whose_worker_is_killed_is_repeated_once(walk: Any, tmp_path: Path) -> None:
     killed = sweep(walk, {"trouble": "killed"}, replicates=2, time_limit=PATIENCE, record=())
     assert killed.runs["status"].tolist() == ["ok", "crashed"]

@@ -1,6 +1,7 @@
 """Manifests: a folder belongs to one sweep, and errors name the difference to another sweep."""
 
 import json
+import re
 import sys
 from pathlib import Path
 from typing import Any
@@ -80,9 +81,8 @@ def test_changed_code_in_a_file_is_named(walks_file: Path, tmp_path: Path, name:
     (tmp_path / name).write_text(files[name].replace("[0.0]", "[7.0]" if "helper" in name else "[7.0] or 1"))
     (copy,) = out.glob(f"files/*/{name}")
     edit = "Walk.setup" if name == "mine.py" else "start"
-    complaint = (
-        rf"^{edit} has changed since the first runs in .*; restore that code from {copy.parent}, or use"
-    )
+    place = re.escape(str(copy.parent))
+    complaint = rf"^{edit} has changed since the first runs in .*; restore that code from {place}, or use"
     for change in ({}, {"replicates": 2}, {"factors": {"drift": [0, 1]}}):
         with pytest.raises(InputError, match=complaint):
             sweep(model, **{"factors": {"drift": [0]}, "out": out, **change})
@@ -252,7 +252,7 @@ def test_a_lost_or_damaged_manifest_is_restored_from_its_copy(
         lambda text: text[:-9],
         lambda text: text.replace('"seed": 1', '"seed": 0'),
     ):
-        path.unlink() if damaged is None else path.write_text(damaged(path.read_text()))
+        path.unlink() if damaged is None else path.write_text(damaged(path.read_text()), newline="\n")
         with pytest.raises(InputError, match=r"manifest.json.*; restore it from its copy with accord resume"):
             Result.open(folder)
         caplog.clear()
@@ -269,7 +269,8 @@ def test_an_edited_manifest_is_used_and_named(folder: Path, caplog: pytest.LogCa
     edited(folder, "plan", "seed", value=123)
     assert Result.open(folder).manifest["plan"]["seed"] == 123
     assert caplog.messages == [
-        f"{folder}/manifest.json is not as accord wrote it; if you did not edit it, restore it from a backup"
+        f"{folder / 'manifest.json'} is not as accord wrote it; "
+        "if you did not edit it, restore it from a backup"
     ]
 
 

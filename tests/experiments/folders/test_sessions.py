@@ -14,6 +14,7 @@ from accord.experiments.folders import store
 from accord.experiments.folders.sessions import list_sessions_with_their_runs
 from accord.experiments.folders.store import Store
 
+from ...systems import abandon_store
 from ...waiting import PATIENCE, with_enough_time
 
 OLD = {"accord": "0" * 16, "model": None}
@@ -86,11 +87,11 @@ def test_each_run_names_its_version_after_kills_and_interruptions(
             opened.append(perform(plan.job, block))  # type: ignore[arg-type]
         return opened
 
-    some("1", [0, 1, 5])._lock.release()  # like a killed process: release the lock without closing the store
+    abandon_store(some("1", [0, 1, 5]))
     assert versions(tmp_path) == ["1", "1", "1"]
-    some("2", [])._lock.release()
+    abandon_store(some("2", []))
     some("3", [2]).close()
-    some("4", [4, 7])._lock.release()
+    abandon_store(some("4", [4, 7]))
     other_version("5")
     assert versions(tmp_path) == ["1", "1", "3", "4", "1", "4"]
     assert Result.open(tmp_path).computed_by(3) is None

@@ -17,6 +17,8 @@ from accord.experiments.folders import store
 from accord.experiments.folders.store import StorageError, Store
 from filelock import FileLock
 
+from ...systems import abandon_store
+
 RUNS = 12
 
 
@@ -51,7 +53,7 @@ def test_a_store_that_is_left_at_any_time_is_gone_on_with(
         killed = Store(folder, plan)
         for _, packet in zip(range(kept), packets(plan), strict=False):
             killed.append(packet)
-        killed._lock.release()  # like a killed process: release the lock without closing the store
+        abandon_store(killed)
         assert len(Result.open(folder).runs) == kept
         with Store(folder, plan) as again:
             assert int(again.done.sum()) == kept

@@ -1,6 +1,7 @@
 """Merging: the parts of a sweep give the same results as the whole sweep."""
 
 import logging
+import os
 import shutil
 from pathlib import Path
 from typing import Any
@@ -99,7 +100,7 @@ def test_a_part_that_never_started_is_left_out(
     caplog.clear()
     assert merge(tmp_path).counts == {"ok": 2, "missing": 4}
     assert caplog.messages == [
-        f"{tmp_path}/part-1-of-3 (copy) is not the folder of a part, and is ignored",
+        f"{tmp_path}{os.sep}part-1-of-3 (copy) is not the folder of a part, and is ignored",
         f"{dead} has no results yet, and is left out",
         "4 of 6 runs are missing; they belong to the parts 2/3, 3/3",
     ]

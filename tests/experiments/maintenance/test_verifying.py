@@ -16,6 +16,8 @@ from accord.experiments.folders.journal import read_journal
 from accord.experiments.folders.manifest import read_manifest_and_layout, write_manifest
 from accord.experiments.maintenance import verifying
 
+from ...systems import abandon_store, skip_on_windows
+
 RUNS = 9
 
 
@@ -43,6 +45,7 @@ def same(one: Result, ends: list[float]) -> bool:
     )
 
 
+@skip_on_windows("the test needs the program sha256sum")
 def test_the_checksums_have_the_format_of_sha256sum(folder: Path) -> None:
     assert problems(folder) == []
     found = subprocess.run(["sha256sum", "-c", "checksums.txt"], cwd=folder, capture_output=True, check=False)
@@ -139,7 +142,7 @@ def test_unsuccessful_runs_can_be_repeated(tmp_path: Path) -> None:
 def killed(walk: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return the folder of a sweep that was killed when all runs were finished, and in the journal."""
     with monkeypatch.context() as patch:
-        patch.setattr(store.Store, "close", lambda self: self._lock.release())
+        patch.setattr(store.Store, "close", abandon_store)
         sweep(walk, {"drift": range(RUNS)}, out=tmp_path / "killed")
     return tmp_path / "killed"
 
@@ -272,7 +275,7 @@ def test_copies_of_the_users_files_are_checked(tmp_path: Path, walks_file: Path)
 
 def test_intact_shards_and_entries_remain(walk: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(store, "_SHARD_RUNS", 3)
-    monkeypatch.setattr(store.Store, "close", lambda self: self._lock.release())
+    monkeypatch.setattr(store.Store, "close", abandon_store)
     sweep(walk, {"drift": range(8)}, out=tmp_path)  # two shards, and two runs in the journal
     (tmp_path / "steps-00000.parquet").write_bytes(b"")
     journal = tmp_path / "journal-00002"
@@ -292,7 +295,7 @@ def test_a_journal_replaces_a_damaged_shard_that_was_made_from_it(
     walk: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A session can be killed after it has written a shard, and before it deletes the journal."""
-    monkeypatch.setattr(store.Store, "close", lambda self: self._lock.release())
+    monkeypatch.setattr(store.Store, "close", abandon_store)
     sweep(walk, {"drift": range(3)}, out=tmp_path)
     journal = (tmp_path / "journal-00000").read_bytes()
     monkeypatch.undo()

@@ -109,7 +109,7 @@ def test_the_archive_has_the_model_and_no_paths_in_tracebacks(
     result = Result.open(folder)
     assert result.counts == {"ok": 3, "failed": 1}
     assert 'File "mine.py", line ' in result.failed["traceback"].iloc[0]
-    assert result.model.startswith(f"{folder}/files/")
+    assert Path(result.model).is_relative_to(folder / "files")
     assert result.replay(0, result.model).clock == 3
 
 

@@ -25,7 +25,7 @@ def test_files_of_one_name_are_kept_apart(walk: Any, tmp_path: Path, walks_file:
     other = load_model(f"{tmp_path}/walks.py:Walk")
     assert other is not walk
     assert (get_model_address(other), get_model_address(walk)) == (
-        f"{tmp_path}/walks.py:Walk",
+        f"{tmp_path / 'walks.py'}:Walk",
         f"{walks_file}:Walk",
     )
 

@@ -191,7 +191,7 @@ def test_folders_and_run_files_contain_no_absolute_paths(tmp_path: Path) -> None
 
     moved = project.rename(tmp_path / "new")
     result = Result.open(moved / "results")
-    assert str(moved / network.name) in result.runs["network"][0]
+    assert repr(str(moved / network.name)) in result.runs["network"][0]
     assert len(result.select(network=str(moved / network.name)).runs) == 1
     assert read_run(moved / "run.json").scenario.network.path == str(moved / network.name)
     (moved / network.name).unlink()
