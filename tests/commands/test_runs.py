@@ -193,7 +193,7 @@ def test_shrink_leaves_a_run_file_that_replay_reads(
     assert called("replay", f"split/shrunk/{runs[0]}.json") == 0
     again = capsys.readouterr()
     assert again.out.splitlines() == rest[:-2]
-    assert again.err == f"accord: split/shrunk/{runs[0]}.json ended as recorded\n"
+    assert again.err == f"accord: {Path('split/shrunk', str(runs[0]))}.json ended as recorded\n"
     assert called("shrink", f"split/shrunk/{runs[0]}.json", "--out", "again.json") == 0
     assert capsys.readouterr().out.startswith(f"shrunk   from {left} to {left} events; ")
     assert Path("again.svg").exists()

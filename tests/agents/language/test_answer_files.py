@@ -51,7 +51,12 @@ def test_a_changed_answer_is_named_and_others_stay(tmp_path: Path, is_packed: bo
 
 def test_links_are_not_followed(tmp_path: Path) -> None:
     (tmp_path / "elsewhere").mkdir()
-    (tmp_path / "answers").symlink_to(tmp_path / "elsewhere")
+    try:
+        (tmp_path / "answers").symlink_to(tmp_path / "elsewhere")
+    except OSError as error:
+        if getattr(error, "winerror", None) != 1314:  # a privilege is missing
+            raise
+        pytest.skip("Windows allows symbolic links only in the Developer Mode")
     with pytest.raises(InputError, match="is a link"):
         AnswerFiles(tmp_path).add(ONE, YES)
     assert not [*(tmp_path / "elsewhere").iterdir()]
