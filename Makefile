@@ -39,10 +39,14 @@ run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(ARGS)
 	@echo "figure   results/mechanisms/figures/ledger-entries.png"
-	@echo "next     make run STUDY=bluffs                            Does a bluff pay in a negotiation?"
-	@echo "         make run STUDY=market-liars                      What do lying traders cost a market?"
-	@echo "         make run STUDY=byzantine-threshold ARGS=--small  How many traitors does consensus tolerate?"
-	@echo "         $(VENV)/bin/accord list studies names all studies, with their numbers of runs."
+	@echo "next     Does a bluff pay in a negotiation?"
+	@echo "           make run STUDY=bluffs"
+	@echo "         What do lying traders cost a market?"
+	@echo "           make run STUDY=market-liars"
+	@echo "         How many traitors does consensus tolerate?"
+	@echo "           make run STUDY=byzantine-threshold ARGS=--small"
+	@echo "         Which other studies are there, and how many runs do they have?"
+	@echo "           $(VENV)/bin/accord list studies"
 else
 	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --overwrite --workers $(WORKERS) $(ARGS)
 endif

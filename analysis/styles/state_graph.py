@@ -38,7 +38,7 @@ def save_states(graph: "nx.DiGraph[int]", path: Path | str) -> Path:
         )
     path.parent.mkdir(parents=True, exist_ok=True)
     if path.suffix == ".graphml":
-        nx.write_graphml(graph, path)
+        retry_while_in_use(nx.write_graphml, graph, path)
         return path
     with style(), mpl.rc_context({"svg.hashsalt": "accord"}):
         metadata = {"Date": None, "Creator": None} if path.suffix == ".svg" else None

@@ -41,10 +41,12 @@ def unify_paths(settings: Any, objects: Container[str] = (), *, is_path: bool = 
     {'network.path': ['data/a.csv'], 'tactic.role': ['yes\\no']}
     """
     if isinstance(settings, Mapping):
-        return {
-            name: unify_paths(value, objects, is_path=is_path_parameter(name))
-            for name, value in settings.items()
-        }
+        unified = {}
+        for name, value in settings.items():
+            # in a user's model, a parameter called `path` can mean anything
+            belongs_to_part = "." in name or "name" in settings
+            unified[name] = unify_paths(value, objects, is_path=belongs_to_part and is_path_parameter(name))
+        return unified
     if isinstance(settings, list):
         return [unify_paths(value, objects, is_path=is_path) for value in settings]
     if not isinstance(settings, str):
@@ -52,7 +54,7 @@ def unify_paths(settings: Any, objects: Container[str] = (), *, is_path: bool = 
 
     path = unify_path(settings)
     found = _OBJECT.fullmatch(path)
-    if found and (is_path or found[1] in objects):
+    if found and found[1] in objects:
         return f"Path({found[1]!r})"
     if path != settings and (is_path or is_existing_permitted_file(path)):
         return path

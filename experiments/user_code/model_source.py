@@ -130,10 +130,10 @@ class ModelSource:
 
     def is_remembered(self) -> bool:
         """Return whether the user has run these files before, perhaps with other line ends."""
-        try:
-            known = _list().read_text(encoding="ascii").split()
-        except (OSError, ValueError):
-            return False
+        known = []
+        for path in {_list(), _locate_default_list()}:
+            with suppress(OSError, ValueError):
+                known += path.read_text(encoding="ascii").split()
         forms = zip(*map(line_end_forms, self.contents.values()), strict=True)
         others = (replace(self, contents=dict(zip(self.contents, each, strict=True))) for each in forms)
         return bool(self.files) and any(each._line in known for each in (self, *others))
@@ -152,10 +152,14 @@ def locate_source_copies(folder: Path, checksums: Mapping[str, str]) -> Path:
 
 
 def _list() -> Path:
-    from typer import get_app_dir
-
     if configuration := os.environ.get("XDG_CONFIG_HOME"):  # typer ignores it on Windows and macOS
         return Path(configuration) / "accord" / "models.txt"
+    return _locate_default_list()
+
+
+def _locate_default_list() -> Path:
+    from typer import get_app_dir
+
     return Path(get_app_dir("accord")) / "models.txt"
 
 

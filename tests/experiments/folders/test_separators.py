@@ -3,6 +3,7 @@
 from pathlib import Path, PurePosixPath, PureWindowsPath
 
 import mesa
+import numpy as np
 import pandas as pd
 import pytest
 from accord import sweep
@@ -84,7 +85,7 @@ def test_a_search_continues(first, second):
 
 
 class Reader(mesa.Model):
-    def __init__(self, source=None, rng=None):
+    def __init__(self, source=None, path=None, rng=None):
         super().__init__(rng=rng)
         self.datacollector = mesa.DataCollector({"letters": lambda model: len(str(source))})
         self.datacollector.collect(self)
@@ -103,7 +104,16 @@ def test_a_parameter_of_a_users_model_can_be_a_path(first, second, kinds):
     assert list(continued.runs["source"]) == [second, second]
 
 
-def test_other_strings_keep_their_backslashes(first, second):
-    sweep(Reader, source=f"no {first}", seed=1, out="out")
+@pytest.mark.parametrize("name", ["source", "path"])
+def test_other_strings_keep_their_backslashes(first, second, name):
+    sweep(Reader, {name: f"no {first}"}, seed=1, out="out")
     with pytest.raises(InputError, match="another sweep"):
-        sweep(Reader, source=f"no {second}", seed=1, out="out")
+        sweep(Reader, {name: f"no {second}"}, seed=1, out="out")
+
+
+def test_other_objects_keep_their_checksums(first, second):
+    paths = {UNIX: np.ones(2000), WINDOWS: np.ones(2000)}
+    paths[WINDOWS][1000] = 5  # both arrays have the same text
+    sweep(Reader, path=[paths[first]], seed=1, out="out")
+    with pytest.raises(InputError, match="another sweep"):
+        sweep(Reader, path=[paths[second]], seed=1, out="out")

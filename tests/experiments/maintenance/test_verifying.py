@@ -16,7 +16,7 @@ from accord.experiments.folders.journal import read_journal
 from accord.experiments.folders.manifest import read_manifest_and_layout, write_manifest
 from accord.experiments.maintenance import verifying
 
-from ...systems import abandon_store, skip_on_windows
+from ...systems import abandon_store
 
 RUNS = 9
 
@@ -45,7 +45,7 @@ def same(one: Result, ends: list[float]) -> bool:
     )
 
 
-@skip_on_windows("the test needs the program sha256sum")
+@pytest.mark.skipif(not shutil.which("sha256sum"), reason="the test needs the program sha256sum")
 def test_the_checksums_have_the_format_of_sha256sum(folder: Path) -> None:
     assert problems(folder) == []
     found = subprocess.run(["sha256sum", "-c", "checksums.txt"], cwd=folder, capture_output=True, check=False)

@@ -133,3 +133,6 @@ def test_the_chosen_configuration_folder_applies_on_all_systems(
     (tmp_path / "mine.py").write_text("class Mine: ...")
     ModelSource.of(f"{tmp_path}/mine.py:Mine").remember()
     assert list(tmp_path.rglob("models.txt")) == [tmp_path / "chosen" / "accord" / "models.txt"]
+
+    (tmp_path / "chosen").rename(tmp_path / "AppData")  # where earlier versions kept the list
+    assert ModelSource.of(f"{tmp_path}/mine.py:Mine").is_remembered()
