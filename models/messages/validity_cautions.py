@@ -120,8 +120,22 @@ def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
     return untested or _list_equal_input_cautions(cases)
 
 
+def _drop_tested_broadcasts(cases: "pd.DataFrame") -> "pd.DataFrame":
+    """Leave out the settings in which some runs tested validity.
+
+    The exception is a setting that failed every test, but succeeds whenever a random input is the fallback. Its share
+    of successes measures only the inputs, unless the sweep also has the input 1 by itself.
+    """
+    marks = cases[["tested", "fallback"]].assign(
+        passed=cases["tested"] & cases["unproven"], all_ones=_read_share_of_ones(cases).eq(1)
+    )
+    in_setting = marks.groupby(cases["setting"]).transform("any")
+    rests_on_fallback = in_setting["fallback"] & ~in_setting["passed"] & ~in_setting["all_ones"]
+    return cases[~in_setting["tested"] | rests_on_fallback]
+
+
 def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
-    cases = cases[~cases["setting"].isin(cases.loc[cases["tested"], "setting"])]
+    cases = _drop_tested_broadcasts(cases)
     has_faulty_sender = cases["vacuous"] & cases["drawn"]
     reasons = []
     if has_faulty_sender.any():

@@ -38,7 +38,6 @@ def test_equal_inputs_show_that_phase_king_fails_on_a_path():
 
 
 def follow_validity_advice(settings, replicates=8):
-    settings = {"initial": "bits(p=0)"} | settings  # the input 1 would test the validity of a broadcast
     if "traitors" in settings:
         settings.setdefault("conduct", "silent")
     cautions = accord.sweep("generals", settings, replicates=8, seed=1, workers=1).cautions
@@ -50,7 +49,9 @@ def follow_validity_advice(settings, replicates=8):
 
 
 def test_the_advice_on_a_broadcast_shows_which_placements_a_wheel_survives():
-    runs = follow_validity_advice({"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2}, 100)
+    runs = follow_validity_advice(
+        {"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2, "initial": "bits(p=0)"}, 100
+    )
     by_placement = runs.groupby("traitor_nodes")["succeeded"].mean()
     assert sorted(by_placement) == [0] * 9 + [1] * 6
 
@@ -73,13 +74,20 @@ def test_a_broadcast_that_cannot_deliver_fails_after_one_piece_of_advice(setting
 def test_the_advice_shows_that_three_generals_cannot_tolerate_a_traitor(conduct):
     # Lamport, Shostak and Pease (1982)
     runs = follow_validity_advice(
-        {"protocol": "oral-messages", "network.n": 3, "traitors": 1, "conduct": conduct}
+        {
+            "protocol": "oral-messages",
+            "network.n": 3,
+            "traitors": 1,
+            "conduct": conduct,
+            "initial": "bits(p=0)",
+        }
     )
     assert runs.loc[runs["conduct"] == "silent", "validity"].tolist() == ["violated"] * 8
 
 
 def test_a_broadcast_needs_no_advice_if_other_runs_of_its_setting_tested_validity():
     settings = {"protocol": "oral-messages", "network": "wheel(n=7)", "traitors": 2, "conduct": "silent"}
+    assert not accord.sweep("generals", settings, replicates=30, seed=1).cautions
     result = sweep("generals", settings | {"initial": ["bits(p=0)", "bits(p=1)"]})
     assert not result.cautions
     assert list_kinds(result.select(initial="bits(p=0)")) == ["untested-validity"]
