@@ -86,6 +86,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "Registers.promise": Wrapper("stores:promise", "scenario.protocol.promise"),
     },
     "models.mesa_model.cautions": {"collect_warnings": Alias("core.cautions:collect_cautions")},
+    "models.messages.outcome_cautions": {
+        "list_validity_cautions": Alias("models.messages.validity_cautions:list_validity_cautions"),
+    },
     "models.deals.base": {
         "run_gains": Wrapper("gains:run_gains", "accord.models.deals.base.summarise_gains"),
         "party_gains": Wrapper("gains:party_gains", "accord.models.deals.base.tabulate_gains"),
