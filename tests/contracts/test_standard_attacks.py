@@ -55,7 +55,10 @@ def test_the_attacks_break_each_protocol_exactly_beyond_its_bound(name):
         max_steps=200,
         replicates=20,
     )
-    assert result.tolerance()[["tolerated", "proven", "fails_at"]].to_numpy().tolist() == [[1, 1, 2]]
+    table = result.tolerance()
+    assert table[["safe", "proven"]].to_numpy().tolist() == [[1, 1]]
+    if not protocols[name].blocks:  # otherwise, it does not promise termination even within its bound
+        assert table[["tolerated", "fails_at"]].to_numpy().tolist() == [[1, 2]]
     beyond = result.select(traitors=2).runs
     assert beyond[["agreement", "validity", "termination"]].ne("held").any(axis=None)
 
