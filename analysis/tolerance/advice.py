@@ -36,7 +36,8 @@ def advise_further_trials(
     elif replicates == 1:
         yield "Inputs and lies can be random, so add replicates."
 
-    broadcasts = [row for row in rows if row.tolerated.passed and _is_broadcast(row)]
+    tolerant = [row for row in rows if row.tolerated.passed]
+    broadcasts = [row for row in tolerant if _is_broadcast(row)]
     if any(map(_passed_only_with_faulty_sender, broadcasts)):
         yield 'In some settings, the sender was always a traitor; also try placement="spare-witnesses".'
     if broadcasts and placements.str.contains("spare-witnesses|^last$").all():
