@@ -1,6 +1,7 @@
 """Merkle trees of 100,000 leaves: building compared with hashing alone, and proofs compared with pymerkle.
 
 Both programs verify proofs that are already in memory. The time of a verification includes the hash of the leaf.
+A growing `Ledger` gets one entry at a time. After each entry, both programs compute the root, a proof and its check.
 """
 
 import hashlib
@@ -10,7 +11,10 @@ from time import process_time
 from typing import Any
 
 import numpy as np
+from accord import Ledger
 from accord.agents.merkle.tree import MerkleTree, verify_consistency, verify_inclusion
+
+from ._timing import fastest
 
 SIZE = 100_000
 PROOFS = 200
@@ -23,6 +27,8 @@ def measure() -> Iterator[str]:
     yield from _build(leaves)
     yield from _prove(leaves, indices)
     yield from _change(leaves, indices)
+    yield f"{_compare_growing_ledgers(2_000, repeats=5)} (target: at most 3)"
+    yield _compare_growing_ledgers(20_000, repeats=1)
 
 
 def _build(leaves: list[bytes]) -> Iterator[str]:
@@ -139,6 +145,35 @@ def _change(leaves: list[bytes], indices: list[int]) -> Iterator[str]:
             ("verified consistency proofs", "verify"),
         ]
     )
+
+
+def _compare_growing_ledgers(size: int, repeats: int) -> str:
+    from pymerkle import InmemoryTree
+    from pymerkle import verify_inclusion as their_verify
+    from pymerkle.hasher import MerkleHasher
+
+    hash_leaf = MerkleHasher("sha256").hash_buff
+    roots = set()
+
+    def grow_ledger() -> None:
+        ledger = Ledger()
+        for entry in range(size):
+            ledger.append(entry)
+            assert Ledger.check(ledger.root, entry, entry, ledger.proof(entry))
+        roots.add(ledger.root[0])
+
+    def grow_their_tree() -> None:
+        tree = InmemoryTree("sha256")
+        for entry in range(size):
+            leaf = b"%d" % entry
+            tree.append_entry(leaf)
+            proof = tree.prove_inclusion(entry + 1)
+            their_verify(hash_leaf(leaf), tree.get_root(), proof, index=entry + 1, size=entry + 1)
+        roots.add(tree.get_root())
+
+    ours, theirs = fastest(repeats, grow_ledger, grow_their_tree)
+    assert len(roots) == 1
+    return f"a ledger that grows to {size:,} entries: {ours:.2f} s, pymerkle {theirs:.2f} s, ratio {ours / theirs:.1f}"
 
 
 def _medians(works: dict[str, Callable[[], Any]], repeats: int) -> dict[str, float]:

@@ -1,9 +1,16 @@
+import copy
+import heapq
+import pickle
 from hashlib import sha256
+from unittest.mock import patch
 
 import numpy as np
 import pytest
 from accord import Ledger
 from accord.agents import InputError
+from accord.agents.merkle import ledger as ledger_module
+from hypothesis import given
+from hypothesis import strategies as st
 
 
 def test_the_root_is_that_of_rfc_6962():
@@ -30,3 +37,89 @@ def test_nonsense_from_a_traitor_fails_the_check(entry, proof):
 def test_other_entries_are_refused():
     with pytest.raises(InputError, match="a ledger cannot contain"):
         Ledger([{}]).proof(0)
+
+
+def compute_root(entries):
+    """The recursive definition of RFC 6962, section 2.1, for integers."""
+    if not entries:
+        return sha256().digest()
+    if len(entries) == 1:
+        return sha256(b"\0%d" % entries[0]).digest()
+    middle = 2 ** ((len(entries) - 1).bit_length() - 1)
+    return sha256(b"\1" + compute_root(entries[:middle]) + compute_root(entries[middle:])).digest()
+
+
+CHANGES = {
+    "append": lambda ledger, entry: ledger.append(entry),
+    "extend": lambda ledger, entry: ledger.extend([entry, 4, 1]),
+    "insert": lambda ledger, entry: ledger.insert(1, entry),
+    "replace": lambda ledger, entry: ledger.__setitem__(slice(1, 2), [entry]),
+    "shorten": lambda ledger, entry: ledger.__delitem__(slice(-1, None)),
+    "double": lambda ledger, entry: ledger.__imul__(2),
+    "clear": lambda ledger, entry: ledger.clear(),
+    "sort": lambda ledger, entry: ledger.sort(),
+    "reverse": lambda ledger, entry: ledger.reverse(),
+    "heappush": heapq.heappush,
+}
+COPIES = {
+    "none": lambda ledger: ledger,
+    "shallow": copy.copy,
+    "deep": copy.deepcopy,
+    "pickle": lambda ledger: pickle.loads(pickle.dumps(ledger)),
+}
+
+
+@pytest.mark.parametrize("change", CHANGES)
+def test_the_root_follows_a_change(change):
+    ledger = Ledger([5, 9, 7])
+    before = ledger.root
+    CHANGES[change](ledger, 2)
+    assert ledger.root == (compute_root(ledger), len(ledger)) != before
+
+
+EDITS = st.tuples(st.sampled_from([*COPIES]), st.sampled_from([*CHANGES]), st.integers(), st.booleans())
+
+
+@given(st.lists(EDITS, max_size=10))
+def test_roots_and_proofs_stay_right_after_any_changes_and_copies(edits):
+    ledgers = [Ledger([5, 9, 7])]
+    for way, change, entry, is_read in edits:
+        ledgers.append(COPIES[way](ledgers[-1]))
+        CHANGES[change](ledgers[-1], entry)
+        for ledger in ledgers if is_read else ():
+            assert ledger.root == (compute_root(ledger), len(ledger))
+            assert not ledger or Ledger.check(ledger.root, 0, ledger[0], ledger.proof(0))
+
+
+def test_a_growing_ledger_hashes_each_entry_once():
+    ledger = Ledger()
+    with patch.object(ledger_module, "_leaf", wraps=ledger_module._leaf) as leaf:
+        for entry in range(7):
+            ledger.append(entry)
+            ledger.proof(entry)
+            assert ledger.root[0] == compute_root(ledger)
+    assert leaf.call_count == 7
+
+
+def test_an_equal_entry_with_another_leaf_changes_the_root():
+    ledger = Ledger([0.1])
+    before = ledger.root
+    ledger[0] = np.float32(0.1)
+    assert ledger.root == Ledger(ledger).root != before
+
+
+def test_a_ledger_recovers_from_a_refused_entry():
+    ledger = Ledger([5])
+    ledger.proof(0)
+    ledger += [9, None]
+    with pytest.raises(InputError):
+        ledger.proof(0)
+    ledger[2] = 7
+    assert ledger.root == (compute_root([5, 9, 7]), 3)
+
+
+def test_reading_a_ledger_does_not_change_its_pickle():
+    ledger = Ledger([5, 9])
+    before = pickle.dumps(ledger)
+    ledger.proof(0)
+    assert pickle.dumps(ledger) == before
