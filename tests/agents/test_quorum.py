@@ -1,3 +1,4 @@
+import pytest
 from accord import Votes
 from accord.agents import Mail
 
@@ -12,3 +13,33 @@ def test_each_sender_has_one_vote_for_each_topic():
 
 def test_the_smaller_value_wins_a_tie_and_no_votes_have_no_quorum():
     assert (Votes({0: 5, 1: 3}).quorum(1), Votes().quorum(0)) == (3, None)
+
+
+def test_none_is_no_vote_and_does_not_use_up_the_vote_of_its_sender():
+    votes = Votes()
+    votes.count([Mail(0, None), Mail(1, None), Mail(0, 7)])
+    assert votes == {0: 7}
+
+    heard = Votes(enumerate([None, None, 7]))
+    assert (heard.quorum(1), heard.plurality(1), heard.quorum(2)) == (7, 7, None)
+
+
+@pytest.mark.parametrize(
+    ("values", "size", "winner"),
+    [
+        ([7], 1, 7),
+        ([7, 7], 2, 7),
+        ([7, 3, 3], 1, 3),
+        ([7, 7, 3], 2, 7),
+        ([7, 7, 3], 3, None),
+        ([7, 7, 3, 3], 2, None),
+        ([7, 3, 5, 5], 2, 5),
+    ],
+)
+def test_a_plurality_needs_enough_votes_and_no_tie(values, size, winner):
+    assert Votes(enumerate(values)).plurality(size) == winner
+
+
+def test_votes_without_their_nodes_are_refused():
+    with pytest.raises(TypeError, match=r"use Votes\(enumerate"):
+        Votes([7, 3])
