@@ -6,38 +6,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents.bargaining.acceptances import acceptances
-from accord.agents.bargaining.opponents import opponents
-from accord.agents.bargaining.preferences import preferences
-from accord.agents.bargaining.tactics import tactics
-from accord.agents.conducts import conducts
-from accord.agents.deadlock import recoveries
-from accord.agents.exchange.exchanges import exchanges
-from accord.agents.locks import locks
-from accord.agents.market.traders import traders
-from accord.agents.messages.protocols import protocols
 from accord.agents.opinions.rules import rules
-from accord.agents.optimisation.algorithms import algorithms
-from accord.agents.optimisation.losses import losses
-from accord.agents.regulation.controllers import controllers
-from accord.agents.swarm.behaviours import behaviours
+from accord.analysis.reports.catalogue_entries import KINDS, load_catalogue
 from accord.core.catalogue import Catalogue
 from accord.core.errors import UnknownNameError
 from accord.core.parameters import Parameters, get_public_name
-from accord.models.bargaining.domains import domains
-from accord.models.bargaining.procedures import procedures
-from accord.models.dispatch.cases import cases
-from accord.models.exchange.endowments import endowments
-from accord.models.market.institutions import institutions
-from accord.models.market.valuations import valuations
-from accord.models.matching.matchings import matchings
-from accord.models.messages.channels import channels
-from accord.models.messages.schedulers import schedulers
-from accord.models.networks.schemes import schemes
-from accord.models.networks.topologies import topologies
-from accord.models.openings import openings
-from accord.models.optimisation.data_sets import data_sets
-from accord.models.placements import placements
 
 # default parameters do not suffice for these: they take something that only the user has
 NEED_PARAMETERS: dict[str, dict[str, Any]] = {
@@ -55,16 +28,8 @@ NEED_PARAMETERS: dict[str, dict[str, Any]] = {
     "utility function constraints": {"cuboids": [[1.0, [[0, 2], None]]]},
     "utility function table": {"utilities": [0.0, 1.0]},
 }
-PARTS: list[Catalogue[type[Parameters]]] = [
-    *(rules, protocols, conducts, channels, schedulers),
-    *(topologies, schemes, openings, placements),
-    *(preferences, domains, cases, matchings),
-    *(tactics, acceptances, opponents, procedures),
-    *(exchanges, endowments),
-    *(valuations, traders, institutions),
-    *(locks, recoveries),
-    *(algorithms, losses, data_sets, behaviours, controllers),
-]
+NO_PARTS = ("study", "model", "measure", "figure", "view")  # these kinds have their own contracts
+PARTS = [load_catalogue(kind) for kind in KINDS if kind not in NO_PARTS]
 ENTRIES = [(catalogue, name) for catalogue in PARTS for name in catalogue]
 # a network, a bargain or schedules of the user's own has no text form that makes it again from nothing
 BUILT = [
