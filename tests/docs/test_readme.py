@@ -2,6 +2,10 @@
 
 from unittest.mock import patch
 
+import networkx as nx
+
+from ..tiers import TESTS
+
 
 def test_the_readme_shows_the_outputs_of_its_examples(check_outputs):
     with patch("accord.core.side_effects._install_hooks") as install_hooks:
@@ -11,3 +15,15 @@ def test_the_readme_shows_the_outputs_of_its_examples(check_outputs):
     gains = runs.groupby("mechanism").honest_gain
     assert gains.mean()["quorum"] < 0
     assert gains.min()["merkle"] >= 0  # only false entries cause losses
+
+
+def test_the_tolerances_in_the_readme_agree_with_theory():
+    lines = (TESTS.parent / "README.md").read_text(encoding="utf-8").splitlines()
+    rows = [line.split() for line in lines if line.startswith(("torus ", "ring "))]
+    tolerated = {(row[0], row[1]): row[2] for row in rows}
+    safe = {(row[0], row[1]): row[3] for row in rows}
+
+    for name, graph in {"torus": nx.grid_2d_graph(6, 6, periodic=True), "ring": nx.cycle_graph(36)}.items():
+        # A proof needs one honest path (Menger's theorem), and a quorum of two falls to two liars.
+        assert int(tolerated[name, "merkle"]) == nx.node_connectivity(graph) - 1
+        assert [safe[name, mechanism] for mechanism in ("averaging", "quorum", "merkle")] == ["0", "1", "all"]
