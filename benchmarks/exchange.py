@@ -12,6 +12,8 @@ from accord.models import Exchange
 from mesa.examples import BoltzmannWealth
 from mesa.examples.basic.boltzmann_wealth_model.agents import MoneyAgent
 
+from ._batch_run import run_batch
+
 N, SIDE = 100_000, 316  # about one agent in each cell, as in the example
 ROUNDS, STEPS = 5, 12  # 60 steps in total, because barter ends after about 80
 RUNS, MESA_RUNS, LENGTH = 200, 10, 100  # small runs, and their number of steps
@@ -104,13 +106,7 @@ def sweeps() -> tuple[float, float]:
 
 def batch_of_mesa(size: dict[str, int]) -> None:
     """Run Mesa's model several times with `mesa.batch_run`, which collects the data of each step."""
-    settings = {
-        "number_processes": 1,
-        "max_steps": LENGTH,
-        "data_collection_period": 1,
-        "display_progress": False,
-    }
-    mesa.batch_run(BoltzmannWealth, size, iterations=MESA_RUNS, **settings)
+    run_batch(lambda run: boltzmann(**size), MESA_RUNS, LENGTH, data_collection_period=1)
 
 
 def measure() -> Iterator[str]:

@@ -25,6 +25,7 @@ from accord.experiments import sweep
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+from ._batch_run import run_batch
 from ._timing import fastest
 
 TRADERS, HIGH, SHOUTS, REPEATS = 1000, 200, 100_000, 5
@@ -86,8 +87,7 @@ def _many(trader: str, size: int) -> None:
 
 
 def _many_of_mesa(model: type[mesa.Model], size: int, runs: int) -> None:
-    settings = {"number_processes": 1, "max_steps": ROUNDS, "display_progress": False}
-    mesa.batch_run(model, {"traders": size}, iterations=runs, **settings)
+    run_batch(lambda run: model(traders=size), runs, ROUNDS)
 
 
 def _median(run: Callable[[], tuple[float, int]]) -> tuple[float, float]:

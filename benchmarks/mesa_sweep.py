@@ -1,14 +1,13 @@
 """The processor time of sweeps of Mesa's own examples, compared with `mesa.batch_run`."""
 
-import inspect
 import time
 from collections.abc import Iterator
 from statistics import median
 
 import accord
-import mesa
 from mesa import examples
 
+from ._batch_run import run_batch
 from ._processes import output_of
 
 MODELS, STEPS = {"BoltzmannWealth": 150, "VirusOnNetwork": 600}, 20  # with the number of runs
@@ -16,13 +15,7 @@ _PROGRAM = "import sys; from benchmarks.mesa_sweep import timed; print(timed(*sy
 
 
 def theirs(model: type, runs: int) -> None:
-    if "rng" in inspect.signature(mesa.batch_run).parameters:
-        # This version passes `rng` to every model, but some examples take only a scenario.
-        options = {"model_cls": lambda rng: model(), "rng": [None] * runs, "max_steps": STEPS}
-    else:  # Mesa 3.3 makes one step more than `max_steps`
-        options = {"model_cls": model, "iterations": runs, "max_steps": STEPS - 1}
-    rows = mesa.batch_run(parameters={}, display_progress=False, **options)
-    assert len({row["RunId"] for row in rows}) == runs
+    run_batch(lambda run: model(), runs, STEPS)
 
 
 def ours(model: type, runs: int) -> None:

@@ -16,6 +16,7 @@ import networkx as nx
 import pandas as pd
 from accord.core.compiled import is_fast
 
+from ._batch_run import run_batch
 from ._plain_servers import LIE, PlainAverager, PlainLedger, PlainSceptic, PlainServer, PlainTown
 from ._timing import fastest
 
@@ -91,12 +92,12 @@ def _check_equal_gains(graph: Any, seed: int) -> None:
 
 def _compare_sweeps(own: type, graph: Any, *, traitors: int, runs: int, rounds: int = 2000) -> str:
     factors: dict[str, Any] = {"network": graph, "traitors": traitors}
-    parameters: dict[str, Any] = {"graph": [graph], "traitors": traitors, "seed": range(runs)}
+    parameters: dict[str, Any] = {"graph": graph, "traitors": traitors}
     if own is Town:
         factors |= {"conduct": CONDUCT, "max_steps": 1}
     else:
         factors |= {"mechanism": own, "max_steps": rounds}
-        parameters["server"] = [PLAIN[own]]
+        parameters["server"] = PLAIN[own]
 
     def sweep_in_accord() -> None:
         model = Town if own is Town else "price-ledger"
@@ -104,8 +105,8 @@ def _compare_sweeps(own: type, graph: Any, *, traitors: int, runs: int, rounds: 
 
     def sweep_in_mesa() -> None:
         model = PlainTown if own is Town else PlainLedger
-        # the liars' head start is no step here, and batch_run makes one step more than max_steps
-        pd.DataFrame(mesa.batch_run(model, parameters, max_steps=rounds - 2, display_progress=False))
+        steps = rounds - 1  # the liars' head start is no step here
+        pd.DataFrame(run_batch(lambda run: model(**parameters, seed=run), runs, steps))
 
     gc.collect()
     gc.freeze()  # otherwise, a collection of all imported objects hits either side by chance
