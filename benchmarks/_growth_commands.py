@@ -177,6 +177,14 @@ COMMANDS: dict[str, tuple[Command, ...] | str] = {
             "--checks 5 --out first",
         ),
     ),
+    "incentives": (
+        Command(
+            20,
+            "strategies",
+            "market valuation=private-values(buyers=3) institution=first-price trader=truthful periods=1 --budget N "
+            "--replicates 2 --checks 5 --out first",
+        ),
+    ),
     "sensitivity": (
         Command(4, "replicates of each point", f"{_SENSITIVITY} --samples 64 --replicates N"),
         Command(
