@@ -12,6 +12,7 @@ from ..experiments.result import Result
 from ..models.records import choose_unused_column_names, has_traitors
 from .runs.headlines import find_frame_headlines
 from .runs.level_names import name_levels
+from .runs.nodes import build_nodes_frame, has_nodes_table
 from .statistics.carried_steps import carry_steps
 from .sweep_plots.factor_labels import factor_labels
 
@@ -51,9 +52,18 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
             declared.discard("traitor_gain")  # otherwise, `dropna()` would drop every run
         kept = {*_drop_empty_columns(all_runs).columns, *further, *declared, *_list_headline_columns(whole)}
         return frame.reindex(columns=[name for name in all_runs.columns if name in kept])
+    if _means_computed_nodes(result, table):  # `traitor_distance` stays even if no run has traitors
+        return frame
     if whole is result:
         return _drop_empty_columns(frame)
     return frame.drop(columns=_find_columns_empty_in_sweep(whole, table, frame))
+
+
+def _means_computed_nodes(result: Result, table: str) -> bool:
+    """Return whether a name means accord's table of nodes. A recorded table of a DataCollector takes precedence."""
+    if table != "nodes" or not has_nodes_table(result):
+        return False
+    return "tables" not in result.manifest["plan"]["record"] or table not in result.tables
 
 
 def _list_headline_columns(result: Result) -> list[str]:
@@ -91,6 +101,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     renamed = _RENAMED.get(result.model, {})
     factors = factors.rename(columns=renamed)
     first = _list_headline_columns(whole)
+    is_nodes = _means_computed_nodes(result, table)
 
     if table == "runs":
         runs = add_trade_names(runs)
@@ -101,10 +112,11 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
         rows = carry_steps(result, carry=carry) if table == "steps" else _read_table(result, table)
         places = pd.Index(runs["run"]).get_indexer(pd.Index(rows["run"]))
         factors = factors.assign(replicate=runs["replicate"]).iloc[places].set_axis(rows.index)
-        first = ["run", "step", *first]
+        first = [] if is_nodes else ["run", "step", *first]
 
     order = dict.fromkeys(name for name in (*first, *rows.columns) if name in rows.columns)
-    rows = pd.DataFrame({name: _simplify_type(rows[name]) for name in order}, copy=False)
+    simplify = _simplify_type_except_flags if is_nodes else _simplify_type
+    rows = pd.DataFrame({name: simplify(rows[name]) for name in order}, copy=False)
     if table == "deals" and "outcome" in rows and not pd.api.types.is_numeric_dtype(rows["outcome"]):
         rows = rows.rename(columns={"outcome": "outcome_text"})  # in markets, the outcome is a price
     rows = rows.rename(columns=choose_unused_column_names([*rows.columns], [*factors.columns], "_recorded"))
@@ -170,6 +182,13 @@ def _simplify_type(column: "pd.Series[Any]") -> "pd.Series[Any]":
     return column.astype("float64") if column.hasnans or column.dtype.kind == "f" else column.astype("int64")
 
 
+def _simplify_type_except_flags(column: "pd.Series[Any]") -> "pd.Series[Any]":
+    """Return a column in a plain type, but keep booleans. They stay nullable only if values are missing."""
+    if column.dtype.kind != "b":
+        return _simplify_type(column)
+    return column if column.hasnans else column.astype(bool)
+
+
 def _rename_witnesses(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the runs with the name `affected` for the verdict's list of parties, which precedes `vacuous`."""
     names = [*runs.columns]
@@ -181,7 +200,10 @@ def _rename_witnesses(runs: pd.DataFrame) -> pd.DataFrame:
 
 
 def _read_table(result: Result, table: str) -> pd.DataFrame:
-    """Return a recorded table of the model, or a table of a Mesa model's DataCollector."""
+    """Return a recorded table of the model, the table of nodes, or a table of a Mesa model's DataCollector."""
+    if _means_computed_nodes(result, table):
+        return build_nodes_frame(result)
+
     known = [name for name in result.columns if name != "tables"]
     if table in (*known, "agents", "answers"):
         rows: pd.DataFrame = getattr(result, "parties" if table == "agents" else table)
@@ -191,7 +213,14 @@ def _read_table(result: Result, table: str) -> pd.DataFrame:
     own = result.tables if is_recorded else {}
     if table in [*own]:
         return own[table]
-    error = UnknownNameError("table", table, [*known, "agents", *own])
+
+    computed = ["nodes"] if has_nodes_table(result) else []
+    error: InputError = UnknownNameError("table", table, [*known, "agents", *computed, *own])
+    if table == "nodes":
+        error = InputError(
+            "the table 'nodes' needs a model with the column traitor_nodes, such as a core model or a Society; "
+            "use the table 'agents' for the recorded values"
+        )
     if "tables" in result.columns and not is_recorded:
         raise InputError(
             f"{error}; for a table of the DataCollector, repeat the sweep with record=('tables',)"

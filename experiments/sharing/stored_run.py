@@ -47,9 +47,21 @@ class StoredRun:
 
         `sweep_plan` is the plan of the whole sweep, if this process still has it. A given `model` takes precedence.
         """
+        plan, identity = self.prepare_plan(sweep_plan, model)
+
+        def repeat_run() -> AgreementModel:
+            with recorded_in(self.folder):
+                return plan.start(self.number % self.layout.replicates).run()
+
+        return repeat_run, identity
+
+    def prepare_plan(
+        self, sweep_plan: Plan | None, model: type[AgreementModel] | str | None
+    ) -> tuple[Plan, dict[str, Any]]:
+        """Return a plan that has only the run's point, and its identity."""
         if model is not None:
             sweep_plan = None
-        point, replicate = divmod(self.number, self.layout.replicates)
+        point = self.number // self.layout.replicates
         files = get_stored_files(self.folder, self.manifest)
 
         settings = (sweep_plan or self.layout).design.point(point)
@@ -68,13 +80,7 @@ class StoredRun:
         code = (sweep_plan or plan).hash_code()
         identity = files.restore_original_paths(json.loads(json.dumps({**plan.identity(), "code": code})))
         self._check_identity(identity, contents, seed)
-        plan = replace(plan, constants=get_original_defaults(self.manifest))
-
-        def repeat_run() -> AgreementModel:
-            with recorded_in(self.folder):
-                return plan.start(replicate).run()
-
-        return repeat_run, identity
+        return replace(plan, constants=get_original_defaults(self.manifest)), identity
 
     def _rebuild_plan(self, model: type[AgreementModel] | str | None, design: Design, seed: int) -> Plan:
         """Return the plan of the run's point, with the given model or the one that the folder names."""

@@ -1,0 +1,170 @@
+"""The table "nodes": the position of each node in the initial network of each run.
+
+A sweep does not store its networks, so they are built again from the settings and seeds, as for a replay. The traitors
+come from the record instead, because some conducts corrupt parties during a run.
+"""
+
+import shlex
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+from scipy.sparse.csgraph import dijkstra
+
+from ...agents.language.records import recorded_in
+from ...core.errors import InputError
+from ...core.side_effects import guard_repeat
+from ...experiments.designs.plan import Plan
+from ...experiments.result import Result
+from ...experiments.sharing.stored_run import StoredRun
+from ...experiments.user_code.model_types import has_network
+from ...models.catalogue.dispatch import Dispatch
+from ...models.mesa_model.society_run import SocietyRun
+from ...models.mesa_model.society_scenario import SocietyScenario
+from ...models.networks.built import build
+from ...models.networks.everybody import Everybody
+from ...models.networks.network import Network
+from ...models.records import Detail, choose_unused_column_names
+from ...models.scenario import Scenario
+from ...models.seeds import Purpose
+from .frames import select_last_steps
+
+__all__ = ["build_nodes_frame", "has_nodes_table"]
+
+_KEYS = ["run", "party"]
+_TYPES = {
+    "run": "int64",
+    "party": "int64",
+    "label": "str",
+    "is_traitor": "bool",
+    "degree": "int64",
+    "traitor_distance": "float64",
+}
+_SESSION_COLUMNS = ["table", "side", "tactic", "utility", "offer", "asked", "conceded", "outside"]
+"""The values that a negotiator has for each of its sessions, and that cannot be added up."""
+
+
+def has_nodes_table(result: Result) -> bool:
+    """Return whether the model of a sweep places traitors on a network."""
+    return "traitor_nodes" in result.columns["runs"]
+
+
+def build_nodes_frame(result: Result) -> pd.DataFrame:
+    """Return a row for each run and node, with the last values of its party if they were recorded.
+
+    Failed runs have no rows, because their traitors were not recorded.
+    """
+    frames = list(_describe_nodes_of_runs(result))
+    if not frames:
+        return pd.DataFrame(columns=[*_TYPES]).astype(_TYPES)
+
+    nodes = pd.concat(frames, ignore_index=True)
+    if {Detail.PARTIES, Detail.TRAJECTORIES}.isdisjoint(result.manifest["identity"]["record"]):
+        return nodes
+    return _join_last_values(nodes, result)
+
+
+def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
+    """Yield the rows of each run. The replicates of a setting share their plan, which takes long to rebuild."""
+    folder = result._require_folder()
+    runs = result.runs.reindex(columns=["run", "replicate", "traitor_nodes", "edges"])
+    runs = runs.dropna(subset="traitor_nodes")
+    # the first versions recorded node ids even if the nodes had names
+    records_names = "names" in result.columns["runs"]["traitor_nodes"].meaning
+
+    for _, replicates in runs.groupby(runs["run"] // result.replicates):
+        plan = _rebuild_plan(result, int(replicates["run"].iloc[0]))
+        scenario = plan.model.Scenario(**plan.constants, **plan.design.point(0))
+        counts_final_links = issubclass(plan.model, SocietyRun | Dispatch)
+
+        for run, replicate, traitors, edges in replicates.itertuples(index=False):
+            with recorded_in(folder):
+                network, labels = _rebuild_network(plan, scenario, int(replicate))
+            if not counts_final_links and pd.notna(edges) and edges != network.m:
+                raise InputError(
+                    f"run {run} had {edges} links, but its settings now give a network with {network.m}; repeat the "
+                    "sweep in another folder"
+                )
+
+            is_traitor = _mark_traitors(traitors, labels, records_names=records_names)
+            yield pd.DataFrame(
+                {
+                    "run": run,
+                    "party": np.arange(network.n),
+                    "label": labels,
+                    "is_traitor": is_traitor,
+                    "degree": network.degrees,
+                    "traitor_distance": _measure_distances(network, is_traitor),
+                }
+            )
+
+
+def _rebuild_plan(result: Result, run: int) -> Plan:
+    """Return the plan of a run's setting."""
+    stored = StoredRun(result._require_folder(), result.manifest, result._layout, run)
+    try:
+        return stored.prepare_plan(result._plan, None)[0]
+    except InputError as error:
+        raise InputError(
+            f"the table 'nodes' rebuilds the runs, with the model and code given to Result.open: {error}"
+        ) from None
+
+
+def _rebuild_network(plan: Plan, scenario: Scenario, replicate: int) -> tuple[Network, list[str]]:
+    """Return the initial network of a run, and the names that the model gives to its nodes."""
+    seed = plan.build_seed(plan.seed, replicate)
+    if isinstance(scenario, SocietyScenario):  # the user's constructor can be slow, or write files
+        network = build(scenario.topology, seed.stream(Purpose.NETWORK)).undirected()
+        return network, list(network.node_labels)
+
+    with guard_repeat(plan.model, scenario):
+        model = plan.model(scenario, rng=seed, record=())
+    if not has_network(model):
+        raise InputError(
+            f"the table 'nodes' needs a network; set self.network in {plan.model.__name__}.setup"
+        )
+    return model.network, [model.label(node) for node in range(model.network.n)]
+
+
+def _mark_traitors(recorded: str, labels: Sequence[str], *, records_names: bool) -> NDArray[np.bool_]:
+    """Return whether a cell of `traitor_nodes` lists each node. The cell can also list clients, which have no node."""
+    listed = set(shlex.split(recorded))
+    are_names = records_names and listed <= set(labels)
+    if not are_names and all(word.isdecimal() for word in listed):
+        return np.isin(np.arange(len(labels)), [int(word) for word in listed])
+    return np.array([label in listed for label in labels])
+
+
+def _measure_distances(network: Network, is_traitor: NDArray[np.bool_]) -> NDArray[np.float64]:
+    """Return the number of arcs from the nearest traitor to each node; NaN if there is no path."""
+    if not is_traitor.any():
+        return np.full(network.n, np.nan)
+    if isinstance(network, Everybody):  # its links may not fit in memory
+        return np.where(is_traitor, 0.0, 1.0)
+
+    links = abs(network.adjacency)  # SciPy warns of negative weights even if it ignores them
+    distances = dijkstra(links, indices=np.flatnonzero(is_traitor), unweighted=True, min_only=True)
+    return np.where(np.isinf(distances), np.nan, distances)
+
+
+def _join_last_values(nodes: pd.DataFrame, result: Result) -> pd.DataFrame:
+    """Return the nodes with the values that their parties had at the last step."""
+    declared = result.columns["parties"]
+    last = select_last_steps(result.parties).drop(columns="step")
+    last = last.drop(columns=[name for name in ("label", "traitor") if name in declared], errors="ignore")
+
+    has_sessions = "table" in declared
+    if has_sessions:
+        last["gain"] = last.groupby(_KEYS)["gain"].transform("sum")
+        last = last.drop(columns=_SESSION_COLUMNS, errors="ignore")
+    elif "coordinate" in declared:
+        opinions = last.pivot(index=_KEYS, columns="coordinate", values="opinion").add_prefix("opinion_")
+        last = last.drop(columns=["coordinate", "opinion"]).join(opinions, on=_KEYS)
+
+    last = last.drop_duplicates(_KEYS, keep="last").set_index(_KEYS)
+    last = last.rename(columns=choose_unused_column_names([*last.columns], [*nodes.columns], "_recorded"))
+    # a node without a row would turn plain booleans into objects
+    last = last.astype(dict.fromkeys(last.select_dtypes("bool").columns, "boolean"))
+    joined = nodes.join(last, on=_KEYS)
+    return joined.fillna({"gain": 0.0}) if has_sessions else joined
