@@ -47,7 +47,8 @@ def merge_dotted_parameters(
         chosen = plain[part] if part in plain else get_default_or_none(fields[part])
         if holds_user_settings(scenario_class, part, chosen):
             settings = text_to_value(chosen) if isinstance(chosen, str) else chosen
-            plain[part] = replace_entries(part, settings, changes)
+            model = getattr(scenario_class, "_mesa_class", object)
+            plain[part] = replace_entries(part, settings, changes, model)
             continue
         with allow_incomplete_parts():
             for parameter, value in changes.items():

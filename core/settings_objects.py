@@ -17,11 +17,14 @@ from pydantic import BaseModel, ValidationError
 
 from .errors import InputError, UnknownNameError, quote_value
 from .parameters import Parameters
+from .settings_copies import SharedEntryError, list_written_entries, rebuild_settings
 from .signatures import read_annotations
 
 __all__ = [
+    "find_annotation",
     "find_entry",
     "flatten_entries",
+    "group_changes",
     "is_named_tuple",
     "is_settings_object",
     "read_entries",
@@ -45,10 +48,11 @@ def is_settings_object(value: object) -> bool:
     return isinstance(value, Mapping | BaseModel) or dataclasses.is_dataclass(value) or is_named_tuple(value)
 
 
-def replace_entries(name: str, settings: Any, changes: Mapping[str, Any]) -> Any:
+def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model: type = object) -> Any:
     """Return a copy of the settings in which some paths have new values. Errors call the settings `name`.
 
-    Each object is built once with all its changes, so its own checks never see a half-changed state.
+    Each object gets all its changes at once, so its own checks never see a half-changed state. If an inner object
+    must be copied, the objects in it that the code of `model` names keep their identity.
 
     >>> replace_entries("params", {1: 100, "bank": {"rate": 1, "fee": 3}}, {"bank.rate": 2})
     {1: 100, 'bank': {'rate': 2, 'fee': 3}}
@@ -57,6 +61,31 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any]) -> Any
         return settings.but(**changes)
     _check_has_entries(name, settings, factor=f"{name}.{min(changes)}")
 
+    entries = read_entries(settings)
+    replaced, inner_changes = group_changes(name, settings, changes)
+    for key, inner in inner_changes.items():
+        replaced[key] = replace_entries(f"{name}.{key}", replaced.get(key, entries[key]), inner, model)
+    try:
+        changed = _copy_with_entries(settings, replaced, model)
+    except SharedEntryError as error:
+        raise InputError(
+            f"{type(settings).__name__} has changed your object {name}.{error}, which accord cannot copy; "
+            f"let the class create a new object instead, or give whole objects as the levels of {name}"
+        ) from None
+    except ValidationError as error:
+        raise InputError.from_validation(error, name, getattr(type(settings), "model_fields", {})) from None
+    except Exception as error:  # the checks in the user's class can raise any error
+        raise InputError(
+            f"{name} refuses {quote_value(replaced)} ({type(error).__name__}: {error}); give other levels"
+        ) from None
+    _check_other_entries_survive(name, settings, replaced)
+    return changed
+
+
+def group_changes(
+    name: str, settings: Any, changes: Mapping[str, Any]
+) -> tuple[dict[Any, Any], dict[Any, dict[str, Any]]]:
+    """Return the new values of an object's own entries, and the changes inside each of its inner objects."""
     entries = read_entries(settings)
     replaced = {}
     inner_changes: dict[Any, dict[str, Any]] = {}
@@ -68,19 +97,7 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any]) -> Any
             inner_changes.setdefault(key, {})[rest] = value
         else:
             replaced[key] = _convert_whole_number(settings, key, value)
-
-    for key, inner in inner_changes.items():
-        replaced[key] = replace_entries(f"{name}.{key}", replaced.get(key, entries[key]), inner)
-    try:
-        changed = _copy_with_entries(settings, replaced)
-    except ValidationError as error:
-        raise InputError.from_validation(error, name, getattr(type(settings), "model_fields", {})) from None
-    except Exception as error:  # the checks in the user's class can raise any error
-        raise InputError(
-            f"{name} refuses {quote_value(replaced)} ({type(error).__name__}: {error}); give other levels"
-        ) from None
-    _check_other_entries_survive(name, settings, replaced)
-    return changed
+    return replaced, inner_changes
 
 
 def split_path(entries: Mapping[Any, Any], path: str) -> tuple[Any, str]:
@@ -113,6 +130,17 @@ def find_entry(settings: Any, path: str) -> Any:
     return find_entry(entries[key], rest) if rest else entries.get(key)
 
 
+def find_annotation(settings: Any, path: str) -> Any:
+    """Return the annotation of the entry at a path, or None if it has none."""
+    if not is_settings_object(settings):
+        return None
+    entries = read_entries(settings)
+    key, rest = split_path(entries, path)
+    if rest:
+        return find_annotation(entries[key], rest)
+    return ChainMap(*(read_annotations(owner) for owner in type(settings).__mro__)).get(key)
+
+
 def flatten_entries(settings: Any, depth: int = _MAX_FLATTENED_DEPTH) -> dict[str, Any]:
     """Return the innermost values of a settings object by their paths."""
     values = {}
@@ -129,8 +157,7 @@ def _convert_whole_number(settings: Any, key: Any, value: Any) -> Any:
     """Return 7 for 7.0 if the entry is annotated with `int`, as for a parameter of a constructor."""
     if not isinstance(value, float) or not value.is_integer():
         return value
-    annotations = ChainMap(*(read_annotations(owner) for owner in type(settings).__mro__))
-    return int(value) if annotations.get(key) in (int, "int") else value
+    return int(value) if find_annotation(settings, str(key)) in (int, "int") else value
 
 
 def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[Any]) -> None:
@@ -142,10 +169,16 @@ def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[
     except Exception:  # a default can be invalid until a factor replaces it
         return
 
+    entries = read_entries(settings)
     private = getattr(settings, "__pydantic_private__", None) or {}
-    for key, old in {**getattr(settings, "__dict__", {}), **private, **read_entries(settings)}.items():
+    for key, value in {**getattr(settings, "__dict__", {}), **private, **entries}.items():
         is_cache = isinstance(getattr(type(settings), key, None), cached_property)
+        old = value
         new = getattr(rebuilt, key, None)
+        # a text with an address does not show the attributes that the class has written
+        if old is not new and _ADDRESS.search(repr(old)) and key in list_written_entries(settings, entries):
+            old = getattr(old, "__dict__", old)
+            new = getattr(new, "__dict__", new)
         if key not in replaced and not is_cache and _differ_visibly(old, new):
             raise InputError(
                 f"a dotted factor builds {name} again from its fields, which would change {name}.{key} from "
@@ -193,7 +226,7 @@ def _accepts_new_keys(settings: Any) -> bool:
     return isinstance(settings, Mapping)
 
 
-def _copy_with_entries(settings: Any, replaced: dict[Any, Any]) -> Any:
+def _copy_with_entries(settings: Any, replaced: dict[Any, Any], model: type = object) -> Any:
     if isinstance(settings, Mapping):
         changed = copy(settings) if isinstance(settings, dict) else dict(settings)
         if getattr(settings, "__dict__", None) is settings:  # a common way to read keys as attributes
@@ -201,8 +234,6 @@ def _copy_with_entries(settings: Any, replaced: dict[Any, Any]) -> Any:
         for key, value in replaced.items():
             changed[key] = value
         return changed
-    if isinstance(settings, BaseModel):
-        return settings.model_validate(read_entries(settings) | replaced, by_alias=False, by_name=True)
     if is_named_tuple(settings):
         return settings._replace(**replaced)
-    return dataclasses.replace(settings, **replaced)
+    return rebuild_settings(settings, read_entries(settings) | replaced, model)

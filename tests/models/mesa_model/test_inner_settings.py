@@ -1,0 +1,119 @@
+"""Each level of a dotted factor has its own copy of an inner object to which the settings class writes."""
+
+from dataclasses import dataclass, field
+from threading import Lock
+from types import SimpleNamespace
+from typing import Any
+
+import mesa
+import networkx as nx
+import numpy as np
+import pandas as pd
+import pytest
+from accord import InputError, sweep
+from accord.core.settings_objects import replace_entries
+from pydantic import BaseModel, model_validator
+from scipy import stats
+
+
+class Shape:
+    pass
+
+
+RING = Shape()
+
+
+@dataclass
+class Graph:
+    nodes: int = 0
+    shape: Any = RING
+    extra: Any = None
+
+
+@dataclass
+class Config:
+    people: int = 10
+    graph: Any = field(default_factory=Graph)
+    extra: Any = None
+
+    def __post_init__(self):
+        self.graph.nodes = self.people
+
+
+class Validated(BaseModel):
+    people: int = 10
+    graph: Any
+
+    @model_validator(mode="after")
+    def resize_graph(self):
+        self.graph.nodes = self.people
+        return self
+
+
+FALLBACK = Config()
+
+
+class Town(mesa.Model):
+    def __init__(self, config=None, rng=None):
+        super().__init__(rng=rng)
+        graph = (config or FALLBACK).graph
+        self.size = graph.nodes if graph.shape is RING else -1
+        self.draw = graph.extra.rvs() if graph.extra else 0
+        self.datacollector = mesa.DataCollector({"size": "size", "draw": "draw"})
+        self.datacollector.collect(self)
+
+
+@pytest.mark.parametrize(
+    "config",
+    [Config(), FALLBACK, Validated(graph=Graph()), Config(graph=SimpleNamespace(shape=RING, extra=None))],
+)
+def test_the_levels_arrive_and_the_given_object_stays_unchanged(config):
+    runs = sweep(Town, {"config": config, "config.people": [50, 200]}, max_steps=1).runs
+    assert runs["size"].tolist() == [50, 200]
+    assert config.graph.nodes == 10
+
+
+def test_a_copied_distribution_draws_the_numbers_of_its_run():
+    config = Config(graph=Graph(extra=stats.norm()))
+    whole = sweep(Town, config=config, max_steps=1, replicates=2).runs
+    dotted = sweep(Town, {"config": config, "config.people": 50}, max_steps=1, replicates=2).runs
+    assert dotted["draw"].equals(whole["draw"])
+    assert dotted["draw"].is_unique
+
+
+@pytest.mark.parametrize(
+    "extra",
+    [Lock(), Shape(), stats.norm(), np.ones(3), nx.path_graph(3), pd.DataFrame({"a": [1], "b": ["x"]})],
+)
+def test_other_entries_keep_their_identity(extra):
+    assert replace_entries("config", Config(extra=extra), {"people": 50}).extra is extra
+
+
+def test_inner_settings_can_have_a_lock():
+    config = Config(graph=Graph(extra=Lock()))
+    changed = replace_entries("params", {"town": config}, {"town.people": 50})["town"]
+    assert (changed.graph.nodes, config.graph.nodes) == (50, 10)
+    assert changed.graph.extra is config.graph.extra
+
+
+def test_a_write_to_an_object_without_a_copy_is_refused():
+    with pytest.raises(InputError, match=r"config\.graph, which accord cannot copy"):
+        replace_entries("config", Config(graph=SimpleNamespace(lock=Lock())), {"people": 50})
+
+
+def test_an_inner_object_that_changes_whenever_it_is_rebuilt_is_refused():
+    class Bank:
+        rate = 5
+
+    @dataclass
+    class Loan:
+        bank: Bank
+        years: int = 1
+
+        def __post_init__(self):
+            self.bank.rate /= 100
+
+    loan = Loan(Bank())
+    with pytest.raises(InputError, match=r"would change loan\.bank"):
+        replace_entries("loan", loan, {"years": 2})
+    assert loan.bank.rate == 0.05
