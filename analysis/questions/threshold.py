@@ -21,6 +21,7 @@ from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.executors.progress import open_progress_bar
+from ...experiments.maintenance.earlier_plans import keep_earlier_checksums_of_search
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ...models.declarations import Feature
@@ -123,7 +124,7 @@ def threshold(
     budget = _budget(runs, grid, len(searches), target, confidence)
     folder = None if out is None else Path(out)
     if folder is not None:
-        identity = plan.identity()
+        identity = keep_earlier_checksums_of_search(folder, plan).identity()
         question = {name: identity[name] for name in ("model", "factors", "where", "seed")}
         question |= {"factor": factor, "target": target, "response": response, "confidence": confidence}
         claim(folder, {**question, "runs": budget})

@@ -26,7 +26,7 @@ from ...core.text_form import (
     text_to_value,
 )
 from ...models.networks.topologies._function import FromFunction
-from ..user_code.level_contents import compute_object_checksum
+from ..user_code.level_contents import compute_checksum_with_sorted_sets, compute_object_checksum
 from ..user_code.value_checksums import compute_value_checksum
 
 __all__ = [
@@ -328,8 +328,13 @@ def levels_to_labels(read: Sequence[Any], written: Callable[[Any], Any] = level_
     return found
 
 
-def level_to_json(level: Any, checksum_of: Callable[[Any], str] = compute_object_checksum) -> Any:
-    """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it."""
+def level_to_json(
+    level: Any, checksum_of: Callable[[Any], str] = compute_object_checksum, *, sorts_sets: bool = True
+) -> Any:
+    """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it.
+
+    Without `sorts_sets`, the checksum depends on the order of sets, as in the folders of versions up to 0.8.0.
+    """
     if isinstance(level, FromFunction):  # two functions can agree in a few draws
         return {**level.canonical(), "function": compute_value_checksum(level.function)}
     if isinstance(level, Parameters):
@@ -343,14 +348,20 @@ def level_to_json(level: Any, checksum_of: Callable[[Any], str] = compute_object
     if level is None or isinstance(level, bool | int | float | str):
         return level
     if isinstance(level, list | tuple):
-        return [level_to_json(item, checksum_of) for item in level]
+        return [level_to_json(item, checksum_of, sorts_sets=sorts_sets) for item in level]
     if isinstance(level, Mapping):
-        return {str(key): level_to_json(item, checksum_of) for key, item in level.items()}
+        return {
+            str(key): level_to_json(item, checksum_of, sorts_sets=sorts_sets) for key, item in level.items()
+        }
 
     if checksum_of is compute_object_checksum:
         if isinstance(level, type | FunctionType) and RECORDED_LEVEL in vars(level):
             return vars(level)[RECORDED_LEVEL][1]
         with suppress(InputError):  # an object with a lock or an open file has no such checksum
+            if sorts_sets and (checksum := compute_checksum_with_sorted_sets(level)):
+                text = make_repr_stable(str(level))
+                is_stable = "{" not in text and " at 0x" not in text
+                return f"{text if is_stable else type(level).__name__} #{checksum}"
             # the text of an object can differ between processes, but recorded levels have it
             return make_repr_stable(f"{level} #{compute_object_checksum(level)}")
     return f"{type(level).__name__} #{compute_value_checksum(level)}"

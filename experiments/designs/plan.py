@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, Self
 
 import numpy as np
@@ -228,7 +228,8 @@ class Plan:
         Two sweeps with equal identities have equal results. The manifest of a folder stores the identity of its sweep,
         so that no other sweep can write to the folder.
         """
-        factors = {factor: list(map(level_to_json, levels)) for factor, levels in self.design.levels.items()}
+        to_json = partial(level_to_json, sorts_sets=self.history.sorts_sets)
+        factors = {factor: list(map(to_json, levels)) for factor, levels in self.design.levels.items()}
         return {
             "model": get_public_name(self.model),
             "factors": factors,

@@ -39,3 +39,5 @@ class FolderHistory(Generic[PlanT]):
     """Takes `record`, and builds the same plan with `network.n` inside the levels."""
     unseated: Design | None = None
     """The design before the traitors' seats became factors; None if nothing was added."""
+    sorts_sets: bool = True
+    """False for a folder in which the checksums of levels depend on the order of sets."""

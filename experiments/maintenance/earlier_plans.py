@@ -1,26 +1,64 @@
 """Plans for folders that an earlier version has begun with other points or seeds."""
 
 import logging
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
+from ...core.errors import InputError
+from ...core.parameters import Parameters
 from ...models.placements.highest_degree import HighestDegree
 from ..designs.design import Design
+from ..designs.levels import level_to_json
 from ..designs.plan import Plan
 from ..designs.reach import SIZE
 from ..folders.file_names import MANIFEST
+from ..folders.identities import level_text
 from ..folders.manifest import read_manifest_and_layout
+from ..folders.questions import QUESTION, read_search_file
 from .corrections import has_lost_control_seats
 
-__all__ = ["keep_earlier_ties_of_study", "keep_plan_of_earlier_version"]
+__all__ = ["keep_earlier_checksums_of_search", "keep_earlier_ties_of_study", "keep_plan_of_earlier_version"]
 
 _LOG = logging.getLogger("accord")
 
 
 def keep_plan_of_earlier_version(folder: Path, plan: Plan) -> Plan:
-    """Return the plan with the points and seeds with which an earlier version has begun it in a folder."""
+    """Return the plan with the points, seeds and checksums with which an earlier version has begun it in a folder."""
     for adapt_plan in (_keep_earlier_sizes, _keep_earlier_seats, _keep_earlier_points, _keep_earlier_seeds):
         plan = adapt_plan(folder, plan)
+    for path in _list_begun_folders(folder, plan)[:1]:  # all parts of a sweep have the same checksums
+        with suppress(InputError):  # a damaged manifest is reported when its folder is opened
+            plan = _keep_earlier_checksums(plan, read_manifest_and_layout(path)[0]["identity"]["factors"])
+    return plan
+
+
+def keep_earlier_checksums_of_search(folder: Path, plan: Plan) -> Plan:
+    """Return the plan with the checksums with which an earlier version has begun a search, such as `threshold`."""
+    question = read_search_file(folder / QUESTION) if (folder / QUESTION).is_file() else None
+    if not isinstance(question, dict) or not isinstance(question.get("factors"), dict):
+        return plan
+    return _keep_earlier_checksums(plan, question["factors"])
+
+
+def _keep_earlier_checksums(plan: Plan, recorded: Mapping[str, Sequence[Any]]) -> Plan:
+    """Return the plan with checksums that depend on the order of sets, if the recorded levels have such a checksum.
+
+    Versions up to 0.8.0 wrote them. They match if the order is the same again, as with a fixed PYTHONHASHSEED.
+    """
+    for factor, levels in plan.design.levels.items():
+        objects = {
+            id(level): level for level in levels if not isinstance(level, int | float | str | Parameters)
+        }
+        if not objects:
+            continue
+        stored = set(map(level_text, recorded.get(factor, ())))
+        for level in objects.values():
+            earlier = level_text(level_to_json(level, sorts_sets=False))
+            if earlier in stored and earlier != level_text(level_to_json(level)):
+                return replace(plan, history=replace(plan.history, sorts_sets=False))
     return plan
 
 
@@ -74,10 +112,15 @@ def _keep_earlier_sizes(folder: Path, plan: Plan) -> Plan:
 
 def _read_earlier_designs(folder: Path, plan: Plan) -> list[Design]:
     """Return the designs that a folder and the other parts of its sweep already have."""
+    return [read_manifest_and_layout(path)[1].design for path in _list_begun_folders(folder, plan)]
+
+
+def _list_begun_folders(folder: Path, plan: Plan) -> list[Path]:
+    """Return a folder and the other parts of its sweep, as far as they have a manifest."""
     folders = [folder]
     if plan.part is not None:
         folders += folder.parent.glob("part-*")
-    return [read_manifest_and_layout(path)[1].design for path in folders if (path / MANIFEST).exists()]
+    return [path for path in folders if (path / MANIFEST).exists()]
 
 
 def _keep_earlier_points(folder: Path, plan: Plan) -> Plan:

@@ -20,11 +20,17 @@ from ...core.errors import InputError, shorten_text
 from ...core.recorded_paths import RecordingPickler, recorded_module
 from ...core.signatures import read_members
 
-__all__ = ["code_in", "compute_object_checksum", "read_closure_variables"]
+__all__ = [
+    "code_in",
+    "compute_checksum_with_sorted_sets",
+    "compute_object_checksum",
+    "read_closure_variables",
+]
 
 # Folders store the checksums, so these must not follow the default protocol, which changed in Python 3.14.
 _PROTOCOL = 4
 _PLAIN = (bool, int, float, complex, str, bytes, tuple, type(None))
+_MARKS_OF_SETS = pickle.EMPTY_SET + pickle.MEMOIZE + pickle.MARK, pickle.FROZENSET + pickle.MEMOIZE
 
 
 def compute_object_checksum(thing: Any) -> str:
@@ -35,6 +41,27 @@ def compute_object_checksum(thing: Any) -> str:
     >>> len({compute_object_checksum(lambda x, k=k: x + k) for k in (1, 2, 1)})
     2
     """
+    return sha256(_pickle_object(thing)).hexdigest()[:16]
+
+
+def compute_checksum_with_sorted_sets(thing: Any) -> str | None:
+    """Return a checksum of an object with a set whose order differs between processes; None if it has no such set.
+
+    Each pydantic object has a set with the names of its given fields. Errors are those of `compute_object_checksum`.
+    """
+    content = _pickle_object(thing)
+    if not any(mark in content for mark in _MARKS_OF_SETS):  # the search below is slow for a large graph
+        return None
+
+    sorter = _SetSorter()
+    try:
+        sorter.dump(thing)
+    except Exception:  # objects can raise any error if they are pickled
+        return None
+    return sha256(sorter.file.getvalue()).hexdigest()[:16] if sorter.has_sorted else None
+
+
+def _pickle_object(thing: Any) -> bytes:
     try:
         _Stable(file := io.BytesIO(), _PROTOCOL).dump(thing)
         content = file.getvalue()
@@ -53,7 +80,7 @@ def compute_object_checksum(thing: Any) -> str:
         if b"accord." in content and any(recorded_module(each) != each.__module__ for each in code_in(thing)):
             RecordingPickler(file := io.BytesIO(), _PROTOCOL).dump(thing)
             content = file.getvalue()
-    return sha256(content).hexdigest()[:16]
+    return content
 
 
 def code_in(thing: Any) -> list[type | FunctionType]:
@@ -106,6 +133,22 @@ class _Visitor(_Stable):
             return self.code.index(thing)
         self.code.append(thing)
         return [thing.__qualname__, recorded_module(thing) if _has_name(thing) else _parts(thing)]
+
+
+class _SetSorter(_Visitor):
+    """A pickler that sorts sets. A set of numbers already has the same order in all processes."""
+
+    has_sorted = False
+
+    def persistent_id(self, thing: Any) -> Any:
+        if type(thing) not in (set, frozenset) or len(thing) < 2 or {*map(type, thing)} <= {int, float}:
+            return super().persistent_id(thing)
+        self.has_sorted = True
+        return [type(thing).__name__, sorted(thing, key=_describe_member)]
+
+
+def _describe_member(member: Any) -> str:
+    return repr(sorted(map(_describe_member, member)) if type(member) is frozenset else member)
 
 
 def _has_name(thing: type | FunctionType) -> bool:

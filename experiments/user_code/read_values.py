@@ -15,6 +15,7 @@ from argparse import Namespace
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import is_dataclass
 from enum import Enum
 from functools import partial
 from importlib import import_module
@@ -23,7 +24,7 @@ from inspect import getattr_static
 from pathlib import Path
 from random import Random
 from types import FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType, SimpleNamespace
-from typing import Any
+from typing import Any, get_args
 
 import mesa
 import numpy as np
@@ -39,6 +40,7 @@ from ...core.permissions import is_existing_permitted_file
 from ...core.signatures import read_annotations
 from ...models.agreement import AgreementModel
 from ...models.files import line_end_digests
+from ...models.mesa_model.constructor import inspect_constructor
 from .joined_files import find_joined_files
 from .level_contents import read_closure_variables
 from .loaded_code import CHECKSUM_TAG, function_checksum, instructions, is_edited, nested_code
@@ -93,10 +95,10 @@ class ReadValues:
             self._level([*parameters], is_own=True)
 
         seen: dict[int, Any] = {}
-        self._follow_waiting_code(seen)
-        while packages := [*filter(is_user_code, self._skipped)]:
-            self._enter_package(min(packages))
-            self._follow_waiting_code(seen)
+        self._follow_code_and_packages(seen)
+        if hasattr(model, "mesa_class"):  # these come last, because stored checksums depend on the order
+            self._waiting += _list_hinted_classes(model.mesa_class)
+            self._follow_code_and_packages(seen)
 
         named_directly = set(self._found)
         with self._record_error("the data files"):
@@ -167,6 +169,12 @@ class ReadValues:
             yield
         except Exception as error:
             self.errors[name] = type(error).__name__
+
+    def _follow_code_and_packages(self, seen: dict[int, Any]) -> None:
+        self._follow_waiting_code(seen)
+        while packages := [*filter(is_user_code, self._skipped)]:
+            self._enter_package(min(packages))
+            self._follow_waiting_code(seen)
 
     def _follow_waiting_code(self, seen: dict[int, Any]) -> None:
         while self._waiting or (named := self._names & self._unnamed.keys()):
@@ -382,6 +390,19 @@ class ReadValues:
             self._found[f"{LOADED}{name}"].add(function_checksum(value.__code__))
         else:
             self._value(name, value)
+
+
+def _list_hinted_classes(mesa_class: type) -> list[type]:
+    """Return the classes whose objects accord creates because a type hint of the constructor names them.
+
+    These are the Mesa scenario, and the settings classes to which a dict is converted.
+    """
+    constructor = inspect_constructor(mesa_class)
+    classes = [constructor.scenario]
+    for parameter in constructor.settings.values():
+        hints = (parameter.annotation, *get_args(parameter.annotation))
+        classes += [hint for hint in hints if is_dataclass(hint) or hasattr(hint, "__pydantic_fields__")]
+    return _code_in(classes)
 
 
 def _list_path_parts(function: FunctionType) -> list[str]:
