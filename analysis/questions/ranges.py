@@ -14,10 +14,12 @@ from pydantic import TypeAdapter, ValidationError
 from pydantic.errors import PydanticUserError
 from pydantic.fields import FieldInfo
 
+from ...core.cautions import issue_caution
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import get_public_name
 from ...experiments.designs import sampling
 from ...experiments.designs.design import Design
+from ...experiments.designs.doubtful_ranges import describe_doubtful_range
 from ...experiments.designs.factors import find_field_of_factor
 from ...experiments.designs.levels import NUMBER, expand_levels, level_to_label
 from ...experiments.designs.named_levels import NamedLevels
@@ -135,13 +137,14 @@ def ranges_of(model: type[AgreementModel], factors: Mapping[str, Any]) -> dict[s
     return {
         factor: Range(listed[factor], names=given.names if isinstance(given, NamedLevels) else ())
         if factor in listed
-        else _between(factor, given, find_field_of_factor(model, parts, factor))
+        else _between(model, parts, factor, given)
         for factor, given in factors.items()
     }
 
 
-def _between(factor: str, given: Any, field: FieldInfo | None) -> Range:
-    """Return the range between two numbers."""
+def _between(model: type[AgreementModel], parts: Design, factor: str, given: Any) -> Range:
+    """Return the range between two numbers. `parts` has the factors with listed levels."""
+    field = find_field_of_factor(model, parts, factor)
     takes_whole, takes_all = _keeps(field, 1), _keeps(field, 0.5)
     if not (takes_whole or takes_all):
         raise InputError(f"{factor}={given}: {factor} takes no numbers; list its values, separated by commas")
@@ -151,6 +154,8 @@ def _between(factor: str, given: Any, field: FieldInfo | None) -> Range:
         is_whole = False
     found = sampling.read_range(factor, given, is_whole)
     assert found is not None
+    for caution in describe_doubtful_range(model, parts, factor, found):
+        issue_caution(caution)
     if found.is_whole and not found.is_log:
         step = declared_step(field) or 1
         first = min(found.low + -found.low % step, found.high)

@@ -11,6 +11,7 @@ from typing import Any
 
 import numpy as np
 
+from ...core.cautions import Caution
 from ...core.dotted_parameters import holds_user_settings
 from ...core.errors import InputError, quote_value
 from ...core.parameters import Parameters
@@ -27,6 +28,7 @@ from .labelled_levels import (
     replace_values,
 )
 from .levels import MOST_LEVELS, level_to_label
+from .lost_levels import describe_lost_levels
 from .reach import Reach
 
 __all__ = ["expand_nested_factors"]
@@ -73,6 +75,7 @@ def expand_nested_factors(
         check_names(model, {**whole.levels, **below.levels})
         reach.warnings += describe_doubtful_keys(model.Scenario, {**whole.levels, **below.levels})
         points = _nest_grid(points, condition, below)
+        reach.warnings += _describe_lost_nested_levels(model, points, below)
 
     names = [name for given in (reach.factors, *inner.values()) for name in given]
     return _build_columns(model, points, names)
@@ -104,6 +107,19 @@ def _nest_grid(points: list[_Point], condition: str, below: Design) -> list[_Poi
             )
         expanded += [point | inner for inner in inner_points]
     return expanded
+
+
+def _describe_lost_nested_levels(
+    model: type[AgreementModel], points: list[_Point], below: Design
+) -> list[Caution]:
+    """Return the cautions about nested dotted factors, which the plan cannot check because they have no column."""
+    dotted = {factor for factor in below.levels if "." in factor}
+    if not dotted:
+        return []
+    names = next(point.keys() for point in points if dotted <= point.keys())
+    alike = [point for point in points if point.keys() == names]
+    columns = {name: tuple(point[name].value for point in alike) for name in names}
+    return describe_lost_levels(model.Scenario, Design(columns, side_by_side=True))
 
 
 def _check_size(size: int) -> None:
@@ -157,7 +173,7 @@ def _change_part(model: type[AgreementModel], factor: str, level: Level, changes
     """Return a level whose part has the parameters that nested factors set."""
     part = build_part(model.Scenario.model_fields[factor], level.value)
     if holds_user_settings(model.Scenario, factor, part):
-        return level.refine_value(replace_entries(factor, part, changes), changes)
+        return level.refine_value(replace_entries(factor, part, changes, model), changes)
     if not isinstance(part, Parameters):
         raise InputError(
             f"{factor}={level_to_label(part)} has no {' or '.join(changes)}; change the condition"

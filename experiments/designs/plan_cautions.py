@@ -2,9 +2,10 @@
 
 from ...core.cautions import Caution, CautionKind
 from ...core.user_line import warn_at_user_line
-from .doubtful_keys import describe_doubtful_keys
+from .doubtful_keys import describe_doubtful_keys, describe_shadowed_parameters
+from .lost_levels import describe_lost_levels
 from .plan import Plan
-from .setting_cautions import describe_unmatched_texts
+from .setting_cautions import describe_unmatched_texts, is_about_network_sizes
 
 __all__ = ["list_plan_cautions", "warn_of_settings"]
 
@@ -19,11 +20,14 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
     """Return the cautions that `warn_of_settings` issues."""
     unreached = plan.origin.reach.warnings
     cautions = [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in unreached]
-    if not unreached:  # a level that network.n has missed keeps its default size, and already has its caution
+    # a level that network.n has missed keeps its default size, and already has its caution
+    if not any(map(is_about_network_sizes, cautions)):
         cautions += plan.points.cautions.of_default_sizes()
 
     cautions += plan.points.cautions.of_sweep(plan.design.levels)
     new_keys = describe_doubtful_keys(plan.model.Scenario, plan.design.levels)
-    cautions += [caution for caution in new_keys if caution not in unreached]
+    lost = describe_lost_levels(plan.model.Scenario, plan.design)
+    cautions += [caution for caution in (*new_keys, *lost) if caution not in unreached]
+    cautions += describe_shadowed_parameters(plan.design.levels)
     unmatched = describe_unmatched_texts(plan.model.Scenario, plan.design)
     return cautions + [Caution.idle("where", sentence) for sentence in unmatched]

@@ -21,6 +21,7 @@ from typing import Annotated, Any, Union, get_args, get_origin
 
 from pydantic.fields import FieldInfo
 
+from ...core.cautions import Caution
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameter_names import add_suffixes
 from ...models.agreement import AgreementModel
@@ -29,6 +30,7 @@ from ...models.shares import adapt_baseline_to_traitor_factor, has_traitor_share
 from ..user_code.loading import load_model
 from .attack_levels import check_condition_names_real_conducts, expand_attacks, has_byzantine_level
 from .design import Design, paired
+from .doubtful_ranges import describe_doubtful_range
 from .draws import check_random_network_can_fit
 from .factors import add_control_defaults, add_network_sizes, find_field_of_factor
 from .given_factors import label_finished_design, parse_control, prepare_factors, resolve_control_level_names
@@ -276,7 +278,11 @@ def _list_points(
         return replace(listed, sources=table.notes)
     if method == "paired":
         return paired(factors, where=space.where, control=space.control)
-    return _build_sample_design(model_class, factors, space.where, space.control, points, method, seed)
+    sample, cautions = _build_sample_design(
+        model_class, factors, space.where, space.control, points, method, seed
+    )
+    space.reach.warnings += cautions
+    return sample
 
 
 def _complete_plan(
@@ -326,8 +332,8 @@ def _build_sample_design(
     points: int | None,
     method: str,
     seed: Any,
-) -> Design:
-    """Return the design of a sample."""
+) -> tuple[Design, list[Caution]]:
+    """Return the design of a sample, and the cautions about its ranges."""
     check_seed(seed)
     spaces = {
         factor: given if read_range(factor, given) else parse_levels(given, factor)
@@ -357,9 +363,16 @@ def _build_sample_design(
     def build_design(columns: Mapping[str, Any]) -> Design:
         return replace(paired(columns, where=where, control=labelled_control), own_seeds=True)
 
-    sample = draw_sample(spaces, points, method, int(seed), whole)
     ranges = {factor: read_range(factor, given, whole.get(factor)) for factor, given in spaces.items()}
-    return round_sample(model, sample, ranges, build_design)
+    cautions = []
+    for factor, span in ranges.items():
+        cautions += describe_doubtful_range(model, listed, factor, span)
+
+    try:
+        sample = draw_sample(spaces, points, method, int(seed), whole)
+    except InputError as error:  # whole numbers can leave too few combinations
+        raise InputError("; ".join([str(error), *cautions])) from None
+    return round_sample(model, sample, ranges, build_design), cautions
 
 
 def _takes_only_integers(field: FieldInfo | None) -> bool | None:
