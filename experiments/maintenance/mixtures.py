@@ -38,6 +38,7 @@ from .corrections import (
     Correction,
     has_lost_control_seats,
 )
+from .inner_settings import has_written_inner_objects
 from .inputs import are_read_differently
 from .old_seeds import warn_of_old_seeds
 from .shared_state import shared_state
@@ -73,6 +74,8 @@ def check_same_corrections(
         raise _refusal(folder, CORRECTIONS["control-seats"])
     if has_ignored_entries(manifest):
         raise _refusal(folder, CORRECTIONS["nested-entries"])
+    if "inner-settings" not in manifest.get("corrections", ()) and has_written_inner_objects(plan):
+        raise _refusal(folder, CORRECTIONS["inner-settings"])
     needed = shared_state(folder, layout, plan, CORRECTIONS.keys() - manifest.get("corrections", ()))
     if needed:
         raise _refusal(folder, CORRECTIONS[min(needed)])
