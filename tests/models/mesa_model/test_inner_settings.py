@@ -21,6 +21,7 @@ class Shape:
 
 
 RING = Shape()
+STAR = Shape()  # only the model names this one
 
 
 @dataclass
@@ -57,7 +58,7 @@ class Town(mesa.Model):
     def __init__(self, config=None, rng=None):
         super().__init__(rng=rng)
         graph = (config or FALLBACK).graph
-        self.size = graph.nodes if graph.shape is RING else -1
+        self.size = graph.nodes if graph.shape in (RING, STAR) else -1
         self.draw = graph.extra.rvs() if graph.extra else 0
         self.datacollector = mesa.DataCollector({"size": "size", "draw": "draw"})
         self.datacollector.collect(self)
@@ -65,7 +66,7 @@ class Town(mesa.Model):
 
 @pytest.mark.parametrize(
     "config",
-    [Config(), FALLBACK, Validated(graph=Graph()), Config(graph=SimpleNamespace(shape=RING, extra=None))],
+    [Config(), FALLBACK, Validated(graph=Graph()), Config(graph=SimpleNamespace(shape=STAR, extra=None))],
 )
 def test_the_levels_arrive_and_the_given_object_stays_unchanged(config):
     runs = sweep(Town, {"config": config, "config.people": [50, 200]}, max_steps=1).runs
