@@ -419,6 +419,9 @@ class Summarised(Displayed):
         ----------
         table
             "runs", "steps", "agents", another recorded table such as "deals", or a table of a Mesa model.
+            "nodes" has a row for each run and node, with `party`, `label`, `is_traitor`, `degree`, `traitor_distance`
+            and the party's last recorded values. Its flags are booleans. It builds the initial networks again, so it
+            needs your classes, as `replay` does.
         carry
             Whether a run that ended normally keeps its last state at later steps, as in ``plot(x="step")``. The
             column `carried` marks these rows of "steps".

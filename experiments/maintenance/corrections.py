@@ -509,6 +509,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "a dotted factor no longer turns the keys of your dict into strings",
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
+    "inner-settings": Correction(
+        OWN_CODE,
+        "each level of a dotted factor gets its own copy of an inner object to which your settings class writes",
+        lambda scenario: False,  # it needs the user's objects: see `has_written_inner_objects`
+    ),
     "worst-broadcast": Correction(
         "generals",
         "the placement worst prefers a stall to a faulty sender whom nobody follows",
