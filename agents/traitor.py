@@ -18,11 +18,15 @@ class Traitor(Host):
     Write a subclass with some of these methods. Give the class to a model as `conduct`, and the number of such agents
     as `traitors`:
 
-    - ``quote(listener)`` returns the number to tell another agent, or None for silence.
+    - ``quote(listener)`` returns the number to tell another agent, or None for silence. If you write
+      ``quote(listener, about=None)``, `Society.hear` also passes the name of the attribute, and the traitor can lie
+      about other values than numbers, such as a Merkle root.
     - ``step()`` replaces the honest rule or protocol, and is written as for a `Negotiator` or a `Server`.
     - ``honours(deal)`` returns whether to keep a deal. The traitor gains ``deal.gain`` if both sides keep it, and
       ``deal.loot`` if it alone breaks it.
     - ``name_price(turn)`` and ``answer_offer(turn)`` replace the methods of a `Buyer`, `Seller` or `Negotiator`.
+
+    In a `Society`, one class can have both `quote` and the methods for deals.
 
     To give the class parameters that a sweep can vary, add keywords to ``__init__(self, model)``, and call
     ``super().__init__(model)`` first.
@@ -34,7 +38,7 @@ class Traitor(Host):
     neighbours : list
         The agents with which it is linked.
     opinion : float
-        In `quote`: the number that an honest agent would tell.
+        In `quote`: the value that an honest agent would tell.
     machine, state
         Only in message-passing models: the faulty state machine of its conduct, and the state of this machine.
 

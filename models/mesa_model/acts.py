@@ -13,10 +13,12 @@ from ...agents.conducts.replaying import Replaying
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.parameters import get_public_name
-from ..dissemination.lies import can_server_follow_conduct, list_price_changing_conducts
+from ..dissemination.lies import can_server_follow_conduct
+from ..mesa_bridge.versions import count_steps_begun
 from .cautions import get_caution_counts
+from .talk import can_fall_silent, is_misreport, is_silent_in_step, quotes_lies, read_lies_in_talk
 
-__all__ = ["Acts", "can_act", "can_affect_price_spreading", "count_acts"]
+__all__ = ["Acts", "can_act", "can_affect_price_spreading", "count_acts", "count_offers", "keeps_silent"]
 
 
 class Acts:
@@ -26,39 +28,34 @@ class Acts:
     ----------
     occasions : set
         The methods of a conduct, such as "quote", that the model would have called if all agents were traitors.
-        "spread" stands for the methods by which conducts state prices.
+        "spread" stands for the methods by which conducts state prices, "silence" for `silent` and `crash`, and
+        "misreport" for this conduct in `hear`.
     """
 
     def __init__(self) -> None:
         self.occasions: set[str] = set()
         self._calls: Counter[type] = Counter()  # by the class of the conduct or of the traitor
-        self._last_heard: Conduct | None = None
-        self._truthful_in_hear: set[str] = (
-            set()
-        )  # the names of heard conducts that change only the prices in `spread`
+        self._has_talked = False
+        self._offering: Conduct | None = None  # a conduct whose quotes have become offers
 
-    def note_heard_conduct(self, society: mesa.Model, conduct: Conduct) -> None:
-        """Take note of a speaker's conduct in `hear`, and warn if it lies only in `spread`."""
-        if conduct is self._last_heard:
-            return
-        self._last_heard = conduct
+    def note_talk(self, society: object) -> None:
+        """Take note of a call of `hear` or `spread`."""
+        if not self._has_talked:
+            self._has_talked = True
+            self._warn_of_quoted_offers(society)
 
-        distortions = [*filter(can_affect_price_spreading, list_price_changing_conducts(conduct))]
-        if distortions and not any(part.quotes for part in distortions):
-            for part in filter(can_affect_price_spreading, conduct.singles):
-                if not part.quotes:
-                    self._truthful_in_hear.add(get_public_name(type(part)))
-            self.warn_of_truth_in_hear(society)
+    def note_offers(self, society: object, conduct: Conduct) -> None:
+        """Take note of a conduct in `bargain`."""
+        if self._offering is None:
+            self._offering = next(filter(quotes_lies, conduct.singles), None)
+            self._warn_of_quoted_offers(society)
 
-    def warn_of_truth_in_hear(self, society: mesa.Model) -> None:
-        """Warn if a society has called both `spread` and `hear`, and a conduct lies only in the former."""
-        if "spread" not in self.occasions:
-            return
-        for name in sorted(self._truthful_in_hear):
+    def _warn_of_quoted_offers(self, society: object) -> None:
+        if self._has_talked and self._offering is not None and read_lies_in_talk(society) is None:
             get_caution_counts(society).tell(
-                f"{name} in hear",
-                f"conduct={name} lies in spread, but tells the truth in hear; to lie in both, use a conduct that "
-                "quotes opinions, such as stubborn, or a Traitor with a method quote",
+                "lies_in_talk",
+                f"conduct={get_public_name(type(self._offering))} also changes a traitor's offers in bargain; to let "
+                "it lie only in talk, set lies_in_talk = True in your Society, or False to keep these results",
             )
 
     def count(self, agent: mesa.Agent, method: str) -> None:
@@ -88,7 +85,7 @@ class Acts:
                 del vars(agent)[name]
         return getattr(type(agent), method)(agent, *args, **kwargs)
 
-    def describe_idle(self, part: Conduct) -> str:
+    def describe_idle(self, part: Conduct, *, lies_in_talk: bool = False) -> str:
         """Return the warning for a single conduct that was never called; otherwise an empty text."""
         kinds = part.classes if isinstance(part, Agents) else [type(part)]
         if not part.lies or any(self._calls[kind] for kind in kinds):
@@ -102,15 +99,22 @@ class Acts:
         start = f"conduct={get_public_name(type(part))} did not act, because"
         if can_act(part, self.occasions):
             return f"{start} no such traitor spoke or traded; check that your model gives traitors a turn"
-        calls = (
-            "spread, bargain, or hear for an attribute that allows lies"
-            if part.quotes
-            else "bargain or clear"
-        )
+        calls = _name_needed_calls(part, lies_in_talk)
         return (
             f"{start} it needs a call of {calls}; choose another conduct, or honest if your own code plays the "
             "traitors"
         )
+
+
+def _name_needed_calls(part: Conduct, lies_in_talk: bool) -> str:
+    """Return the calls in which a single conduct can act."""
+    if lies_in_talk and is_misreport(part):
+        return "bargain, clear, spread, or hear for a number that allows lies"
+    if lies_in_talk and quotes_lies(part):
+        return "spread, or of hear for an attribute that allows lies, if lies_in_talk is True"
+    if part.quotes:
+        return "spread, bargain, or hear for an attribute that allows lies"
+    return "bargain or clear"
 
 
 def can_act(conduct: Conduct, occasions: Collection[str]) -> bool:
@@ -127,7 +131,14 @@ def can_affect_price_spreading(single: Conduct) -> bool:
 
 
 def _has_method(part: Conduct, method: str) -> bool:
-    return can_affect_price_spreading(part) if method == "spread" else part.defines(method)
+    match method:
+        case "spread":
+            return can_affect_price_spreading(part)
+        case "silence":
+            return can_fall_silent(part)
+        case "misreport":
+            return is_misreport(part)
+    return part.defines(method)
 
 
 def count_acts(agent: mesa.Agent, *methods: str) -> None:
@@ -138,3 +149,23 @@ def count_acts(agent: mesa.Agent, *methods: str) -> None:
         if getattr(agent, "conduct", None):
             for method in methods:
                 acts.count(agent, method)
+
+
+def count_offers(agent: mesa.Agent, conduct: Conduct) -> None:
+    """Count the calls that `bargain` makes of an agent's conduct, if its model is a society."""
+    acts: Acts | None = getattr(agent.model, "_acts_of_accord", None)
+    if acts is None:
+        return
+    if read_lies_in_talk(agent.model):
+        count_acts(agent, "claim")
+        return
+    count_acts(agent, "claim", "quote")
+    if conduct.lies:
+        acts.note_offers(agent.model, conduct)
+
+
+def keeps_silent(agent: mesa.Agent) -> bool:
+    """Return whether an agent is silent or has crashed. The question counts as a call of these conducts."""
+    count_acts(agent, "silence")
+    choice = getattr(agent, "conduct", None)
+    return bool(choice) and is_silent_in_step(conducts.choose(choice), count_steps_begun(agent.model))

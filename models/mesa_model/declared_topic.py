@@ -34,10 +34,13 @@ class DeclaredTopic(Topic):
         self._opening = [self._encode_value(getattr(agent, name, None)) for agent in society.at]
         self._honest: dict[int, HonestValues] = {}  # by the place in a vector
 
+    def has_multiples(self, truth: Any) -> bool:
+        return not isinstance(self._space, Choices) or self._space.are_amounts
+
     def _ask_traitor(self, listener: Member, speaker: Member, truth: Any) -> Any:
         numbers = []
         for element in self._list_elements(truth):
-            said = ask_traitor_for_quote(speaker, listener, element)
+            said = ask_traitor_for_quote(speaker, listener, element, self._name)
             if self._is_vector(truth) and self._is_vector(said) and np.size(said) == np.size(truth):
                 return self._decode_value(self._encode_value(said), truth)
             numbers.append(self._encode_element(said))

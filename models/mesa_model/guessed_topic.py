@@ -91,6 +91,9 @@ class GuessedTopic(Topic):
                 f"have left it; declare the range with says = accord.Says({self._name}=(low, high))",
             )
 
+    def has_multiples(self, truth: Any) -> bool:
+        return not self._is_truth_value(truth)
+
     def _is_truth_value(self, truth: Any) -> bool:
         stands_for_truth = self._has_truth_values and isinstance(truth, Integral) and truth in (0, 1)
         return self._is_binary and (isinstance(truth, _TRUTH_VALUES) or stands_for_truth)

@@ -2,6 +2,7 @@
 
 from bisect import bisect_left
 from collections.abc import Sequence
+from enum import Enum
 from math import floor
 from numbers import Real
 from typing import Any
@@ -27,7 +28,8 @@ class Says:
     """Declares the attributes about which the traitors of a `Society` can lie, and what they can say.
 
     Assign it to the attribute `says` of your society. In `Society.hear`, lies then stay within the declared values, and
-    apply to each element of a list, tuple or array. All other attributes are told truthfully, and None is silence.
+    apply to each element of a list, tuple or array. None is silence. All other attributes are told truthfully, except
+    by a `Traitor` whose `quote` takes `about`.
 
     A conduct names a choice itself, as in ``stubborn(value="no")``. A number becomes the nearest one that can be said.
     If the value suits only some attributes, the traitor tells the truth about the others. For conducts such as
@@ -88,6 +90,7 @@ class Choices:
         else:
             values = sorted(values) if self._are_numbers else [*values]
         self.values = values
+        self.are_amounts = self._are_numbers and not isinstance(values[0], bool | np.bool_ | Enum)
         self._numbers = values if self._are_numbers else range(len(values))
         self.ends = float(self._numbers[0]), float(self._numbers[-1])
 

@@ -9,8 +9,11 @@ from ...agents.party.parts import check_agent_constructor
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
 from ...core.signatures import read_signature
+from ..placements import Placement
+from ..placements.among import Among
+from ..placements.worst import Worst
 
-__all__ = ["check_traitor_fits_node", "choose_kinds"]
+__all__ = ["check_traitor_fits_node", "choose_kinds", "find_placement_by_class"]
 
 _EXAMPLE = "lambda node, data: Notary if node < 7 else Trader"
 
@@ -63,6 +66,13 @@ def check_traitor_fits_node(traitor: type, kind: type, all_kinds: Iterable[type]
                 f"conduct={traitor.__name__} derives from {other.__name__}, but is placed on a node of "
                 f"{kind.__name__}; derive it only from accord.Traitor, or choose the traitors' nodes with placement"
             )
+
+
+def find_placement_by_class(placement: Placement) -> Among | None:
+    """Return the placement, or the one inside `worst`, if it needs the class of each node."""
+    if isinstance(placement, Worst):
+        return find_placement_by_class(placement.of)
+    return placement if isinstance(placement, Among) and placement.attribute is None else None
 
 
 def _is_agent_class(kind: object) -> TypeGuard[type[mesa.Agent]]:

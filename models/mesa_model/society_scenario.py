@@ -19,7 +19,7 @@ from ..messages.delay_cautions import (
     describe_doubtful_weights,
     has_link_delays,
 )
-from ..networks.built import build, count_nodes_and_edges
+from ..networks.built import build, check_enough_honest_parties, count_nodes_and_edges
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, declare_parties_field
@@ -27,6 +27,7 @@ from ..scenario import Scenario
 from ..shares import SHARE, has_traitor_share
 from .says import check_conduct_values_fit_says, find_says_declaration
 from .society_channel import PERFECT, check_channel
+from .society_kinds import find_placement_by_class
 
 __all__ = ["SETTINGS", "ChannelScenario", "SocietyScenario", "read_node_roles"]
 
@@ -83,6 +84,12 @@ class SocietyScenario(DealingScenario):
                     f"conduct={self.conduct} works only in accord's models; use one such as bluff"
                 )
         return self
+
+    def check_parties_fit_network(self, network: Network) -> None:
+        if find_placement_by_class(self.placement) is None:
+            super().check_parties_fit_network(network)
+        else:  # only the user's constructor knows the classes
+            check_enough_honest_parties(self.traitors, network.name, network.n, honest=0)
 
     def _find_channel(self) -> Channel | None:
         """Return the channel; None if there is no such parameter, or if it has the user's own meaning."""

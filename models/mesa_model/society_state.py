@@ -1,7 +1,7 @@
 """The attributes of a `Society` and of its agents, for the code that `Society` itself imports."""
 
-from collections.abc import Callable, Collection
-from typing import TYPE_CHECKING, Generic, NamedTuple, Self, TypeGuard
+from collections.abc import Callable, Collection, Iterator
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Self, TypeGuard
 
 import mesa
 import numpy as np
@@ -14,7 +14,7 @@ from ..networks.network import Network
 from .acts import Acts
 from .honest_values import Assignments
 
-__all__ = ["Member", "SocietyState", "SpreadLedger"]
+__all__ = ["Member", "Neighbours", "SocietyState", "SpreadLedger"]
 
 
 class SpreadLedger(NamedTuple):
@@ -25,6 +25,18 @@ class SpreadLedger(NamedTuple):
     entries: list[float]  # by node; NaN if an entry is missing
     witnesses: frozenset[int]
     liars: Collection[int]
+
+
+class Neighbours(list[Any]):
+    """The neighbours of an agent. A loop sees the entries at its start, so it can call `rewire`."""
+
+    __slots__ = ()
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self.copy())
+
+    def __reversed__(self) -> Iterator[Any]:
+        return iter(self[::-1])
 
 
 class Member(mesa.Agent):
@@ -66,6 +78,10 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
         @property
         def given_network(self) -> Network: ...
         def links(self) -> list[tuple[_Member_co, _Member_co]]: ...
+
+    def _has_own_quote(self, agent: Member) -> bool:
+        """Return whether an agent has a class of traitors with a method `quote`."""
+        return any(isinstance(agent, kind) and kind.defines("quote") for kind in self._classes)
 
     def _is_agent_on_a_node(self, agent: object) -> TypeGuard[_Member_co]:
         """Return whether an object is the agent of one of the nodes."""

@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 import numpy as np
 
 from ...agents.conducts import Conduct, Joined, conducts
+from ...agents.conducts.silent import Silent
 from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
 from ...agents.party.parts import Agents
@@ -22,10 +23,11 @@ from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task
 from ..networks.network import Network
 from ..seeds import Seed
-from .acts import can_affect_price_spreading
+from .acts import can_affect_price_spreading, keeps_silent
 from .cautions import get_caution_counts
 from .server_room import ServerRoom
 from .society_state import Member, SocietyState, SpreadLedger
+from .talk import can_fall_silent, read_lies_in_talk, validate_switch
 from .values import is_finite
 
 __all__ = ["spread_price"]
@@ -81,9 +83,9 @@ def spread_price(
         hull=(np.array([low]), np.array([high])),
         tolerance=_TOLERANCE,
         scales=np.array([high - low]),
-        head_start=_validate_switch("head_start", head_start),
+        head_start=validate_switch("head_start", head_start),
         lies_use_channel=lies_use_channel is not None
-        and _validate_switch("lies_use_channel", lies_use_channel),
+        and validate_switch("lies_use_channel", lies_use_channel),
         channel=society._channel_of_accord.with_network(society.given_network),
         resends=0,
         patience=_PATIENCE,
@@ -98,7 +100,7 @@ def spread_price(
 
     task = freeze_first_round_lies(task, partial(_ask_traitors, society.at))
     _record_use_of_conducts(society, task)
-    society._acts_of_accord.warn_of_truth_in_hear(society)
+    society._acts_of_accord.note_talk(society)
     if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
         get_caution_counts(society).tell("lies_use_channel", f"in spread, {SKIPPED_CHANNEL}")
 
@@ -132,12 +134,6 @@ def _play_task(society: SocietyState, task: Task) -> History:
     for sentence in room.list_cautions():
         get_caution_counts(society).tell(sentence, sentence)
     return history
-
-
-def _validate_switch(name: str, value: object) -> bool:
-    if not isinstance(value, Real | np.bool_) or value not in (True, False):
-        raise InputError(f"{name}={quote_value(value)} is not a truth value; give True or False")
-    return bool(value)
 
 
 def _validate_price_range(prices: Any) -> tuple[float, float]:
@@ -266,6 +262,9 @@ def _select_price_conducts(
     conduct: Conduct, agent: Member, own_class: type[Traitor] | None
 ) -> Conduct | None:
     """Return a new conduct with the parts that act on prices; None if the agent follows the mechanism."""
+    lies_in_talk = read_lies_in_talk(agent.model)
+    if lies_in_talk and keeps_silent(agent):
+        return Joined(parts=(Silent(),))
     if own_class is not None:  # as in `hear`, its method `quote` replaces all other lies
         return Joined(parts=(conducts.choose(own_class),))
 
@@ -276,6 +275,8 @@ def _select_price_conducts(
                 f"agent {agent.label} has the conduct {single}, but not its class; give a class only as the "
                 "society's setting conduct"
             )
+        if lies_in_talk and can_fall_silent(single):
+            continue  # it crashes in a later step, and not within this call
         if can_affect_price_spreading(single):
             check_lie_parameters(single)
             parts.append(single)

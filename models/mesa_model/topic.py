@@ -6,17 +6,30 @@ from typing import Any
 
 import numpy as np
 
-from ...agents.conducts import Conduct, conducts
+from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts.colluding import Colluding
 from ...agents.conducts.plausible import Plausible
 from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
 from ...core.parameters import is_of_accord
 from ..deals import quotes
+from ..dissemination.lies import list_price_changing_conducts
 from ..mesa_bridge.versions import count_steps_begun
+from .acts import keeps_silent
+from .cautions import get_caution_counts
 from .honest_values import HonestValues
 from .society_state import Member, SocietyState
+from .talk import Overstating, is_misreport, quotes_lies, read_lies_in_talk
 
 __all__ = ["Topic"]
+
+_TRUTH_IN_HEAR = (
+    "conduct=misreport tells the truth in hear; to let it lie there, set lies_in_talk = True in your Society, or False "
+    "to keep these results"
+)
+_NO_MULTIPLES = (
+    "conduct=misreport tells the truth in hear about {0}, even with lies_in_talk, because it can only multiply "
+    "numbers; use stubborn(value=...) with a choice from says = accord.Says({0}=[...])"
+)
 
 
 class Topic(ABC):
@@ -39,6 +52,7 @@ class Topic(ABC):
         self._name = name
         self._society = society
         self._agents: list[Member] = society.at
+        self._latest_without_misreport: Conduct | None = None  # saves the search for most speakers
 
     def make_statement(self, listener: Member, speaker: Member) -> Any:
         """Return what the speaker tells the listener; None for silence."""
@@ -49,21 +63,52 @@ class Topic(ABC):
         if known is not None and known[0] is speaker.conduct:
             return known[1]
 
+        society = self._society
+        lies_in_talk = read_lies_in_talk(society)
+        if lies_in_talk and keeps_silent(speaker):
+            return None
+
         conduct = conducts.choose(speaker.conduct)
-        if classes := self._society._classes:
-            if any(isinstance(speaker, own) and own.defines("quote") for own in classes):
+        if society._classes:
+            if society._has_own_quote(speaker):
                 return self._ask_traitor(listener, speaker, truth)
             conduct = exclude_conduct_played_by_agent(conduct, speaker)
-        self._society._acts_of_accord.note_heard_conduct(self._society, conduct)
+        if lies_in_talk is not False and conduct is not self._latest_without_misreport:
+            conduct = self._resolve_misreport(conduct, speaker, truth)
         if not (conduct.lies and conduct.quotes):
             return truth
         return self._lie(conduct, listener, speaker, truth)
+
+    def _resolve_misreport(self, conduct: Conduct, speaker: Member, truth: Any) -> Conduct:
+        """Return a conduct in which `misreport` quotes its lie. If it must tell the truth, warn instead."""
+        parts = list_price_changing_conducts(conduct)
+        if not any(map(is_misreport, parts)):
+            self._latest_without_misreport = conduct
+            return conduct
+
+        cautions = get_caution_counts(self._society)
+        if not self.has_multiples(truth):
+            if not any(map(quotes_lies, parts)):
+                cautions.tell(f"misreport of {self._name}", _NO_MULTIPLES.format(self._name))
+            return conduct
+        if not read_lies_in_talk(self._society):
+            cautions.tell("lies_in_talk", _TRUTH_IN_HEAR)
+            return conduct
+
+        self._society._acts_of_accord.count(speaker, "misreport")
+        return Joined(
+            parts=tuple(Overstating(misreport=part) if is_misreport(part) else part for part in parts)
+        )
+
+    def has_multiples(self, truth: Any) -> bool:
+        """Return whether `misreport` can multiply a value of this attribute."""
+        return False
 
     def check_range(self, agents: Iterable[Member]) -> None:  # noqa: B027  # a declared range needs no check
         """Warn if lies use a guessed range, and an honest one of these agents has left it."""
 
     def _ask_traitor(self, listener: Member, speaker: Member, truth: Any) -> Any:
-        return ask_traitor_for_quote(speaker, listener, truth)
+        return ask_traitor_for_quote(speaker, listener, truth, self._name)
 
     @abstractmethod
     def _lie(self, conduct: Conduct, listener: Member, speaker: Member, truth: Any) -> Any:

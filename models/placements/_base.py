@@ -1,7 +1,7 @@
 """The base class of placements."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import ClassVar
 
 import numpy as np
@@ -42,6 +42,10 @@ class Placement(Parameters, ABC):
 
     def with_sender(self, node: int) -> "Placement":
         """Return this placement for a broadcast that has this sender. Most placements ignore it."""
+        return self
+
+    def with_classes(self, classes: Sequence[type]) -> "Placement":
+        """Return this placement for a society whose nodes have these classes. Most placements ignore them."""
         return self
 
     @property

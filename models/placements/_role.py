@@ -10,7 +10,19 @@ from ...core.errors import InputError
 from ..networks.network import Network
 from ._base import Placement
 
-__all__ = ["RolePlacement"]
+__all__ = ["RolePlacement", "draw_from_group"]
+
+
+def draw_from_group(
+    placement: Placement, nodes: NDArray[np.intp], traitors: int, rng: np.random.Generator
+) -> NDArray[np.intp]:
+    """Return the first nodes of a group in a random order. Raise InputError if the group is too small."""
+    if traitors > len(nodes):
+        raise InputError(
+            f"traitors={traitors}, but placement={placement} has only {len(nodes)} of the parties; use "
+            f"traitors={len(nodes)}, or placement=random"
+        )
+    return rng.permutation(nodes)[:traitors]
 
 
 class RolePlacement(Placement):
@@ -23,12 +35,7 @@ class RolePlacement(Placement):
         nodes = np.flatnonzero([role == self.role for role in roles])
         if not len(nodes):
             raise InputError(self._describe_missing_role())
-        if traitors > len(nodes):
-            raise InputError(
-                f"traitors={traitors}, but placement={self} has only {len(nodes)} of the parties; use "
-                f"traitors={len(nodes)}, or placement=random"
-            )
-        return np.sort(rng.permutation(nodes)[:traitors])
+        return np.sort(draw_from_group(self, nodes, traitors, rng))
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Raise InputError, because a network alone has no roles."""

@@ -13,7 +13,7 @@ In all other models, the most harmful run is the one in which the honest parties
 **Cost.** One further run for each candidate.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from copy import deepcopy
 from typing import Annotated, Self
 
@@ -47,6 +47,9 @@ class Worst(Placement):
 
     def with_sender(self, node: int) -> Self:
         return self.model_copy(update={"of": self.of.with_sender(node)})
+
+    def with_classes(self, classes: Sequence[type]) -> Self:
+        return self.model_copy(update={"of": self.of.with_classes(classes)})
 
     @property
     def spares_sender(self) -> bool:

@@ -36,6 +36,11 @@ def test_one_negotiator_bypasses_the_ledger():
     assert 10 < bazaar.measure_bias(run_bazaar(traitors=1, placement="last")) < 25
 
 
+def test_lying_negotiators_close_all_their_deals():
+    deals = accord.deals(run_bazaar(traitors=5, placement="last"))
+    assert deals["ending"].tolist() == ["agreed"] * 10
+
+
 def test_a_silent_majority_proves_nothing():
     model = run_bazaar(traitors=4, placement="first", conduct="silent")
     assert set(model.at[6].ledger) == {"no quorum"}

@@ -211,10 +211,11 @@ def test_a_conduct_that_lies_in_spread_but_not_in_hear_causes_a_warning(conduct,
     def hear(society):
         assert society.hear(society.at[5], society.at[6], "rate") == 40
 
-    first, second = (hear, spread) if hears_first else (spread, hear)
-    first(society)
+    if not hears_first:
+        spread(society)
     with pytest.warns(SettingWarning, match="tells the truth in hear"):
-        second(society)
+        hear(society)
+    spread(society)
 
 
 @pytest.mark.parametrize("seed", range(5))

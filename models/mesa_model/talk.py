@@ -1,0 +1,96 @@
+"""The switch `lies_in_talk`, which gives a `Society` one rule for talk and trade.
+
+With the switch, quotes are lies in `hear` and `spread`, and never become offers. `misreport` lies in both talk and
+trade. A silent or crashed agent neither speaks nor trades, whatever the other parts of its conduct are.
+"""
+
+from numbers import Real
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.conducts import Claims, Conduct, Joined, View
+from ...agents.conducts.crash import Crash
+from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.silent import Silent
+from ...agents.party.parts import Agents
+from ...core.errors import InputError, quote_value
+
+__all__ = [
+    "Overstating",
+    "can_fall_silent",
+    "drop_quotes",
+    "is_misreport",
+    "is_silent_in_step",
+    "quotes_lies",
+    "read_lies_in_talk",
+    "validate_switch",
+]
+
+
+def validate_switch(name: str, value: object) -> bool:
+    """Return a setting as a bool, or raise InputError if it is not a truth value."""
+    if not isinstance(value, (bool, np.bool_, Real)) or value not in (True, False):
+        raise InputError(f"{name}={quote_value(value)} is not a truth value; give True or False")
+    return bool(value)
+
+
+def read_lies_in_talk(model: object) -> bool | None:
+    """Return the switch of a model; None if the user has not set it."""
+    value = getattr(model, "lies_in_talk", None)
+    return None if value is None else validate_switch("lies_in_talk", value)
+
+
+def can_fall_silent(single: Conduct) -> bool:
+    """Return whether a single conduct is `silent` or `crash`."""
+    return isinstance(single, (Silent, Crash))
+
+
+def is_silent_in_step(conduct: Conduct, step: int) -> bool:
+    """Return whether a part of a conduct is silent, or has crashed before a step of the model."""
+    for single in filter(can_fall_silent, conduct.singles):
+        single.check_dealing()  # it refuses restarts
+        if not isinstance(single, Crash) or single.is_down(step):
+            return True
+    return False
+
+
+def quotes_lies(single: Conduct) -> bool:
+    """Return whether a single conduct quotes false numbers. A class of traitors speaks for itself instead."""
+    return single.lies and single.quotes and not (can_fall_silent(single) or isinstance(single, Agents))
+
+
+def is_misreport(single: Conduct) -> bool:
+    """Return whether a single conduct is `misreport`, or derives from it without adding quotes."""
+    return not single.quotes and isinstance(single, Misreport)
+
+
+class Overstating(Conduct):
+    """`misreport` in talk. As in `spread`, it multiplies a positive number, and divides a negative one."""
+
+    misreport: Conduct
+
+    def quote(self, view: View) -> NDArray[np.float64]:
+        unlimited = np.full_like(view.own, np.inf)
+        return self.misreport.claim(Claims(truth=view.own, buys=view.own < 0, low=-unlimited, high=unlimited))
+
+
+class _WithoutQuotes(Joined):
+    """Conducts that make claims or break deals, and whose quotes do not become offers."""
+
+    @property
+    def quotes(self) -> bool:
+        return False
+
+
+def drop_quotes(conduct: Conduct) -> Conduct | None:
+    """Return the conduct with which an agent trades as long as it is not silent; None if it trades honestly."""
+    if not conduct.quotes:
+        return conduct
+    kept = tuple(single for single in conduct.singles if not _only_quotes(single))
+    return _WithoutQuotes(parts=kept) if kept else None
+
+
+def _only_quotes(single: Conduct) -> bool:
+    acts_in_deals = single.defines("claim") or single.defines("honours") or isinstance(single, Agents)
+    return single.quotes and not acts_in_deals

@@ -1,0 +1,82 @@
+"""Place the traitors on random nodes of one class of agents, or with one value of an attribute.
+
+**Rule.** In a `Society`, ``among(Server)`` draws from the agents whose class, or one of its bases, has this name. In
+any model, ``among(north, attribute=region)`` draws from the nodes with this value in the table of parties or the graph.
+A further traitor does not move the others. There cannot be more traitors than such nodes, and `traitor_share` remains
+a share of all nodes. ``worst(of=among(Server))`` searches within the group.
+**Names.** Placement by class, placement by group, insiders.
+
+Examples
+--------
+>>> import networkx
+>>> from accord.models import Averaging
+>>> graph = networkx.complete_graph(5)
+>>> networkx.set_node_attributes(graph, {1: "north", 2: "south", 4: "north"}, "region")
+>>> Averaging(network=graph, traitors=2, placement="among(north, attribute=region)").traitors.tolist()
+[1, 4]
+"""
+
+from collections.abc import Sequence
+from typing import Self
+
+import numpy as np
+from numpy.typing import NDArray
+from pydantic import Field
+
+from ...core.errors import InputError, UnknownNameError
+from ..networks.attributes import entries_of
+from ..networks.network import Network
+from . import Placement
+from ._role import draw_from_group
+
+__all__ = ["Among"]
+
+
+class Among(Placement):
+    """Random nodes of one group."""
+
+    value: str | bool | int | float = Field(description="name of the class, or value of the attribute")
+    attribute: str | None = Field(None, description="name of a node attribute; by default, the class decides")
+
+    _classes: tuple[type, ...] | None = None
+
+    def with_classes(self, classes: Sequence[type]) -> Self:
+        placement = self.model_copy()
+        placement._classes = tuple(classes)
+        return placement
+
+    def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
+        """Return one random placement."""
+        if not traitors:
+            return np.empty((1, 0), dtype=np.intp)
+        if self.attribute is None:
+            nodes = self._find_nodes_of_class()
+        else:
+            nodes = self._find_nodes_with_value(entries_of(network, self.attribute))
+        return draw_from_group(self, nodes, traitors, rng)[None]
+
+    def _find_nodes_of_class(self) -> NDArray[np.intp]:
+        by_attribute = f"among({self.value}, attribute=NAME)"
+        if self._classes is None:
+            raise InputError(
+                f"placement={self}: only a Society can place traitors by class; name a node attribute, as in "
+                f"{by_attribute}"
+            )
+
+        bases = {kind: [base.__name__ for base in kind.__mro__] for kind in dict.fromkeys(self._classes)}
+        nodes = np.flatnonzero([self.value in bases[kind] for kind in self._classes])
+        if not len(nodes):
+            names = ", ".join(kind.__name__ for kind in bases)
+            raise InputError(
+                f"placement={self}: no agent has this class; use one of {names}, or name a node attribute, as in "
+                f"{by_attribute}"
+            )
+        return nodes
+
+    def _find_nodes_with_value(self, entries: Sequence[object]) -> NDArray[np.intp]:
+        # a file can hold a number or a truth value as a string
+        nodes = np.flatnonzero([entry == self.value or str(entry) == str(self.value) for entry in entries])
+        if not len(nodes):
+            known = dict.fromkeys(str(entry) for entry in entries if entry is not None)
+            raise UnknownNameError(f"value in placement={self}:", str(self.value), known)
+        return nodes

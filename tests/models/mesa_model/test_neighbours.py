@@ -1,0 +1,32 @@
+"""The lists of neighbours, which `rewire` changes."""
+
+import pickle
+
+import accord
+import pytest
+
+
+def list_neighbours(town):
+    return [[other.node for other in agent.neighbours] for agent in town.at]
+
+
+def test_rewire_changes_both_sides_of_a_link():
+    town = accord.Society(network="path(n=4)", rng=1)
+    town.rewire(town.at[1], town.at[2], None)
+    assert list_neighbours(town) == [[1], [0], [3], [2]]
+    town.rewire(town.at[0], town.at[1], town.at[3])
+    assert list_neighbours(town) == [[3], [], [3], [2, 0]]
+
+
+@pytest.mark.parametrize(("order", "nodes"), [(iter, [1, 2, 3, 4]), (reversed, [4, 3, 2, 1])])
+def test_a_loop_sees_the_neighbours_at_its_start(order, nodes):
+    town = pickle.loads(pickle.dumps(accord.Society(network="complete(n=5)", rng=1)))
+    auditor = town.at[0]
+    neighbours = auditor.neighbours
+    seen = []
+    for other in order(neighbours):
+        seen.append(other.node)
+        town.rewire(auditor, neighbours[0], None)
+    assert seen == nodes
+    assert auditor.neighbours is neighbours
+    assert neighbours == []

@@ -1,0 +1,252 @@
+"""The rule of `lies_in_talk`, and the warnings in a society that has not chosen."""
+
+from enum import IntEnum
+
+import accord
+import pytest
+from accord import InputError, Says
+from accord.agents.conducts import Conduct, conducts
+from accord.core.errors import SettingWarning
+from accord.models.mesa_model.acts import can_act
+
+Grade = IntEnum("Grade", "LOW HIGH")
+FAIR_PRICE = 60.8
+
+
+class Boasting(Conduct):
+    def quote(self, view):
+        return view.own + 1
+
+    def claim(self, claims):
+        return claims.truth * 2
+
+
+class Absconding(Conduct):
+    def quote(self, view):
+        return view.own + 2
+
+    def honours(self, luck):
+        return luck < 0
+
+
+def build_town(conduct, lies_in_talk=True, says=None, news=3):
+    """Return a path of three agents, with a traitor in the middle."""
+    town = accord.Society(network="path(n=3)", traitors=1, placement="given([1])", conduct=conduct, rng=1)
+    town.lies_in_talk = lies_in_talk
+    town.says = says
+    town.agents.set("news", news)
+    return town
+
+
+def hear(town):
+    return town.hear(town.at[2], town.at[1], "news")
+
+
+def spread(town):
+    return town.spread(3, town.at[:1], "quorum(1)", prices=(0, 10))[town.at[2]]
+
+
+def bargain(town):
+    sale = accord.bargain(town.at[0], town.at[1], value=100, cost=20)
+    return round(sale.price, 6) if sale else sale.ending
+
+
+def clear(town):
+    return [sale.price for sale in accord.clear({town.at[0]: 10}, {town.at[1]: 4})]
+
+
+@pytest.mark.parametrize("says", [None, Says(news=(0, 10))])
+@pytest.mark.parametrize(
+    ("conduct", "said", "cleared", "trades_like"),
+    [
+        ("honest", 3, [7], "honest"),
+        ("stubborn(value=8)", 8, [7], "honest"),
+        ("misreport(factor=2)", 6, [9], "misreport(factor=2)"),
+        ("bluff(share=0.25)", 3, [7.75], "bluff(share=0.25)"),
+        ("breach", 3, [], "breach"),
+        ("silent", None, [], "silent"),
+        ("stubborn(value=8) + breach", 8, [], "breach"),
+        ("stubborn(value=4) + misreport(factor=2)", 8, [9], "misreport(factor=2)"),
+        ("misreport(factor=2) + stubborn(value=4)", 4, [9], "misreport(factor=2)"),
+        ("misreport(factor=2) + crash(at=1)", 6, [9], "misreport(factor=2)"),
+        ("silent + stubborn(value=8)", None, [], "silent"),
+        (Boasting(), 4, [9], "honest"),  # in a bargain, it doubles a reservation value of 0
+        (Absconding(), 5, [], "breach"),
+    ],
+)
+def test_each_part_of_a_conduct_follows_its_row(conduct, said, cleared, trades_like, says):
+    town = build_town(conduct, says=says)
+    assert [hear(town), hear(town), spread(town)] == [said] * 3
+    assert clear(town) == cleared
+    assert bargain(town) == bargain(build_town(trades_like, lies_in_talk=False))
+
+
+def test_a_crash_counts_the_steps_of_the_model_in_all_calls():
+    town = build_town("crash(at=1)")
+    town.step()
+    assert [hear(town), spread(town), bargain(town), clear(town)] == [3, 3, FAIR_PRICE, [7]]
+    town.step()
+    assert [hear(town), spread(town), bargain(town), clear(town)] == [None, None, "left", []]
+
+
+def test_a_restart_is_refused():
+    town = build_town("crash")
+    town.at[1].conduct = "crash(at=1, recover=2)"
+    with pytest.raises(InputError, match="recover needs a model with messages"):
+        bargain(town)
+
+
+def test_a_silent_buyer_leaves_the_market_to_the_others():
+    seller, silent, buyer = build_town("silent").at
+    (sale,) = accord.clear({silent: 20, buyer: 10}, {seller: 4})
+    assert (sale.buyer, sale.price) == (buyer, 7)
+    silent.answer_offer = lambda turn: "accept" if turn.offer else turn.asking(0)
+    assert not accord.bargain(silent, seller, 20, 4)
+    assert not accord.bargain(buyer, silent, 20, 4)
+
+
+@pytest.mark.parametrize(
+    ("space", "truth", "lie"),
+    [
+        (None, -3, -1.5),
+        (None, 0.25, 0.5),
+        (None, -0.5, -0.25),
+        ((0, 5), 3, 5),
+        ([1, 3, 7], 3, 7),
+        ((-9, 9), [3, -3], [6, -1.5]),
+        ((0, 5), None, None),
+    ],
+)
+def test_misreport_overstates_within_what_can_be_said(space, truth, lie):
+    assert hear(build_town("misreport(factor=2)", says=space and Says(news=space), news=truth)) == lie
+
+
+@pytest.mark.parametrize("switch", [True, None])
+@pytest.mark.parametrize(
+    ("space", "truth"),
+    [(["a", "b", "c"], "b"), ([False, True], True), ([*Grade], Grade.HIGH), (None, True), (None, "b")],
+)
+def test_misreport_cannot_lie_about_words_or_truth_values(space, truth, switch):
+    says = space and Says(news=space)
+    town = build_town("misreport(factor=0.1)", switch, says, truth)
+    with pytest.warns(SettingWarning, match=r"about news, even with lies_in_talk.*stubborn") as warned:
+        assert [hear(town), hear(town)] == [truth, truth]
+    assert len(warned) == 1
+    assert hear(build_town("misreport(factor=0.1)", False, says, truth)) == truth
+
+
+def test_a_liar_about_words_can_also_trade():
+    town = build_town("stubborn(value=no) + misreport(factor=2)", says=Says(news=["yes", "no"]), news="yes")
+    assert (hear(town), clear(town)) == ("no", [9])
+
+
+@pytest.mark.parametrize(("switch", "said"), [(True, None), (False, 3), (None, 3)])
+def test_silence_covers_omitted_attributes_only_with_the_switch(switch, said):
+    says = Says(other=(0, 1))
+    assert hear(build_town("silent", switch, says)) == said
+    assert hear(build_town("misreport + stubborn(value=1)", switch, says)) == 3
+
+
+def test_without_the_switch_misreport_is_heard_with_one_warning():
+    town = build_town("misreport(factor=2)", None)
+    with pytest.warns(
+        SettingWarning, match=r"misreport tells the truth in hear.*lies_in_talk = True"
+    ) as warned:
+        assert [hear(town), hear(town)] == [3, 3]
+    assert len(warned) == 1
+    assert hear(build_town("misreport(factor=2)", False)) == 3
+
+
+@pytest.mark.parametrize(
+    ("first", "second"), [(hear, bargain), (bargain, hear), (spread, bargain), (bargain, spread)]
+)
+def test_without_the_switch_quotes_become_offers_with_one_warning(first, second):
+    town = build_town("equivocating", None)
+    first(town)
+    with pytest.warns(SettingWarning, match=r"equivocating .* in bargain.*lies_in_talk = True"):
+        second(town)
+    assert bargain(town) == 20
+
+
+def test_a_quoting_buyer_causes_the_same_warning():
+    town = build_town("equivocating", None)
+    hear(town)
+    with pytest.warns(SettingWarning, match="lies_in_talk"):
+        accord.bargain(town.at[1], town.at[0], 100, 20)
+
+
+@pytest.mark.parametrize(
+    ("conduct", "switch", "result"),
+    [
+        ("equivocating", False, 20),
+        ("equivocating", True, FAIR_PRICE),
+        ("silent", None, "left"),
+        ("breach", None, "breached"),
+    ],
+)
+def test_other_societies_get_no_warning(conduct, switch, result):
+    town = build_town(conduct, switch)
+    hear(town)
+    assert bargain(town) == result
+
+
+@pytest.mark.parametrize("conduct", ["stubborn", "silent"])
+def test_without_the_switch_clear_names_it(conduct):
+    with pytest.raises(InputError, match=r"clear has none.*lies_in_talk = True"):
+        clear(build_town(conduct, None))
+
+
+def test_without_the_switch_the_last_quote_counts():
+    town = build_town("silent + stubborn(value=8)", None)
+    assert (hear(town), spread(town)) == (8, 8)
+
+
+@pytest.mark.parametrize("switch", ["no", 2])
+def test_the_switch_is_a_truth_value(switch):
+    with pytest.raises(InputError, match="is not a truth value"):
+        hear(build_town("misreport", switch))
+
+
+@pytest.mark.parametrize(
+    ("conduct", "switch", "call", "needed"),
+    [
+        ("misreport", True, hear, None),
+        ("misreport", True, bargain, None),
+        ("silent", True, clear, None),
+        ("crash(at=5)", True, spread, None),
+        ("stubborn", False, bargain, None),
+        ("stubborn", True, bargain, "spread, or of hear"),
+        ("stubborn", False, repr, "spread, bargain, or hear"),
+        ("misreport", True, repr, "bargain, clear, spread, or hear"),
+        ("misreport", False, hear, "bargain or clear"),
+        ("bluff", True, hear, "bargain or clear"),
+    ],
+)
+def test_a_conduct_counts_as_tested_only_where_it_acts(conduct, switch, call, needed):
+    town = build_town(conduct, switch)
+    call(town)
+    part = conducts.choose(conduct)
+    warning = town._acts_of_accord.describe_idle(part, lies_in_talk=switch)
+    assert can_act(part, town._acts_of_accord.occasions) == (needed is None)
+    assert f"needs a call of {needed}" in warning if needed else not warning
+
+
+def test_the_switch_is_not_a_keyword():
+    with pytest.raises(InputError, match="set it as an attribute"):
+        accord.Society(lies_in_talk=True)
+
+
+class Gossip(accord.Society):
+    def __init__(self, lies_in_talk=True, **settings):
+        super().__init__(**settings)
+        self.lies_in_talk = lies_in_talk
+        self.agents.set("news", 3)
+
+    def step(self):
+        self.at[1].gain = hear(self) + sum(clear(self))
+
+
+def test_a_sweep_can_vary_the_switch():
+    factors = {"lies_in_talk": [False, True], "traitors": 1, "placement": "given([1])", "conduct.factor": 2}
+    runs = accord.sweep(Gossip, factors, max_steps=1, seed=1, workers=1).runs
+    assert runs["traitor_gain"].tolist() == [3 + 9, 6 + 9]
