@@ -1,4 +1,8 @@
-"""The models and parameters that accept a user's class of agents. Refusals of such a class name them."""
+"""The models and parameters that accept a user's class of agents.
+
+A model can accept a class and still fail to run it, because its methods may read attributes that only another model
+provides. A refusal therefore recommends no model, and points to the manual instead.
+"""
 
 from collections.abc import Mapping
 from contextvars import ContextVar
@@ -12,14 +16,15 @@ __all__ = ["add_advice_on_misplaced_class", "find_uses"]
 
 _NEEDS: dict[str, dict[str, Any]] = {"conduct": {"traitors": 1}, "trader": {"sellers": "truthful"}}
 """The other settings with which a parameter is tried. A class of buyers needs other traders as sellers."""
+_ADVICE = "the table in docs/agent-interface.md shows which methods accord calls in each place"
 _is_searching: ContextVar[bool] = ContextVar("is_searching", default=False)
 
 
 def add_advice_on_misplaced_class(
     scenario_class: type[Parameters], settings: Mapping[str, Any], refusal: str
 ) -> str:
-    """Return a refusal. If it is about a class of agents in the wrong place, add the places that accept the class."""
-    if _is_searching.get() or " works as " in refusal:
+    """Return a refusal. If it is about a class of agents in the wrong place, add where to look up the right one."""
+    if _is_searching.get() or _ADVICE in refusal:
         return refusal
     for parameter, value in settings.items():
         usual = value.get("*") if isinstance(value, Mapping) else value
@@ -28,9 +33,8 @@ def add_advice_on_misplaced_class(
             continue
         if _accepts_class(scenario_class, parameter, agent_class):
             continue
-        if uses := find_uses(agent_class):
-            places = ", ".join(_describe_use(model, field) for model, field in uses)
-            return f"{refusal}; {agent_class.__name__} works as {places}"
+        if find_uses(agent_class):
+            return f"{refusal}; {_ADVICE}"
     return refusal
 
 
@@ -43,11 +47,6 @@ def find_uses(agent_class: type) -> tuple[tuple[str, str], ...]:
                 uses.append((name, parameter))
                 break
     return tuple(uses)
-
-
-def _describe_use(model: str, parameter: str) -> str:
-    others = "".join(f" (with {name}={value!r})" for name, value in _NEEDS.get(parameter, {}).items())
-    return f"{parameter} of {model}{others}"
 
 
 def _accepts_class(scenario_class: type[Parameters], parameter: str, agent_class: type) -> bool:

@@ -45,12 +45,7 @@ def test_the_advice_names_a_parameter_that_accepts_the_class(name: str) -> None:
             if found := re.search(r"(\w+): \w+ is a [^;]*; derive a class from ([\w.]+)", told):
                 base: Any = locate(found[2])
                 assert fields[found[1]].annotation in (base, base | None), told
-            uses = told.partition(" works as ")[2]
-            for field, model, other, value in re.findall(
-                r"(\w+) of ([\w-]+)(?: \(with (\w+)='?(\w+))?", uses
-            ):
-                needed = {other: value} if other else {}
-                models[model].Scenario(**{field: kind}, **needed)
+            assert " works as " not in told
             assert "give it as" not in told
 
 

@@ -67,9 +67,10 @@ def test_failing_links_keep_the_network():
 
 
 @pytest.mark.parametrize("name", ["servers", "market", "locks"])
-def test_a_refused_class_gets_its_models(name):
-    with pytest.raises(accord.InputError, match="works as protocol of generals, mechanism of price-ledger"):
+def test_a_refused_class_gets_the_table_of_places(name):
+    with pytest.raises(accord.InputError, match=r"the table in docs/agent-interface\.md") as refusal:
         accord.sweep(name, {"protocol": Keeper})
+    assert "generals" not in str(refusal.value)
 
 
 @pytest.mark.parametrize("mechanism", [{"Ann": Keeper, "*": "quorum"}, {"Ann": "quorum", "*": Keeper}])
