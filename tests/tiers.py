@@ -54,6 +54,12 @@ QUICK = (
     "models/price_ledger/test_guarantees.py",
     "models/price_ledger/test_lies.py",
     "models/price_ledger/test_theory.py",
+    # traitors in a society
+    "models/mesa_model/test_neighbours.py",
+    "models/mesa_model/test_own_traitors.py",
+    "models/mesa_model/test_society_reporters.py",
+    "models/mesa_model/test_talk.py",
+    "models/placements/test_among.py",
     # from a sweep to a report, with workers and interruptions
     "analysis/statistics",
     "commands/test_sweeps.py",

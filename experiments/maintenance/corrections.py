@@ -526,5 +526,10 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         affected_runs.may_have_preferred_the_sender,
         symptom=lambda runs: affected_runs.has_abandoned_broadcast(runs, "ratified"),
     ),
+    "neighbour-loops": Correction(
+        OWN_CODE,
+        "in a Society, a loop over neighbours sees the entries at its start, even if it calls rewire",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -27,6 +27,7 @@ from ..networks.topologies import Topology, find_innermost_topology, topologies
 from ..openings.attribute import Attribute as AttributeOpening
 from ..placements import Placement
 from ..placements._ties import breaks_ties_by_id, describe_ties, draw_degrees
+from ..placements.among import Among
 from ..placements.attribute import Attribute
 from ..placements.given import Given
 from ..scenario import Scenario
@@ -98,7 +99,7 @@ class PartyScenario(Scenario):
         """Return the attributes that parameters read, and those of them for which each party needs an answer."""
         found = [*self._read_attributes()]
         # an empty entry in a column of conducts or of places means an honest party
-        needed = (name for field, name in found if field not in ("conduct", "placement"))
+        needed = (name for field, name in found if field not in ("conduct", "placement", "placement.of"))
         return tuple(dict.fromkeys(name for _, name in found)), tuple(dict.fromkeys(needed))
 
     def _join(self, network: Network) -> Join:
@@ -341,7 +342,7 @@ class PartyScenario(Scenario):
     def _read_attributes(self) -> Iterator[tuple[str, str]]:
         """Yield each parameter that reads an attribute, with the name of this attribute."""
         for field, part in walk_named_parts(self):
-            if isinstance(part, FromAttribute):
+            if isinstance(part, FromAttribute | Among) and part.attribute is not None:
                 for name in (part.attribute,) if isinstance(part.attribute, str) else part.attribute:
                     yield field, name
 

@@ -21,6 +21,7 @@ NEED_PARAMETERS: dict[str, dict[str, Any]] = {
     "trader language-model": {"model": "scripted"},
     "endowment given": {"amounts": [1.0]},
     "opening given": {"values": [0.0, 1.0]},
+    "placement among": {"value": "clerk", "attribute": "role"},
     "placement given": {"nodes": [0]},
     "tactic language-model": {"model": "scripted"},
     "weight scheme constant": {"alpha": 0.1},

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.filterwarnings(
     "ignore:.*the negotiators closed no deal",
 )
 
-NEED_INPUT = {"attribute", "file", "given", "language-model", "person"}
+NEED_INPUT = {"among", "attribute", "file", "given", "language-model", "person"}
 # the parameter that counts the parties to which an entry applies
 COUNTS = {
     "conduct": "traitors",

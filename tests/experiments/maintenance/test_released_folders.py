@@ -314,7 +314,8 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     for name in ("nested-entries", "key-types"):  # see test_old_entries.py
         assert "0.7.0" in versions[name]
         newer.add(name)
-    for name in ("worst-broadcast", "worst-treaty", "inner-settings"):  # see test_old_placements.py
+    after_080 = ["worst-broadcast", "worst-treaty", "inner-settings", "neighbour-loops"]
+    for name in after_080:  # see the other files test_old_*.py
         assert "0.8.0" in versions[name]
         newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
