@@ -514,6 +514,11 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "each level of a dotted factor gets its own copy of an inner object to which your settings class writes",
         lambda scenario: False,  # it needs the user's objects: see `has_written_inner_objects`
     ),
+    "ledger-indices": Correction(
+        OWN_CODE,
+        "Ledger.check accepts a true claim whose index is negative or one of numpy's integers",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
     "worst-broadcast": Correction(
         "generals",
         "the placement worst prefers a stall to a faulty sender whom nobody follows",

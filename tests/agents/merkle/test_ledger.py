@@ -34,6 +34,18 @@ def test_nonsense_from_a_traitor_fails_the_check(entry, proof):
     assert not Ledger.check(Ledger([1, 2]).root, 0, entry, proof)
 
 
+@pytest.mark.parametrize("root", [None, (), {}, "root", (b"", 2), (b"", -1), (b"", 2**80)])
+def test_a_nonsensical_root_fails_the_check(root):
+    assert not Ledger.check(root, 0, 1, Ledger([1, 2]).proof(0))
+
+
+def test_the_check_takes_the_same_indices_as_the_proof():
+    ledger = Ledger([5, 9, 7])
+    indices = [np.int64(2), -1, -2, -4, 5, None, slice(2)]
+    passed = [index for index in indices if Ledger.check(ledger.root, index, 7, ledger.proof(2))]
+    assert passed == [2, -1]
+
+
 def test_other_entries_are_refused():
     with pytest.raises(InputError, match="a ledger cannot contain"):
         Ledger([{}]).proof(0)
