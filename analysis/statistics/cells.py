@@ -13,7 +13,7 @@ Columns besides `x`      Cell                 Meaning
 """
 
 import math
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -24,6 +24,11 @@ from ..labels import headings, number, span
 from .excerpts import describe_excerpt, select_excerpt
 
 __all__ = ["align_columns", "drop_empty_columns", "find_symbols", "format_cells", "format_plain_table"]
+
+_NUMERICAL_ERROR = 1e-6  # what rounding or a tolerance can leave of a mean that is really 0
+_MIN_PLAIN_NUMBER = 1e-4  # smaller numbers get an exponent
+
+_Format = Callable[[Any], str]
 
 
 class _Cell(NamedTuple):
@@ -88,8 +93,8 @@ def format_cells(
 ) -> dict[Any, list[str]]:
     """Return the texts of each column that has values. Ranges, intervals and gaps are in the column of their value.
 
-    With `equal_decimals`, all numbers of a column with intervals have equally many decimals. Without `intervals`, the
-    cells have only the values and their gaps.
+    With `equal_decimals`, all numbers of a column with intervals have equally many decimals, unless these would hide a
+    small mean. Without `intervals`, the cells have only the values and their gaps.
 
     >>> table = pd.DataFrame({"x": [0.5, 12], "x_low": [0.25, 9], "x_high": [0.75, 15], "x_unfinished": [0, 3]})
     >>> format_cells(table, equal_decimals=True)
@@ -133,28 +138,52 @@ def _build_cells(table: pd.DataFrame, equal_decimals: bool, intervals: bool = Tr
     cells_by_column = {}
     for column in value_columns:
         has_interval = f"{column}_low" in table.columns
-        format_number = _choose_number_format(shown, column) if equal_decimals and has_interval else number
-        column_cells = [_format_cell(row, column, format_number, is_change, intervals) for row in rows]
+        formats = _choose_formats(shown, column) if equal_decimals and has_interval else [number] * len(rows)
+        column_cells = [
+            _format_cell(row, column, format_number, is_change, intervals)
+            for row, format_number in zip(rows, formats, strict=True)
+        ]
         has_text = any(cell.text for cell in column_cells)
         if has_text or not rows:  # a table without rows keeps all its headings
             cells_by_column[column] = column_cells
     return cells_by_column
 
 
-def _choose_number_format(table: pd.DataFrame, column: Any) -> Callable[[Any], str]:
-    """Return a function that writes all numbers of a column with equally many decimals."""
+def _choose_formats(table: pd.DataFrame, column: Any) -> Sequence[_Format]:
+    """Return the format of each row. All have equally many decimals, except those whose mean needs more."""
     means = table[column].to_numpy(dtype=float)
     finite_means = means[np.isfinite(means)]
     greatest = float(np.abs(finite_means).max(initial=0.0))
     if greatest == 0:  # zero has no significant digits to count
         greatest = 1.0
-    if not 1e-4 <= greatest < 1e7:
-        return lambda value: f"{value:.2e}" if pd.notna(value) else ""
+    if not _MIN_PLAIN_NUMBER <= greatest < 1e7:
+        return [_build_format(".2e")] * len(table)
 
-    widths = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float)
-    narrowest = float(widths[widths > 0].min(initial=np.inf))
-    decimals = _choose_decimals(greatest, margin_of_error=narrowest / 2)
-    return lambda value: f"{value:z.{decimals}f}" if pd.notna(value) else ""
+    margins = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float) / 2
+    narrowest = float(margins[margins > 0].min(initial=np.inf))
+    decimals = _choose_decimals(greatest, margin_of_error=narrowest)
+    noise = _NUMERICAL_ERROR * min(greatest, 1)
+    return [
+        _choose_row_format(mean, margin, decimals, noise)
+        for mean, margin in zip(means, np.nan_to_num(margins), strict=True)
+    ]
+
+
+def _choose_row_format(mean: float, margin_of_error: float, decimals: int, noise: float) -> _Format:
+    """Return a format with the `decimals` of the column, or with more if a precise mean needs them for two digits."""
+    lost_detail = max(abs(mean - round(mean, decimals)), margin_of_error) if math.isfinite(mean) else 0
+    if not noise < lost_detail < 10**-decimals:  # rounding hides nothing, or less than the margin of error
+        return _build_format(f"z.{decimals}f")
+
+    size = max(abs(mean), margin_of_error)
+    needed = _count_decimals(size, digits=2)
+    if needed > decimals and size < _MIN_PLAIN_NUMBER:
+        return _build_format(".1e")
+    return _build_format(f"z.{max(needed, decimals)}f")
+
+
+def _build_format(specification: str) -> _Format:
+    return lambda value: format(value, specification) if pd.notna(value) else ""
 
 
 def _choose_decimals(mean: float, margin_of_error: float) -> int:
@@ -179,7 +208,7 @@ def _count_decimals(value: float, digits: int) -> int:
 
 
 def _format_cell(
-    row: dict[Any, Any], column: Any, format_number: Callable[[Any], str], is_change: bool, intervals: bool
+    row: dict[Any, Any], column: Any, format_number: _Format, is_change: bool, intervals: bool
 ) -> _Cell:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = format_number(row[column])
