@@ -25,8 +25,8 @@ def choose_headlines(declared: tuple[str, ...], runs: Any) -> tuple[str, ...]:
 
 
 def choose_lead(runs: Any) -> str | None:
-    """Return `steps` if there are no traitors, and all runs agreed on a valid opinion."""
-    have_all_agreed = runs["agreement"].eq("held").all() and runs["validity"].eq("held").all()
+    """Return `steps` if there are no traitors, and all runs agreed, even if some opinions overshot on the way."""
+    have_all_agreed = runs["agreement"].eq("held").all()
     return "steps" if have_all_agreed and not has_traitors(runs) else None
 
 

@@ -56,3 +56,11 @@ def test_a_subclass_keeps_its_own_first_headline():
         headlines = ("final_sd", "steps")
 
     assert find_headlines(accord.sweep(Spread, network="ring(n=6)", workers=1)).names[0] == "final_sd"
+
+
+def test_steps_lead_although_opinions_overshoot():
+    result = accord.sweep(
+        "averaging", network="star(n=16)", rule="momentum", weights="best-constant", replicates=5, workers=1
+    )
+    assert "violated" in set(result.runs["validity"])
+    assert find_headlines(result).names[0] == "steps"
