@@ -3,8 +3,8 @@
 Low efficiency alone does not show that the limit matters, because some strategies never agree. The traders must also
 still be making deals late in a period.
 
-Small losses, settings with traitors and models that run outside a sweep get no caution. More shouts cannot recover
-the part of a loss that a tax or a price control causes.
+Small losses, settings with dishonest traders and models that run outside a sweep get no caution. More shouts cannot
+recover the part of a loss that a tax or a price control causes.
 """
 
 from typing import TYPE_CHECKING
@@ -56,12 +56,14 @@ def count_ample_shouts(units: int) -> int:
 
 
 def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenario]) -> list[Caution]:
-    """Return a caution if the default of `shouts` ends trading early in some setting without traitors."""
+    """Return a caution if the default of `shouts` ends trading early in some setting in which all are honest."""
     default = MarketScenario.model_fields["shouts"].default
     is_chosen = "shouts" in runs.columns or scenario_class.model_fields["shouts"].default != default
     if is_chosen or not {*_SUMMED, "market_units", "traitor_nodes"} <= set(runs.columns):
         return []
     is_honest = runs["traitor_nodes"].to_numpy(dtype=object, na_value="") == ""
+    if "conduct" in runs.columns:  # the traitors of a control run follow the rules
+        is_honest |= runs["conduct"].to_numpy(dtype=object, na_value="") == "honest"
     is_judged = is_honest & runs["late_surplus"].notna().to_numpy()
     if not is_judged.any():
         return []

@@ -30,6 +30,8 @@ RUN = {
         ({"late_surplus": nan}, 4, False),
         ({"shouts": 200}, 4, False),
         ({"traitor_nodes": "3"}, 4, False),
+        ({"traitor_nodes": "3", "conduct": "honest"}, 4, True),
+        ({"traitor_nodes": "3", "conduct": ["breach", "honest"] * 4, "market_units": [90, 30] * 4}, 8, True),
         ({"tax": [0, 0, 1, 1]}, 4, False),
         ({"network_surplus": [200, 120, 120, 120]}, 4, False),
         ({"ceiling": [None] * 4 + [3], "market_units": [30] * 4 + [90]}, 5, True),
