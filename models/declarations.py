@@ -213,7 +213,7 @@ class Assumptions(Generic[S]):
     counts_final_links
         Whether the column `edges` counts the links at the end of a run, because agents can change them.
     neutral_values
-        The values that switch some of the choices off. Reports state them, but printed summaries do not.
+        The values that reports state, but printed summaries do not, such as those that switch a choice off.
     """
 
     choices: tuple[str, ...] = ()

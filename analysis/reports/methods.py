@@ -21,7 +21,7 @@ from ...experiments.user_code.stored_files import without_folders
 from ..labels import number, plural, range_of
 from ..runs.stored_scenarios import list_price_ranges
 from ..statistics import by_factor
-from ..sweep_plots.factor_labels import factor_labels
+from ..sweep_plots.factor_labels import define_named_levels, factor_labels
 from .escaping import escape_markdown, format_code
 from .repeat_commands import describe_commands
 from .tables import format_markdown_table
@@ -163,14 +163,21 @@ def tabulate_factors(result: "Result") -> pd.DataFrame:
 
 
 def _format_levels(result: "Result", factor: str, levels: Sequence[Any]) -> str:
-    """Return the labels of the levels, or only their range if they are many sampled numbers."""
-    if result.design.side_by_side and by_factor.are_many_numbers(levels):
+    """Return the labels of the levels with the meaning of each name, or only the range of many sampled numbers."""
+    definitions = define_named_levels(result, factor)
+    if result.design.side_by_side and by_factor.are_many_numbers(levels) and not definitions:
         return range_of(levels)
     label_by_text = {str(level): label for level, label in factor_labels(result, factor).items()}
     texts = [str(level) for level in levels]
     # given a string, `number` shortens "2.0" to "2", but does not round
     labels = [label_by_text.get(text) or number(text) for text in texts]
-    return ", ".join(map(format_code, labels))
+    return ", ".join(_format_level(label, definitions.get(label, label)) for label in labels)
+
+
+def _format_level(label: str, definition: str) -> str:
+    if definition == label:
+        return format_code(label)
+    return f"{format_code(label)} = {format_code(definition)}"
 
 
 def describe_provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:

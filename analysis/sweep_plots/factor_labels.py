@@ -14,7 +14,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ..labels import number
 
-__all__ = ["factor_labels", "run_labels", "setting_name"]
+__all__ = ["define_named_levels", "factor_labels", "run_labels", "setting_name"]
 
 
 def factor_labels(result: Result, factor: str) -> dict[Any, str]:
@@ -50,6 +50,24 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     labels = {level: names.get(str(level), label) for level, label in labels.items()}
     # the frame has only texts if the levels have different types
     return {str(level): label for level, label in labels.items()} if factor_dtype(levels) == "str" else labels
+
+
+def define_named_levels(result: Result, factor: str) -> dict[str, str]:
+    """Return what each named level of a factor stands for, by its name. Parameters with defaults are written too."""
+    objects = _objects(result, factor)
+    definitions = {}
+    for level, name in result._levels.get_names(factor).items():
+        if level not in objects:
+            definitions[name] = level
+            continue
+        parameters = {
+            get_public_name(type(part)): [
+                field for field in type(part).model_fields if f"{factor}.{field}" not in result.factors
+            ]
+            for part in objects[level].joined
+        }
+        definitions[name] = spelled(objects[level], parameters)
+    return definitions
 
 
 def run_labels(result: Result, factors: Sequence[str], places: Sequence[int]) -> pd.DataFrame:

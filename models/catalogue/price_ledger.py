@@ -103,9 +103,18 @@ class PriceLedger(LedgerModel):
     party_nouns = ("server", "servers")
     headlines = ("true_share", "false_share", "missing_share")
     reported_assumptions = PriceLedgerAssumptions(
-        choices=("mechanism", "network", "witnesses", "placement", "head_start", "lies_use_channel"),
+        choices=(
+            "mechanism",
+            "network",
+            "witnesses",
+            "relative_tolerance",
+            "placement",
+            "head_start",
+            "lies_use_channel",
+        ),
         alternatives=ALTERNATIVES,
         default_sources={"witnesses": ("n",)},
+        neutral_values={"relative_tolerance": 0.01},
     )
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     quantity = ("prices", "value")

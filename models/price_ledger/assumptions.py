@@ -43,6 +43,8 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
         value = getattr(scenarios[0], name)
         if name == "witnesses" and value is None:
             return "just over a third of the servers are `witnesses`"
+        if name == "relative_tolerance":
+            return f"a price within {100 * value:g} % counts as true ({setting})"
         if name == "head_start" and value:
             return f"liars speak first ({setting})"
         if type(value) is SignedMedian and value.size is None:

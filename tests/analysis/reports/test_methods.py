@@ -5,7 +5,8 @@ from shutil import copytree, ignore_patterns
 from typing import Any
 
 import pytest
-from accord import sweep
+from accord import named, sweep
+from accord.analysis.reports.circumstances import describe_circumstances
 from accord.analysis.reports.methods import (
     describe_design,
     describe_provenance,
@@ -97,3 +98,28 @@ def test_the_design_states_a_few_ranges_of_prices() -> None:
     [line] = [line for line in describe_design(sweep("settlement", factors)) if "permit" in line]
     assert line.startswith("The runs permit prices from 0 to 4 in steps of 0.01; prices from 0 to 4 in")
     assert "steps of 0.05; and at least 2 other ranges. Results can depend on" in line
+
+
+def test_named_levels_are_defined_with_their_defaults() -> None:
+    factors = {
+        "network": {"circle": "ring(n=20)", "petersen": "petersen"},
+        "tolerance": named({"fine": 0.123456, "rough": 0.5}),
+    }
+    assert tabulate_factors(sweep("averaging", factors, workers=1))["levels"].tolist() == [
+        "`circle` = `ring(n=20)`, `petersen`",
+        "`fine` = `0.123456`, `rough` = `0.5`",
+    ]
+
+
+def test_a_definition_leaves_out_a_parameter_that_is_a_factor() -> None:
+    result = sweep(
+        "averaging", {"network": {"circle": "ring", "line": "path"}, "network.n": [4, 5]}, workers=1
+    )
+    assert tabulate_factors(result)["levels"][0].startswith("`circle` = `ring`, ")
+
+
+@pytest.mark.parametrize(("settings", "percent"), [({}, "1"), ({"relative_tolerance": 0.025}, "2.5")])
+def test_a_report_says_which_prices_count_as_true(settings: dict[str, float], percent: str) -> None:
+    result = sweep("price-ledger", {"pairs": 1, **settings}, workers=1)
+    assert f"a price within {percent} % counts as true" in describe_circumstances(result)[-1]
+    assert ("counts as true" in str(result.summary())) == bool(settings)
