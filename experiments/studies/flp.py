@@ -17,7 +17,9 @@ flp = Study(
     answer=Answer(
         "The simplest protocols block or disagree, whereas those with coins or timeouts did neither. Under the worst "
         "scheduler, parties that wait for every input decided in {waiting:.0%} of the runs with a crash. Parties that "
-        "wait for all but one were safe in {hasty:.0%} of the runs without a crash.",
+        "wait for all but one were safe in {hasty:.0%} of the runs without a crash. Some deterministic protocols "
+        "decide despite a crash, but this does not refute FLP, because these schedulers keep delays bounded. Without "
+        'this bound, `accord.explore("ben-or(coin=zero)", inputs=[0, 1, 1], crashes=1)` finds a run that never ends.',
         waiting=cell("decided", protocol="minimum", traitors=1, of_rows="least"),
         hasty=cell("safe", protocol="minimum(missing=1)", traitors=0, of_rows="least"),
         safe=cell("safe", where="protocol in ['ben-or', 'paxos', 'flood-set']", of_rows="least"),

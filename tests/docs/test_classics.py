@@ -24,7 +24,7 @@ MEANS = {
     "replicas": {"served_share": [1, 1, 1]},
     "majority": {"served_share": [0, 1]},
     "byzantine": {"succeeded": [0, 1]},
-    "speed": {"steps": pytest.approx([6.7 * condition for condition in (4, 16, 26)], rel=0.1)},
+    "speed": {"steps": [27, 109, 174]},
     "weights": {"steps": pytest.approx([260, 170], rel=0.1)},
     "optimum": {"distance": [pytest.approx(0.5, abs=0.3), pytest.approx(0, abs=1e-4)]},
     "integrator": {"agreement": [0, 1], "drift": pytest.approx([0.01, 0.01])},
@@ -35,7 +35,7 @@ PHRASES = {
     "flp": "block or disagree",
     "merkle": "21 for 1,000,000 blocks",
     "truncation": "about 2^-k",
-    "averaging": "average held",
+    "averaging": "held at step 128 validity held average held",
     "double-spending": "six confirmations are almost always enough",
     "rubinstein": "rises with its own patience",
 }

@@ -1,5 +1,8 @@
 """The study of the impossibility of deterministic consensus: each protocol fails in its own way."""
 
+import accord
+from accord.experiments.studies import studies
+
 
 def test_each_protocol_fails_as_expected(small) -> None:
     result = small("flp")
@@ -21,3 +24,9 @@ def test_the_figure_separates_safety_from_liveness(small) -> None:
     assert decided == [1, 1]
     assert with_crash.lines[1].get_xdata().tolist() == [0, 1]
     assert [text.get_text() for text in with_crash.texts] == ["safe: 10 untested"]
+
+
+def test_the_answer_names_a_call_that_finds_the_endless_run() -> None:
+    explanation, call, _ = studies["flp"].answer.text.split("`")
+    assert "schedulers keep delays bounded" in explanation
+    assert eval(call, {"accord": accord})["termination"].result == "infinite run"
