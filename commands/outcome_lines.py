@@ -74,7 +74,9 @@ def show_report(report: "Report") -> None:
     has_table = not first.answer_stands_alone and len(first.table)
     if "?" in first.question:
         _show_paragraphs("question", [first.question])
-    _show_paragraphs("answer", [*first.answer, *(line for text in words for line in text.split("\n"))])
+    _show_paragraphs(
+        "answer", [*first.answer, first.scope, *(line for text in words for line in text.split("\n"))]
+    )
     _show_cautions(first.cautions)
     _show_paragraphs("setting", first.circumstances)
 
@@ -95,6 +97,7 @@ def _name_report_files(report: "Report") -> None:
 
 def show_summary(result: "Result") -> None:
     """Show the tolerated traitors or the means of the headline results, if some runs of a whole sweep have finished."""
+    from accord.analysis.reports.baseline_advice import suggest_paired_command
     from accord.analysis.reports.circumstances import describe_circumstances
     from accord.analysis.reports.short_summary import build_short_summary
 
@@ -105,10 +108,8 @@ def show_summary(result: "Result") -> None:
     else:
         result = result.without_absolute_paths()
         texts, notes = build_short_summary(result)
-        _show_lines(
-            "summary",
-            "\n".join([texts.to_string(index=False), *wrap(notes, _WIDTH, break_on_hyphens=False)]),
-        )
+        lines = [texts.to_string(index=False), *wrap(notes, _WIDTH, break_on_hyphens=False)]
+        _show_lines("summary", "\n".join([*lines, *suggest_paired_command(result)]))
         _show_cautions(result.cautions)
         _show_paragraphs("setting", describe_circumstances(result, brief=True))
 

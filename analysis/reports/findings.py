@@ -65,6 +65,7 @@ def compute_findings(
         first_screen = replace(
             first_screen,
             answer=[authors_answer] if authors_answer else [],  # `_complete_findings` adds the conclusions
+            scope="",
             answer_stands_alone=not _must_print_table(sections.measures),
         )
     return _complete_findings(result, sections, overview, first_screen, answer_error)

@@ -50,6 +50,8 @@ class FirstScreen:
         Further paragraphs of the answer, which the user's own code has written in Markdown.
     circumstances
         The lines with the sizes of the networks and the conduct of the traitors.
+    scope
+        Which factors an automatic answer compares, and how to choose another.
     """
 
     question: str
@@ -62,6 +64,7 @@ class FirstScreen:
     answer_stands_alone: bool = False
     measure_answers: Sequence[str] = ()
     circumstances: Sequence[str] = ()
+    scope: str = ""
 
     @property
     def rows(self) -> pd.DataFrame:
@@ -87,6 +90,8 @@ class FirstScreen:
         bullet = "- " if is_list else ""
         lines += [bullet + escape_markdown(line) for line in self.answer]
         lines.append("")
+        if self.scope:
+            lines += [escape_markdown(self.scope), ""]
 
         cautions = [
             f"**Caution:** {escape_markdown(caution.removesuffix('.'))}." for caution in self.cautions

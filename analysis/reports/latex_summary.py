@@ -17,7 +17,7 @@ from ..runs.cautions import list_caption_cautions
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
-from ..statistics.ending_notes import describe_violation_steps
+from ..statistics.ending_notes import describe_misleading_times
 from ..statistics.of_result import describe_versus, list_column_names, summarise_result
 from .circumstances import describe_circumstances
 from .summary_labels import label_summary
@@ -68,8 +68,7 @@ def format_latex_table(
 
     The table comes from `summarise_result`, which notes its arguments `against` and `versus` in ``table.attrs``.
     """
-    # a column such as `agreement_step` needs a warning if it includes the steps at which agreement was violated
-    warnings = [describe_violation_steps(result.runs, name) for name in names]
+    warnings = [describe_misleading_times(result.runs, name) for name in names]
     sentences = [
         _describe_numbers(result, table, names),
         *filter(None, warnings),

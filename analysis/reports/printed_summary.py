@@ -31,6 +31,7 @@ from ..statistics.excerpts import describe_excerpt, select_excerpt
 from ..statistics.of_result import list_column_names, summarise_result
 from ..statistics.pairs import list_varied_factors
 from ..statistics.result_titles import counts_lies_in_deals
+from .baseline_advice import PAIRED_EFFECTS, suggest_paired_summary
 from .circumstances import describe_circumstances
 from .summary_labels import (
     apply_labels,
@@ -182,7 +183,9 @@ def _hash_rows(table: pd.DataFrame) -> set[int]:
 
 
 def _wrap_line(line: str) -> str:
-    """Wrap a paragraph. The invitation to test the assumptions stays in one line with its call."""
+    """Wrap a paragraph. A suggested call stays in one line with its invitation, so that users can copy it."""
+    if line.startswith(PAIRED_EFFECTS):
+        return line
     unbreakable = _INVITATION.replace(" ", "\N{NO-BREAK SPACE}")
     wrapped = fill(
         line.replace(_INVITATION, unbreakable), _WIDTH, break_long_words=False, break_on_hyphens=False
@@ -237,7 +240,8 @@ def _build_attrs(result: Result, table: pd.DataFrame, summarised_columns: Sequen
     attrs: dict[str, Any] = {}
     if labels := find_changed_labels(result, table, summarised_columns):
         attrs["labels"] = labels
-    attrs["circumstances"] = _list_circumstances(result, summarised_columns)
+    advice = [] if "against" in table.attrs else suggest_paired_summary(result, summarised_columns[0])
+    attrs["circumstances"] = [*advice, *_list_circumstances(result, summarised_columns)]
     attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     attrs["settings"] = len(table)
 

@@ -151,7 +151,7 @@ def list_quantities(table: pd.DataFrame) -> list[str]:
     factor_columns = list_key_columns(table)
     after_runs = table.columns[len(factor_columns) + 1 :]  # `runs` follows the factors
     details = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}  # such as `price_low`
-    run_counts = ["failed", "cut", "cut_runs"]
+    run_counts = ["failed", "cut", "cut_runs", "no_agreement"]
     results = after_runs.difference([*details, *run_counts], sort=False)
     numeric = [name for name in results if is_numeric_dtype(table[name])]
     return [name for name in numeric if table[name].notna().any()]

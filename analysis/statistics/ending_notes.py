@@ -10,8 +10,15 @@ import pandas as pd
 from ...experiments.frames.outcomes import is_property
 from ...experiments.frames.summary_names import GAPS
 from ..labels import plural
+from .endings import mark_ends_without_agreement
 
-__all__ = ["RANGE_NOTE", "describe_endings", "describe_gaps", "describe_violation_steps"]
+__all__ = [
+    "RANGE_NOTE",
+    "describe_endings",
+    "describe_gaps",
+    "describe_misleading_times",
+    "describe_violation_steps",
+]
 
 RANGE_NOTE = "A range counts inconclusive runs first as failures, and then as successes."
 """The sentence that explains a share with two ends."""
@@ -72,6 +79,14 @@ def describe_gaps(table: pd.DataFrame, name: str) -> str:
     """
     # without the general counts, the text mentions only the runs that lack this result
     return describe_endings(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
+
+
+def describe_misleading_times(runs: pd.DataFrame, name: str) -> str:
+    """Return a warning if the mean of a result reads as a time to success, but includes failures; usually empty."""
+    count = int(mark_ends_without_agreement(runs, name).sum())
+    if not count:
+        return describe_violation_steps(runs, name)
+    return f"The means of {name} include {plural(count, 'run')} that ended without agreement."
 
 
 def describe_violation_steps(runs: pd.DataFrame, name: str) -> str:

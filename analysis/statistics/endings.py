@@ -42,6 +42,7 @@ from ...experiments.frames.outcomes import (
     is_property,
     is_unfinished,
     issues,
+    marks,
     with_failed_negotiations,
 )
 from ...experiments.frames.padding import SHARE, Padding
@@ -58,6 +59,7 @@ __all__ = [
     "has_converged",
     "is_cut",
     "judge_properties",
+    "mark_ends_without_agreement",
     "read_outcome",
 ]
 
@@ -65,6 +67,8 @@ Marks = pd.Series  # true or false for each run
 
 MAX_CONVERGED_ERROR = 1e-6
 """The greatest error of a run that has converged, in a model with a tolerance."""
+
+_TIMES_TO_AGREEMENT = ("steps", "rounds", "last_decision", "decision_time", "last_ratification")
 
 
 class ValueRange(NamedTuple):
@@ -183,6 +187,17 @@ def has_converged(runs: pd.DataFrame, outcome: Outcome) -> bool:
         and "tolerance" in model_class.Scenario.model_fields
     )
     return has_tolerance and bool(0 < outcome.values.abs().max() < MAX_CONVERGED_ERROR)
+
+
+def mark_ends_without_agreement(runs: pd.DataFrame, name: str) -> Marks:
+    """Mark the runs whose duration `name` reads as a time to agreement, although they ended without one.
+
+    Runs that were cut have not ended. For other results than such durations, no run is marked.
+    """
+    if name not in _TIMES_TO_AGREEMENT or name not in runs.columns or not is_property(runs, "agreement"):
+        return pd.Series(False, index=runs.index)
+    has_disagreed = marks(with_failed_negotiations(runs)["agreement"] == "violated")
+    return has_disagreed & runs[name].notna() & ~is_cut(runs)
 
 
 def _read_column(runs: pd.DataFrame, name: str) -> Outcome:

@@ -26,8 +26,8 @@ from ..runs.headlines import find_frame_headlines
 from ..runs.replicates import describe_single_replicate
 from ..runs.reporters import add_reporter_advice, add_reporter_means
 from ..runs.setting_columns import find_model_class
-from .ending_notes import describe_violation_steps
-from .endings import Outcome, read_outcome
+from .ending_notes import describe_misleading_times
+from .endings import Outcome, mark_ends_without_agreement, read_outcome
 from .pairs import Pairs, list_varied_factors, pair_with_baseline
 from .summary import summarise
 
@@ -98,7 +98,7 @@ def summarise_result(
 
     table = summary.table
     notes = [headline_note, *summary.notes]
-    notes += [describe_violation_steps(runs, name) for name in names]
+    notes += [describe_misleading_times(runs, name) for name in names]
     notes += [describe_single_replicate(result), padding.note]
     if padding.note:
         table.attrs["padding"] = padding.note
@@ -124,6 +124,7 @@ def _summarise_means(result: Result, runs: pd.DataFrame, outcomes: Mapping[str, 
     by = list_varied_factors(result) or ["model"]  # without factors, all runs form one row
     table = summarise(runs, by, outcomes=outcomes)
     _add_share_within_proven_bounds(table, runs, by)
+    _add_count_without_agreement(table, runs, by, first_result=next(iter(outcomes)))
     return _Summary(table, notes=[])
 
 
@@ -230,6 +231,15 @@ def _add_share_within_proven_bounds(table: pd.DataFrame, runs: pd.DataFrame, by:
     shares = as_floats(runs["covered"]).groupby(number_groups(runs, by)).mean()
     if (shares < 1).any():
         table.insert(list(table.columns).index("failed") + 1, "covered", shares.to_numpy())
+
+
+def _add_count_without_agreement(
+    table: pd.DataFrame, runs: pd.DataFrame, by: Sequence[str], first_result: str
+) -> None:
+    """Add the number of each row's runs that ended without agreement, if the first result is their duration."""
+    counts = mark_ends_without_agreement(runs, first_result).groupby(number_groups(runs, by)).sum()
+    if counts.any() and "no_agreement" not in table.columns:
+        table.insert(list(table.columns).index("failed") + 1, "no_agreement", counts.to_numpy())
 
 
 def has_built_in_covered_column(runs: pd.DataFrame) -> bool:

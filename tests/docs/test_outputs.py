@@ -1,5 +1,6 @@
 """Each example of the docs runs, and its page shows what it prints and draws."""
 
+import accord
 import pytest
 
 from . import outputs
@@ -11,12 +12,29 @@ WITH_EXAMPLES = {
     for page in PAGES
     if EXAMPLE.search(page.read_text(encoding="utf-8"))
 }
-WITH_OWN_TESTS = ("README.md", "docs/tutorial.md", "docs/market-tutorial.md")
+WITH_OWN_TESTS = ("README.md", "docs/tutorial.md", "docs/market-tutorial.md", "docs/models-compared.md")
 
 
 @pytest.mark.parametrize("name", [name for name in WITH_EXAMPLES if name not in WITH_OWN_TESTS])
 def test_a_page_shows_the_outputs_of_its_examples(name, check_outputs):
     check_outputs(name)
+
+
+def test_the_six_compared_models_have_at_most_eight_lines_of_notes(check_outputs, monkeypatch):
+    summaries = []
+    sweep = accord.sweep
+
+    def keep_summary(*arguments, **options):
+        result = sweep(*arguments, **options)
+        summaries.append(result.summary())
+        return result
+
+    monkeypatch.setattr(accord, "sweep", keep_summary)
+    check_outputs("docs/models-compared.md")
+    assert len(summaries) == 6
+    for summary in summaries:
+        notes = str(summary).splitlines()[1 + len(summary) :]
+        assert len(notes) <= 8, str(summary)
 
 
 def test_each_example_that_draws_saves_its_figure():
