@@ -60,12 +60,10 @@ def define_named_levels(result: Result, factor: str) -> dict[str, str]:
         if level not in objects:
             definitions[name] = level
             continue
-        parameters = {
-            get_public_name(type(part)): [
-                field for field in type(part).model_fields if f"{factor}.{field}" not in result.factors
-            ]
-            for part in objects[level].joined
-        }
+        parameters = {}
+        for part in objects[level].joined:
+            fixed = [field for field in type(part).model_fields if f"{factor}.{field}" not in result.factors]
+            parameters[get_public_name(type(part))] = fixed
         definitions[name] = spelled(objects[level], parameters)
     return definitions
 
