@@ -12,11 +12,13 @@ from ..models.agreement import AgreementModel
 from ..models.verdict import Status, Verdict
 from .browser.address import Address
 from .labels import heading
+from .reports.baseline_advice import suggest_paired_summary
 from .reports.circumstances import describe_circumstances
 from .reports.short_summary import build_short_summary
 from .run_plots.picture import picture
 from .runs.cautions import format_caution
 from .runs.deal_results import build_tiles, describe_tiles
+from .runs.headlines import find_headlines
 from .runs.honest_repeat import repeat_without_lies
 from .runs.replicates import describe_equal_replicates
 from .sweep_plots.factor_labels import factor_labels
@@ -65,10 +67,11 @@ def of_result(result: Result) -> str:
     body = _write_paragraphs(map(format_caution, result.cautions)) + _write_traceback(result)
     if "ok" in result.counts:
         texts, notes = build_short_summary(result)
+        advice = suggest_paired_summary(result, find_headlines(result).names[0])
         setting = _write_paragraphs(
             line.replace("`", "") for line in describe_circumstances(result, brief=True)
         )
-        body = texts.to_html(index=False, border=0) + _write_paragraphs([notes]) + body + setting
+        body = texts.to_html(index=False, border=0) + _write_paragraphs([notes, *advice]) + body + setting
     elif len(result.failed):
         body = f"<p><b>No run was successful.</b></p>{body}"
 

@@ -155,6 +155,7 @@ def record(root: Path, file: Path) -> Record:
 
     def task() -> int:
         coverage = Coverage(data_file=None, include=[str(root / source) for source in sources(root)])
+        coverage.set_option("run:core", "ctrace")  # the default of newer Pythons records no contexts
         seconds = {}
 
         class Plugin:

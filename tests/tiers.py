@@ -61,6 +61,8 @@ QUICK = (
     "models/mesa_model/test_talk.py",
     "models/placements/test_among.py",
     # from a sweep to a report, with workers and interruptions
+    "analysis/reports/test_printed_summary.py",
+    "analysis/reports/test_summary_texts.py",
     "analysis/statistics",
     "commands/test_sweeps.py",
     "docs/test_readme.py",
