@@ -10,7 +10,7 @@
 # make docs   build the manual as a site; open build/site/index.html
 # make generate  write the reference pages and models/typed.pyi again from the code
 # make bench  run the benchmarks (more than an hour)
-# make mutations ARGS="--seed 5"  plant faults in the economic code, and count those that make test catches
+# make mutations ARGS="--seed 5"  plant faults in the core and the economic code, and count those that make test catches
 # make clean  remove the environment and build files
 
 IS_NEW_ENOUGH = -c 'import sys; sys.exit(sys.version_info < (3, 11))'

@@ -1,11 +1,12 @@
-"""The share of planted faults that the quick tests of markets, negotiations, reputation and settlement catch.
+"""The share of planted faults that the quick tests catch.
 
 `python -m benchmarks.mutations --size 100 --seed 5` plants 100 faults, one at a time. After you have added tests,
-`python -m benchmarks.mutations --seed 5 --only 3 17` repeats two of them.
+`python -m benchmarks.mutations --seed 5 --only 3 17` repeats two of them. `--subject core` limits the faults to the
+code that the README shows, and `--subject economics` to markets, negotiations, reputation and settlement.
 
 Cosmic Ray changes the code. The sample first draws a place, and then one of the changes at this place, so that an
 operator with many replacements counts no more than a number. Each change is made in a copy of the repository. It is
-tried with the quick tests in `TESTS` that execute its statement. Other quick tests can catch more, so the share is a
+tried with the subject's quick tests that execute its statement. Other quick tests can catch more, so the share is a
 lower bound. The program needs Linux and the extra `mutations`.
 """
 
@@ -36,19 +37,47 @@ from cosmic_ray.mutating import mutate_code
 from cosmic_ray.operators.provider import OperatorProvider
 from coverage import Coverage
 
+from tests.tiers import CORE, ECONOMIC, ECONOMIC_MODELS
+
 ROOT = Path(__file__).resolve().parents[1]
-FOLDERS = (
-    *(f"agents/{subject}" for subject in ("market", "bargaining", "reputation", "settlement")),
-    *(f"models/{subject}" for subject in ("market", "bargaining", "deals", "settlement")),
-)
-MODELS = ("market", "negotiation", "settlement")
 OTHER_MODEL = "legislature"
 DEFAULTS = "tests/contracts/test_defaults.py"
-TESTS = (
-    DEFAULTS,
-    *(f"tests/{folder}" for folder in (*FOLDERS, "agents/conducts", "agents/language")),
-    *(f"tests/models/catalogue/test_{model}*.py" for model in MODELS),
+
+ECONOMIC_SOURCES = (
+    *(f"agents/{folder}/**/*.py" for folder in ("market", "bargaining", "reputation", "settlement")),
+    *(f"models/{folder}/**/*.py" for folder in ("market", "bargaining", "deals", "settlement")),
+    *(f"models/catalogue/{model}.py" for model in ECONOMIC_MODELS),
 )
+CORE_SOURCES = (
+    "agents/quorum.py",
+    "agents/merkle/ledger.py",
+    *(
+        f"models/mesa_model/{name}.py"
+        for name in ("society*", "*topic*", "talk", "says", "spreading", "calls")
+    ),
+    "models/placements/*.py",
+    "models/price_ledger/judge.py",
+    "analysis/tolerance/*.py",
+    *(
+        f"analysis/reports/{name}.py"
+        for name in ("printed_summary", "summary_layout", "summary_labels", "baseline_advice")
+    ),
+    *(f"analysis/statistics/{name}.py" for name in ("cells", "ending_notes")),
+)
+
+
+class Subject(NamedTuple):
+    """The patterns of some source files, and the paths of their tests."""
+
+    sources: tuple[str, ...]
+    tests: tuple[str, ...]
+
+
+SUBJECTS = {
+    "core": Subject(CORE_SOURCES, CORE),
+    "economics": Subject(ECONOMIC_SOURCES, ECONOMIC),
+    "all": Subject(CORE_SOURCES + ECONOMIC_SOURCES, CORE + ECONOMIC),
+}
 
 # Any test would catch a shift in place of a sum, because it crashes. Only faults that a person could make count.
 _ARITHMETIC = "(Add|Sub|Mul|Div|FloorDiv|Mod|Pow)"
@@ -82,9 +111,10 @@ class Record(NamedTuple):
     tests: dict[str, dict[str, list[str]]]  # by file and line
 
 
-def sources(root: Path) -> list[str]:
-    files = [file for folder in FOLDERS for file in (root / folder).rglob("*.py")]
-    files += [root / f"models/catalogue/{model}.py" for model in MODELS]
+def list_sources(root: Path, subject: Subject) -> list[str]:
+    if lost := [pattern for pattern in subject.sources if not any(root.glob(pattern))]:
+        sys.exit(f"no file matches {lost[0]}; correct it in benchmarks/mutations.py")
+    files = {file for pattern in subject.sources for file in root.glob(pattern)}
     return sorted(file.relative_to(root).as_posix() for file in files if OTHER_MODEL not in file.parts)
 
 
@@ -110,10 +140,10 @@ def places(root: Path, file: str) -> list[list[Change]]:
     return list(found.values())
 
 
-def sample(root: Path, size: int, seed: int) -> list[Change]:
+def sample(root: Path, subject: Subject, size: int, seed: int) -> list[Change]:
     """Return random changes at different places. A larger sample begins with the smaller one of the same seed."""
     rng = random.Random(seed)  # noqa: S311
-    everywhere = [place for file in sources(root) for place in places(root, file)]
+    everywhere = [place for file in list_sources(root, subject) for place in places(root, file)]
     rng.shuffle(everywhere)
     return [rng.choice(place) for place in everywhere[:size]]
 
@@ -150,11 +180,12 @@ def _pytest(paths: list[str], plugin: object, *options: str) -> int:
     return pytest.main([*fixed, "--basetemp=../temporary", *options, *paths], [plugin])
 
 
-def record(root: Path, file: Path) -> Record:
+def record(root: Path, subject: Subject, file: Path) -> Record:
     """Run the tests without a change, and note the lines that each one executes. An existing file is read instead."""
+    sources = list_sources(root, subject)
 
     def task() -> int:
-        coverage = Coverage(data_file=None, include=[str(root / source) for source in sources(root)])
+        coverage = Coverage(data_file=None, include=[str(root / source) for source in sources])
         coverage.set_option("run:core", "ctrace")  # the default of newer Pythons records no contexts
         seconds = {}
 
@@ -168,11 +199,11 @@ def record(root: Path, file: Path) -> Record:
                 return result
 
         coverage.start()
-        paths = [str(path) for pattern in TESTS for path in sorted(root.glob(pattern))]
+        paths = [f"tests/{path}" for path in subject.tests]
         code = _pytest(paths, Plugin(), f"--ignore-glob=*/{OTHER_MODEL}/*")
         coverage.stop()
         data = coverage.get_data()
-        tests = {source: data.contexts_by_lineno(str(root / source)) for source in sources(root)}
+        tests = {source: data.contexts_by_lineno(str(root / source)) for source in sources}
         if not code:
             file.write_text(json.dumps([seconds, tests]))
         return code
@@ -242,6 +273,7 @@ def catcher(root: Path, change: Change, usual: Record) -> str:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser.add_argument("--subject", choices=SUBJECTS, default="all", help="the code that is changed")
     parser.add_argument("--size", type=int, default=100, help="number of changes")
     parser.add_argument("--seed", type=int, required=True, help="use a new seed to confirm a share")
     parser.add_argument("--only", type=int, nargs="+", help="numbers of the changes to try")
@@ -249,6 +281,7 @@ def main() -> None:
         "--record", type=Path, help="keeps the lines of each test; delete it if you edit any file"
     )
     options = parser.parse_args()
+    subject = SUBJECTS[options.subject]
     if min(options.only or [options.size]) < 1:
         parser.error("the numbers of the changes begin with 1")
     for name in _PRELOADED:  # each change would otherwise spend seconds on these imports
@@ -257,8 +290,8 @@ def main() -> None:
         ignored = shutil.ignore_patterns(".*", "results", "build")
         root = Path(shutil.copytree(ROOT, Path(folder, "accord"), ignore=ignored))
         compile_dir(root, quiet=1)
-        usual = record(root, (options.record or Path(folder, "record.json")).resolve())
-        changes = sample(root, max(options.only or [options.size]), options.seed)
+        usual = record(root, subject, (options.record or Path(folder, "record.json")).resolve())
+        changes = sample(root, subject, max(options.only or [options.size]), options.seed)
         numbers = options.only or range(1, len(changes) + 1)
         caught = 0
         for number in numbers:

@@ -27,7 +27,27 @@ ECONOMIC = (
     "models/market",
     "models/settlement",
 )
-"""The tests that must catch the faults that `make mutations` plants."""
+"""The tests that must catch the faults that `make mutations` plants in the subject `economics`."""
+
+SOCIETY = (
+    *("society", "society_kinds", "society_reporters", "neighbours", "calls"),
+    *("talk", "says", "honest_values", "own_traitors", "spreading"),
+)
+PRICE_LEDGER = ("array_rounds", "arrays", "faults", "guarantees", "lies", "own_agents", "theory")
+
+CORE = (
+    "agents/merkle",
+    "agents/test_quorum.py",
+    *(f"models/mesa_model/test_{part}.py" for part in SOCIETY),
+    "models/placements",
+    "models/catalogue/test_price_ledger.py",
+    *(f"models/price_ledger/test_{part}.py" for part in PRICE_LEDGER),
+    "analysis/test_tolerance.py",
+    "analysis/reports/test_printed_summary.py",
+    "analysis/reports/test_summary_texts.py",
+    "analysis/statistics",
+)
+"""The same for the subject `core`, which is the code that the README shows."""
 
 QUICK_THEORY = (
     *("auctions", "false_bids", "reputation", "vcg", "zero_intelligence"),
@@ -38,32 +58,16 @@ QUICK_THEORY = (
 
 QUICK = (
     *ECONOMIC,
+    *CORE,
     # the known answers and contracts of the models
     *(f"models/catalogue/test_{model.replace('-', '_')}.py" for model in QUICK_MODELS),
     *(f"analysis/theory/test_{subject}.py" for subject in QUICK_THEORY),
     "contracts/test_judges.py",
     "contracts/test_models.py",
-    # averaging, quorum voting and Merkle proofs
-    "agents/merkle",
+    # protocols and rules
     "agents/messages",
     "agents/opinions",
-    "agents/test_quorum.py",
-    "models/price_ledger/test_array_rounds.py",
-    "models/price_ledger/test_arrays.py",
-    "models/price_ledger/test_faults.py",
-    "models/price_ledger/test_guarantees.py",
-    "models/price_ledger/test_lies.py",
-    "models/price_ledger/test_theory.py",
-    # traitors in a society
-    "models/mesa_model/test_neighbours.py",
-    "models/mesa_model/test_own_traitors.py",
-    "models/mesa_model/test_society_reporters.py",
-    "models/mesa_model/test_talk.py",
-    "models/placements/test_among.py",
     # from a sweep to a report, with workers and interruptions
-    "analysis/reports/test_printed_summary.py",
-    "analysis/reports/test_summary_texts.py",
-    "analysis/statistics",
     "commands/test_sweeps.py",
     "docs/test_readme.py",
     "experiments/test_sweeps.py",

@@ -180,6 +180,7 @@ def test_looking_changes_nothing(model: type[AgreementModel]) -> None:
     assert looked_at.recorded() == model(rng=5, max_steps=30, record=["steps", "parties"]).run().recorded()
 
 
+@pytest.mark.slow
 def test_runs_leave_no_model_in_memory(model: type[AgreementModel]) -> None:
     # Mesa 3.3 would keep every model that ever had an agent
     runs = []

@@ -118,6 +118,7 @@ def test_the_frontier_is_what_nothing_dominates(table: Table) -> None:
 
 @pytest.mark.parametrize("parties", [2, 3, 4])
 @pytest.mark.parametrize("conflict", [0, 0.6], ids=["independent", "opposed"])
+@pytest.mark.slow
 def test_removed_outcomes_are_dominated(parties: int, conflict: float) -> None:
     # many equals, on a grid, and more outcomes than are compared without sifting
     rng = np.random.default_rng(parties)
@@ -149,6 +150,7 @@ def test_all_at_once_is_each_by_itself(table: Table, floor: int) -> None:
 
 
 @pytest.mark.parametrize("parties", [2, 3, 5])
+@pytest.mark.slow
 def test_frontiers_of_many_outcomes(parties: int) -> None:
     table = np.random.default_rng(parties).random((1500, parties))
     assert set(pareto(table)) == {k for k, row in enumerate(table) if not dominated(table, row)}
@@ -206,6 +208,7 @@ def test_solutions_maximise_what_defines_them(table: Table, floor: int) -> None:
 
 @settings(deadline=None, max_examples=100)
 @given(tables(), st.data())
+@pytest.mark.slow
 def test_nash_and_kalai_smorodinsky_do_not_see_scales(table: Table, data: st.DataObject) -> None:
     parties = table.shape[1]
     numbers = st.lists(st.floats(0.01, 100), min_size=parties, max_size=parties)

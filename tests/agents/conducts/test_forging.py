@@ -86,6 +86,7 @@ def test_it_parts_the_camps_below_the_bound_of_phase_king_whenever_the_last_king
         ("echo=2, amplify=2, deliver=2", {"agreement"}),
     ],
 )
+@pytest.mark.slow
 def test_it_breaks_weakened_thresholds(weakened: str, broken: set[str]) -> None:
     # recomputed: n = 4, f = 1; twins alone do not break some of them in thousands of runs
     violated: set[str] = set()

@@ -309,6 +309,7 @@ def test_with_2f_plus_1_routes_all_that_is_sent_arrives_and_nothing_else(
     assert believed(network, liars, 2 * f + 1, channel) == [honest] * (n - f)
 
 
+@pytest.mark.slow
 def test_with_fewer_routes_lies_are_believed_or_truths_are_not() -> None:
     # three routes bear one traitor, and there are two; of two routes one is not enough to be believed
     lied_to = [

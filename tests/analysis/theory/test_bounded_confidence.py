@@ -13,6 +13,7 @@ def test_it_fits_the_measured_means(epsilon: float, measured: float) -> None:
     assert expected_clusters(10 * epsilon, width=10) == pytest.approx(expected_clusters(epsilon))
 
 
+@pytest.mark.slow
 def test_many_parties_agree_above_a_fifth() -> None:
     # S. Fortunato (2005): the threshold is about 0.2
     assert expected_clusters(0.21) == expected_clusters(0.24) == 1

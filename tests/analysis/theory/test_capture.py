@@ -38,6 +38,7 @@ def test_large_networks_agree_with_the_formula() -> None:
     assert captured_rate(star, [0]) == pytest.approx(1 - 1 / n, rel=1e-9)
 
 
+@pytest.mark.slow
 def test_a_long_run_is_captured_at_that_rate() -> None:
     model = Averaging(network="petersen", traitors=1, conduct="stubborn(value=3)", rng=2, tolerance=1e-7)
     distance = []

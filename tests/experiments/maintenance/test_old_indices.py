@@ -1,4 +1,4 @@
-"""A folder that version 0.8.0 wrote for a society whose agents gain 1 if a random entry of a ledger passes its check."""
+"""A folder of version 0.8.0, in which agents gain 1 if a random entry of a ledger passes its check."""
 
 import tarfile
 from pathlib import Path

@@ -126,6 +126,7 @@ def test_a_reporter_keeps_the_name_of_an_issue():
 @pytest.mark.parametrize(
     ("domain", "issue"), [("flat", "rent in euros"), ("supply-contract", "euros per unit")]
 )
+@pytest.mark.slow
 def test_the_examples_have_a_price_under_another_name(domain, issue):
     result = sweep("negotiation", {"domain": domain}, seed=1, record=["deals"])
     shown = float(build_short_summary(result)[0][issue.capitalize()][0])

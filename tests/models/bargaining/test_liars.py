@@ -147,6 +147,7 @@ def test_a_liar_may_harm_itself_and_an_honest_party_never() -> None:
     ids=str,
 )
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+@pytest.mark.slow
 def test_any_conduct_goes_with_any_tactic_and_procedure(conduct: str, play: dict[str, Any]) -> None:
     given = {"domain": "random(levels=4, reservation=0.2)", "traitors": 1, "deadline": 20, **play}
     model = Negotiation(**{**PIE, **given}, conduct=conduct, rng=3).run()

@@ -76,6 +76,7 @@ def test_a_tactic_learns_its_partner_and_its_gain() -> None:
     ],
     ids=str,
 )
+@pytest.mark.slow
 def test_every_party_hears_once_of_the_final_result(settings: dict[str, Any]) -> None:
     for seed in range(5):
         tactic, log = listening()

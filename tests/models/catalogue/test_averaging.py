@@ -253,6 +253,7 @@ def test_arcs_in_both_directions_are_edges(rule: str) -> None:
 
 
 @pytest.mark.parametrize("rule", ["linear", "w-msr"])
+@pytest.mark.slow
 def test_only_parties_that_hear_a_traitor_are_affected(rule: str) -> None:
     star = nx.DiGraph([(0, 1), (1, 0), (0, 2), (2, 0), (1, 2), (2, 1), (0, 3), (1, 3), (2, 3), (3, 4)])
     model = Averaging(

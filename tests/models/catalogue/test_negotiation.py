@@ -203,6 +203,7 @@ def test_settling_at_once_changes_nothing(tactic: str, accept: str, deadline: in
 )
 @pytest.mark.parametrize("placement", ["first", "last"])
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+@pytest.mark.slow
 def test_one_session_that_must_be_played_changes_no_other_session(conduct: str, placement: str) -> None:
     settings = {"network": "path(n=5)", "traitors": 2, "conduct": conduct, "placement": placement}
     slow = AgreementModel.run(Negotiation(**settings, rng=0))

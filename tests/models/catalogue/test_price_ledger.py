@@ -179,6 +179,7 @@ def test_a_run_without_a_deal_tests_nothing():
     ],
     ids=["an odd number of neighbours", "a single deal"],
 )
+@pytest.mark.slow
 def test_traitors_do_not_deliver_the_true_price_by_accident(settings):
     lying, silent = (
         PriceLedger(**settings | other, traitors=18, rng=1).run().outcome()

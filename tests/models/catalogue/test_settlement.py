@@ -198,6 +198,7 @@ def test_two_faced_traders_are_caught_by_comparison() -> None:
     rng=st.integers(0, 9),
 )
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+@pytest.mark.slow
 def test_whatever_liars_do_no_ledger_creates_money_and_no_honest_party_is_convicted(
     **parameters: Any,
 ) -> None:

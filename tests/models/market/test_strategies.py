@@ -68,6 +68,7 @@ def test_a_mix_of_one_strategy_trades_as_this_strategy() -> None:
     assert mixed.deals == pure.deals
 
 
+@pytest.mark.slow
 def test_convergence_depends_on_the_shares() -> None:
     # Posada and López-Paredes, "How to choose the bidding strategy in continuous double auctions", Journal of
     # Artificial Societies and Social Simulation 11 (2008), report this dependence for mixes with ZIP traders.
@@ -78,6 +79,7 @@ def test_convergence_depends_on_the_shares() -> None:
     assert alpha(0) > alpha(0.5) > alpha(1)
 
 
+@pytest.mark.slow
 def test_learning_traders_get_more_of_their_dues_than_random_ones() -> None:
     settings = {"valuation": "gode-sunder(market=1)", "mix": {"zip": 0.5}, "tick": 1}
     runs = [Market(**settings, rng=seed).run() for seed in range(3)]

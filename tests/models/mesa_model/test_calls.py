@@ -218,6 +218,7 @@ def test_each_call_draws_one_number():
     assert buyer.model.rng.integers(2**62) == mesa.Model(rng=1).rng.integers(2**62, size=4)[-1]
 
 
+@pytest.mark.slow
 def test_a_removed_agent_cannot_deal_and_leaves_the_memory():
     buyer, seller = people()
     bargain(buyer, seller, 80, 20, **PRICES)
@@ -350,6 +351,7 @@ def test_parameters_and_model_reporters_keep_their_names():
     assert {"contracts", "price_of_deals", "lies_of_deals"} <= run.keys()
 
 
+@pytest.mark.slow
 def test_two_workers_give_equal_deals():
     one, two = (
         accord.sweep(Shop, {"max_steps": 3}, replicates=4, record=["deals"], workers=workers, progress=False)

@@ -71,6 +71,7 @@ def collect_statements(model):
 
 @pytest.mark.parametrize("kind", [Person, Computing, Bypassing, Intercepting, Converting])
 @pytest.mark.parametrize("conduct", ["plausible(side=low)", "colluding", Mean()])
+@pytest.mark.slow
 def test_lies_are_the_same_as_if_each_read_all_agents(kind, conduct, monkeypatch):
     watched = collect_statements(Gossip(kind, conduct))
     monkeypatch.setattr(honest_values, "_MIN_AGENTS", 1000)

@@ -159,6 +159,7 @@ def test_the_warning_names_the_setting_with_idle_traitors():
         accord.sweep(Poll, factors | varied, replicates=3)
 
 
+@pytest.mark.slow
 def test_attack_warns_if_no_conduct_can_act():
     pytest.importorskip("optuna")
     factors = {"traitors": 1, "topic": "label", "conduct": "extreme"}
@@ -166,6 +167,7 @@ def test_attack_warns_if_no_conduct_can_act():
         accord.attack(Poll, factors, "noes", budget=2, replicates=1, checks=2, progress=False)
 
 
+@pytest.mark.slow
 def test_attack_tries_only_possible_lies():
     pytest.importorskip("optuna")
     found = accord.attack(Poll, {"traitors": 2}, "noes", budget=10, replicates=1, checks=2, progress=False)

@@ -51,6 +51,7 @@ def test_crashes_are_staggered_and_end_the_resends():
 
 
 @pytest.mark.parametrize("resends", [0, 1])
+@pytest.mark.slow
 def test_a_claim_travels_the_distance_d_with_the_known_probability(resends):
     """Each of about 1,000 deals is a trial. Correct code misses a bound of four standard errors once in 2,000 seeds."""
     settings = PATH | {"pairs": 50, "channel": "loss(p=0.3)", "resends": resends}

@@ -74,6 +74,7 @@ def leaves_the_honest_range(model):
 
 
 @adversaries
+@pytest.mark.slow
 def test_trimmed_opinions_stay_in_the_honest_range(seed, conduct):
     f = 1 + seed % 2
     settings = {"conduct": conduct, "rng": seed, "guess_error": 0.1, "max_steps": 15}
@@ -117,6 +118,7 @@ def test_a_tie_between_quorums_decides_nothing():
 
 
 @adversaries
+@pytest.mark.slow
 def test_signed_votes_give_no_false_price_if_most_witnesses_are_honest(seed, conduct):
     setting = most_traitors(
         seed, lambda _, witnesses, traitors: len(traitors & witnesses) <= 3 and len(traitors - witnesses) <= 6

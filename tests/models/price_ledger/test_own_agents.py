@@ -85,6 +85,7 @@ def read_shares(model):
     "faults", [{}, {"head_start": False}, {"channel": "loss(p=0.3)", "resends": 1, "lies_use_channel": False}]
 )
 @pytest.mark.parametrize(("own", "built_in"), [(QuickSceptic, "quorum"), (Checker, "merkle")])
+@pytest.mark.slow
 def test_a_class_of_servers_has_the_outcome_of_its_mechanism(own, built_in, faults, conduct):
     settings = {"traitors": 7, "conduct": conduct, **faults}
     expected = run(mechanism=built_in, pairs=1, **settings).outcome()
@@ -214,6 +215,7 @@ def test_negotiators_of_the_user_bargain_and_bluff():
     assert honest.agents.select(agent_type=Haggler).get("sales") == [1] * 6
 
 
+@pytest.mark.slow
 def test_a_sweep_varies_arguments_and_records_reporters_with_two_workers(tmp_path):
     classes = {"mechanism": "Sceptic", "conduct": "Inflater", "tactic": "Haggler"}
     factors = {factor: f"{__file__}:{name}" for factor, name in classes.items()}

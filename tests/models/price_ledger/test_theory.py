@@ -103,6 +103,7 @@ def sources(graph, traitors, node):
 
 
 @pytest.mark.parametrize("seed", range(40))
+@pytest.mark.slow
 def test_signed_votes_need_a_majority_within_the_honest_component(seed):
     graph, witnesses, traitors, model = random_run(seed, "signed-quorum")
     expected = {}
@@ -119,6 +120,7 @@ def test_signed_votes_need_a_majority_within_the_honest_component(seed):
 
 @pytest.mark.parametrize("conduct", ["misreport", "forging", "replaying"])
 @pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.slow
 def test_a_proof_needs_one_honest_witness_within_the_honest_component(seed, conduct):
     graph, witnesses, traitors, model = random_run(seed, "merkle", conduct=conduct)
     learners = set(graph) - witnesses - traitors

@@ -30,6 +30,7 @@ def got(model: str, seed: int) -> float:
 
 
 @pytest.mark.parametrize("model", list(opponents))
+@pytest.mark.slow
 def test_it_is_better_than_no_model(model: str) -> None:
     # the differences have a mean of about 0.1 and a standard error below 0.02, so chance alone cannot explain them
     gains = np.array([got(model, seed) - got("none", seed) for seed in range(100)])

@@ -21,6 +21,7 @@ def test_the_total_gain_is_the_same_at_every_price() -> None:
 
 @settings(deadline=None, max_examples=30)
 @given(st.floats(-50, 50), st.floats(-50, 50))
+@pytest.mark.slow
 def test_worth_moves_all_utilities_alike(worth: float, more: float) -> None:
     space = Space([Integer("price", 0, 10)])
     buyer = QuasiLinear("buyer", worth)(space)

@@ -25,6 +25,7 @@ def test_one_choice_gives_the_prices_of_all_units_in_a_period(name: str) -> None
 
 
 @pytest.mark.parametrize("institution", list(institutions))
+@pytest.mark.slow
 def test_buyers_and_sellers_trade_and_learn_with_a_fine_tick(name: str, institution: str) -> None:
     valuation = "uniform(buyers=3, sellers=2, units=2, redraw=true)"
     market = Market(valuation=valuation, institution=institution, trader=name, tick=1e-9, periods=30, rng=1)
@@ -46,6 +47,7 @@ def test_works_in_a_mix_on_a_network_with_theft_and_a_tax(name: str) -> None:
     assert set(mind.scores) <= {node for node, kind in enumerate(market.types) if kind == name} != set()
 
 
+@pytest.mark.slow
 def test_runs_of_a_sweep_learn_like_single_runs(name: str) -> None:
     result = sweep("market", {"trader": name, "periods": 4, "shouts": 40}, replicates=30, seed=1)
     assert result.runs["surplus"].iloc[29] == result.replay(29).run().outcome()["surplus"]

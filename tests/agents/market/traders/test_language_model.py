@@ -52,6 +52,7 @@ def test_true_prices_give_the_deals_of_truthful_traders(network: str | None) -> 
 
 
 @pytest.mark.parametrize("institution", [each for each in institutions if each not in CLOCKS])
+@pytest.mark.slow
 def test_random_prices_can_lose_money_but_break_no_other_property(institution: str) -> None:
     few = {"shouts": 8} if institutions[institution].counts_shouts else {}
     with kept_in({}), scripted_server() as server:

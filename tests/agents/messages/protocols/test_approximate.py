@@ -124,6 +124,7 @@ def test_cost(n: int, f: int, channel: str) -> None:
 
 @pytest.mark.parametrize("conduct", ["silent", "equivocating", None])
 @pytest.mark.parametrize(("n", "f"), [(4, 1), (7, 2), (11, 2)])
+@pytest.mark.slow
 def test_traitors_break_nothing_at_the_bound(n: int, f: int, conduct: str | None, two_faced: Conduct) -> None:
     for seed in range(10):
         model = Generals(

@@ -248,6 +248,7 @@ def test_thresholds_that_two_of_three_cannot_reach_never_end(mutant: str) -> Non
 
 
 @pytest.mark.parametrize("mutant", ["propose=2", "adopt=2"])
+@pytest.mark.slow
 def test_monitors_catch_mutants(mutant: str) -> None:
     assert any(
         Generals(

@@ -77,6 +77,7 @@ def broken(play: Callable[..., Any], draw: Callable[..., Any], n: int, seeds: in
     return False
 
 
+@pytest.mark.slow
 def test_random_lies_break_nothing_at_the_bound(
     in_layers: Callable[..., Any], at_random: Callable[..., Any]
 ) -> None:
@@ -122,6 +123,7 @@ def test_where_f_proposals_are_adopted_no_coin_is_tossed_ever_after(
 
 
 @pytest.mark.parametrize("mutant", ["propose=3", "propose=5", "adopt=3", "decide=2", "decide=5"])
+@pytest.mark.slow
 def test_monitors_catch_mutants(mutant: str, two_faced: Conduct) -> None:
     assert any(
         Generals(

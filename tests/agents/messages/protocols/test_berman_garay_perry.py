@@ -129,6 +129,7 @@ def test_mutants_are_broken(name: str, value: int, in_rounds: Callable) -> None:
 @pytest.mark.parametrize(
     ("mutant", "traitor"), [("support=4", 1), ("adopt=1", 0), ("keep=4", 1), ("phases=1", 0)]
 )
+@pytest.mark.slow
 def test_monitors_catch_mutants(mutant: str, traitor: int, two_faced: Conduct) -> None:
     verdicts = [
         Generals(

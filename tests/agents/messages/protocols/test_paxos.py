@@ -212,6 +212,7 @@ def test_the_bound_of_crashes_is_borne(f: int, conduct: str, channel: str) -> No
 
 @pytest.mark.parametrize("seed", range(10))
 @pytest.mark.parametrize("scheduler", ["earliest", "random", "omniscient", "blind(victims=[0, 2])"])
+@pytest.mark.slow
 def test_crashes_with_amnesia(seed: int, scheduler: str) -> None:
     model = Generals(
         network="complete(n=5)",
@@ -259,6 +260,7 @@ def test_without_a_bound_it_is_safe_and_owes_nothing() -> None:
 
 
 @pytest.mark.parametrize("n", [3, 4, 5, 6])
+@pytest.mark.slow
 def test_agreement_breaks_iff_quorums_may_miss_each_other(n: int) -> None:
     for phase1, phase2 in product(range(1, n + 1), range(1, n)):
         # The first ballot is opened by all and decided by just enough, inside; then nobody hears of these any more,

@@ -123,6 +123,7 @@ def test_at_4f_one_value_of_all_honest_is_lost_too(two_faced: Conduct) -> None:
 
 
 @pytest.mark.parametrize("traitor", [0, 1, 4])
+@pytest.mark.slow
 def test_random_lies_break_nothing_at_the_bound(traitor: int, in_rounds: Callable) -> None:  # type: ignore[type-arg]
     for seed in range(200):
         rng = np.random.default_rng(seed)
@@ -135,6 +136,7 @@ def test_random_lies_break_nothing_at_the_bound(traitor: int, in_rounds: Callabl
 @pytest.mark.parametrize(
     ("mutant", "traitor"), [("keep=3", 0), ("keep=3", 1), ("keep=5", 1), ("phases=1", 0)]
 )
+@pytest.mark.slow
 def test_mutants_are_caught(mutant: str, traitor: int, two_faced: Conduct) -> None:
     violated = {
         name

@@ -184,6 +184,7 @@ def test_a_participants_crash_blocks_unless_the_coordinator_loses_patience(condu
 @pytest.mark.parametrize(
     "conduct", ["crash(at=1, reach=0.5)", "crash(at=2, reach=0.5, recover=3, loses=memory)"]
 )
+@pytest.mark.slow
 def test_it_is_safe_whatever_crashes(seed: int, protocol: str, conduct: str) -> None:
     model = run(
         [1] * 5,

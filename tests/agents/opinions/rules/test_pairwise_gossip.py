@@ -6,6 +6,7 @@ from accord.models import Averaging
 from accord.models.seeds import Seed
 
 
+@pytest.mark.slow
 def test_variance_decays_by_an_exact_factor() -> None:
     # E V(k) = V(0) (1 - 1/(n - 1))^k; for n = 10 and k = 20, the factor is 0.09483
     scenario = Averaging.Scenario(

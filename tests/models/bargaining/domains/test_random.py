@@ -17,6 +17,7 @@ from hypothesis import strategies as st
     st.floats(0, 0.7),
     st.integers(0, 1000),
 )
+@pytest.mark.slow
 def test_any_opposition_that_two_can_have_is_hit(
     issues: int, levels: int, parties: int, wanted: float, seed: int
 ) -> None:

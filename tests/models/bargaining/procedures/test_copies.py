@@ -40,6 +40,7 @@ class Generating(AlternatingOffers):
     ],
     ids=str,
 )
+@pytest.mark.slow
 def test_a_copy_goes_on_as_the_original(twin: Callable[..., Negotiation], settings: dict[str, Any]) -> None:
     settings = {"domain": "pie(steps=60)", "tactic": "micro", "rivals": "random", "deadline": 60, **settings}
     model = Negotiation(**settings, rng=3)

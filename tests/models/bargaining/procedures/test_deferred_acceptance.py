@@ -31,6 +31,7 @@ def flat(low: int = 800, high: int = 1200, **settings: Any) -> Negotiation:
 
 
 @pytest.mark.parametrize("ends", [(800, 1200), (0, 1200), (0, 5000), (1150, 1151)])
+@pytest.mark.slow
 def test_the_flat_goes_for_the_second_highest_rent_in_every_range(ends: tuple[int, int]) -> None:
     models = [flat(*ends, rng=seed) for seed in range(6)]
     assert {round(900 + model.gains()[0], 6) for model in models} == {1150, 1151}
@@ -60,6 +61,7 @@ def test_several_issues(capacity: int | None) -> None:
     assert not model.outcome()["blocking_pairs"] > 0
 
 
+@pytest.mark.slow
 def test_a_bluff_can_pay_for_a_receiver_but_not_for_a_proposer() -> None:
     changes = {}
     for procedure in ("deferred-acceptance", SECOND):
@@ -72,6 +74,7 @@ def test_a_bluff_can_pay_for_a_receiver_but_not_for_a_proposer() -> None:
     assert changes["deferred-acceptance"] <= 1e-9 < 1 < changes[SECOND]
 
 
+@pytest.mark.slow
 def test_the_temptation_is_positive_only_for_a_receiver() -> None:
     factors = {"parties": PEOPLE, "roles": {"O": "seller", "*": "buyer"}, "procedure": "deferred-acceptance"}
     limit = "attribute(name=limit)"

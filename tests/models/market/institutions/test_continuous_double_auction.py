@@ -58,6 +58,7 @@ def test_few_shouts_leave_gains_unmade() -> None:
     ("kind", "mean"),
     [("symmetric", 200), ("flat-supply", 233.3), ("excess-demand", 125), ("excess-supply", 260)],
 )
+@pytest.mark.slow
 def test_without_wits_prices_miss_the_equilibrium_where_schedules_are_lopsided(
     kind: str, mean: float, clear: bool
 ) -> None:
@@ -102,6 +103,7 @@ def test_learners_of_cliff_find_the_equilibrium_within_four_days(kind: str) -> N
 @pytest.mark.parametrize(
     ("trader", "learns"), [("zip", True), ("gjerstad-dickhaut", True), ("zero-intelligence", False)]
 )
+@pytest.mark.slow
 def test_smiths_alpha_falls_if_traders_learn(
     monkeypatch: pytest.MonkeyPatch, trader: str, learns: bool
 ) -> None:
