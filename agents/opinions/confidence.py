@@ -50,6 +50,11 @@ class BoundedConfidence(Rule):
         epsilon: object = self.epsilon
         return epsilon.array if isinstance(epsilon, PerParty) else None
 
+    def heeds_distance(self, distances: NDArray[np.float64], nodes: ArrayLike) -> NDArray[np.bool_]:
+        """Return whether the distances are within the confidence bounds of the parties."""
+        reach = within(self.epsilon) if self.bounds is None else self.reach(nodes)
+        return distances <= reach
+
     def reach(self, node: ArrayLike) -> Any:
         """Return the greatest difference that counts as close for the parties at some nodes."""
         bounds: Any = self.bounds

@@ -23,6 +23,11 @@ class ResilientRule(Rule):
         return self if self.f is not None else type(self)(f=traitors)
 
     @property
+    def trimmed_per_side(self) -> int:
+        """The parameter `f`, or 0 until `facing` has set it."""
+        return self.f or 0
+
+    @property
     def numbers(self) -> tuple[float, ...]:
         """The number of opinions to ignore on each side."""
-        return (self.f or 0,)
+        return (self.trimmed_per_side,)

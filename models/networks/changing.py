@@ -8,16 +8,26 @@ network.
 from abc import abstractmethod
 from contextlib import suppress
 from dataclasses import replace
-from typing import Annotated, ClassVar
+from typing import Annotated, ClassVar, NamedTuple
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
 from ...core.errors import InputError
+from ...core.parameters import get_public_name
 from .network import Network
 from .topologies import Topology, topologies
 
-__all__ = ["ChangingTopology"]
+__all__ = ["ChangingTopology", "Outlook", "foresee_links"]
+
+
+class Outlook(NamedTuple):
+    """What is certain about the links of all later steps."""
+
+    links: Network | None = None
+    """The network of all links that can occur; None if any two nodes can get a link."""
+    period: int | None = None
+    """Number of steps after which the links repeat; None if they need not repeat."""
 
 
 class ChangingTopology(Topology):
@@ -36,6 +46,18 @@ class ChangingTopology(Topology):
     def size(self) -> tuple[float, float] | None:
         """Numbers of nodes and edges of the whole network."""
         return self.of.size
+
+    @classmethod
+    def is_named_by(cls, level: str) -> bool:
+        """Return whether a level of the factor `network` has changing links. This loads no code of the user.
+
+        >>> ChangingTopology.is_named_by("failing(of=ring)"), ChangingTopology.is_named_by("delayed(of=ring)")
+        (True, False)
+        """
+        name = level.partition("(")[0]
+        if name in topologies:
+            return issubclass(topologies[name], cls)
+        return any(name == get_public_name(kind) or kind.is_named_by(name) for kind in cls.__subclasses__())
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
         """Return the whole network, with a reference to this topology.
@@ -58,6 +80,15 @@ class ChangingTopology(Topology):
             f"{self} needs one opinion for each of its {nodes} nodes; pass a list of numbers, as in "
             "advanced(rng, opinions)"
         )
+
+    def foresee_links(
+        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
+    ) -> Outlook:
+        """Return what is certain about later links if each opinion stays between `low` and `high`, (n,).
+
+        By default, nothing is certain. A subclass can have other steps, so it must define this method again.
+        """
+        return Outlook()
 
     @abstractmethod
     def step(
@@ -83,3 +114,16 @@ class ChangingTopology(Topology):
         rng
             The generator of the run for changes of links.
         """
+
+
+def foresee_links(network: Network, low: ArrayLike = -np.inf, high: ArrayLike = np.inf) -> Outlook:
+    """Return what is certain about the later links of a network, if the opinions stay between `low` and `high`."""
+    if network.changes is None:
+        return Outlook(network, period=1)
+    if "foresee_links" not in vars(type(network.changes)):
+        return Outlook()
+    whole = network.initial or network
+    outlook: Outlook = network.changes.foresee_links(
+        network, whole, np.full(network.n, low), np.full(network.n, high)
+    )
+    return outlook

@@ -64,8 +64,12 @@ class Rule(Parameters, ABC):
     contact : Contact
         Which opinions a party hears, and when it updates its own. By default, all parties hear all their neighbours.
     conserves_average
-        Whether the rule conserves the mean of all opinions. None: it does if the weights do. This is always the case
-        for linear rules.
+        Whether the rule conserves the mean of all opinions on links without delays. None: it does if the weights do.
+        This is always the case for linear rules.
+    is_convex
+        True if a party always stays within the range of its own opinion and those that it hears, unless a weight is
+        negative. `trimmed_per_side` and `heeds_distance` can narrow this range. With this promise, a run on changing
+        links can end as soon as its result is certain. A subclass must repeat it.
     coordinates : Coordinates
         How the rule treats opinions that are vectors.
     uses_weights
@@ -78,6 +82,7 @@ class Rule(Parameters, ABC):
     is_linear: ClassVar[bool] = False
     contact: ClassVar[Contact] = Contact.ALL
     conserves_average: ClassVar[bool | None] = False
+    is_convex: ClassVar[bool] = False
     coordinates: ClassVar[Coordinates] = Coordinates.SEPARATELY
     uses_weights: ClassVar[bool] = True
     ranks_opinions: ClassVar[bool] = False
@@ -111,7 +116,8 @@ class Rule(Parameters, ABC):
         Returns
         -------
         (...)
-            The next opinions.
+            The next opinions. With the contact "all", the rule also applies to a party without neighbours, which
+            hears only NaN. If the result is undefined, like the mean of no numbers, this party keeps its opinion.
         """
 
     def facing(self, traitors: int) -> Self:
@@ -120,6 +126,23 @@ class Rule(Parameters, ABC):
 
     def check(self, n: int) -> None:
         """Raise an InputError if the parameters do not fit a network with n nodes. Most rules fit every network."""
+
+    @classmethod
+    def promises_convexity(cls) -> bool:
+        """Return whether this very class sets `is_convex`. A subclass may add noise, for example."""
+        return cls.is_convex and "is_convex" in vars(cls)
+
+    @property
+    def trimmed_per_side(self) -> int:
+        """Number of outliers on each side that cannot draw a party out of the range of the remaining opinions."""
+        return 0
+
+    def heeds_distance(self, distances: NDArray[np.float64], nodes: ArrayLike) -> NDArray[np.bool_]:
+        """Return whether opinions at these distances can move the parties at these nodes; by default, all can.
+
+        A party that ignores two distances must also ignore all distances between them.
+        """
+        return np.ones(distances.shape, dtype=np.bool_)
 
     def on_complete_network(self, opinions: NDArray[np.float64]) -> NDArray[np.float64] | None:
         """Return the next opinions of honest parties that all hear each other, (n,); None by default.

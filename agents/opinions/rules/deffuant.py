@@ -3,9 +3,9 @@
 **Rule.** A random party i and a random neighbour j meet. If |x_i - x_j| <= epsilon, both opinions move towards each
 other by the share mu of their difference. Otherwise, nothing happens. If each party has its own epsilon, a party
 moves if the difference is within its own bound. The average is then not conserved.
-**Guarantee.** The average is conserved, and opinions stay within their initial range. The opinions converge to clusters
-that are more than epsilon apart, unless no neighbours connect them. From uniform opinions on complete networks, about
-1 / (2 epsilon) large clusters remain, and a few small ones.
+**Guarantee.** The average is conserved, but only without delays. Opinions stay within their initial range. They
+converge to clusters that are more than epsilon apart, unless no neighbours connect them. From uniform opinions on
+complete networks, about 1 / (2 epsilon) large clusters remain, and a few small ones.
 **Cost.** Two opinions for each meeting.
 **Names.** Deffuant-Weisbuch model, DW model, bounded confidence with pairwise updates, mixing beliefs.
 
@@ -35,6 +35,7 @@ __all__ = ["Deffuant"]
 class Deffuant(BoundedConfidence):
     """Pairs compromise if their opinions are close."""
 
+    is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True
 
@@ -74,6 +75,7 @@ class Deffuant(BoundedConfidence):
 class _OwnBounds(Deffuant):
     """The rule for parties with their own bounds. One party of a pair can move while the other one stays."""
 
+    is_convex: ClassVar[bool] = True
     conserves_average: ClassVar[bool | None] = False
 
     def __call__(

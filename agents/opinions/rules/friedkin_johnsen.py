@@ -2,7 +2,7 @@
 
 **Rule.** x_i <- s_i sum_j w_ij x_j + (1 - s_i) x_i(0), where j runs over the neighbours and i itself, and s_i is the
 susceptibility of party i. By default, s_i = 1 - w_ii: parties that trust themselves more are less susceptible. The
-stubbornness of a party is 1 - s_i.
+stubbornness of a party is 1 - s_i. A party whose links are all down has w_ii = 1, so by default it returns to x_i(0).
 **Guarantee.** If every party can hear, directly or through others, some party with s < 1, the opinions converge to
 (I - S W)^-1 (I - S) x(0), where S is the diagonal matrix of the susceptibilities. The limits are usually different, so
 the parties do not agree. With s = 1 for all parties, this is linear averaging.

@@ -41,6 +41,7 @@ __all__ = ["Galam"]
 class Galam(Rule):
     """Adopt the opinion of the majority in a random group."""
 
+    is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.SAMPLE
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
 

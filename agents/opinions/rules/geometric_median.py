@@ -48,6 +48,7 @@ _LARGEST = 1e305  # the distances of greater opinions could be infinite
 class GeometricMedian(Rule):
     """Move to the geometric median of vectors."""
 
+    is_convex: ClassVar[bool] = True
     coordinates: ClassVar[Coordinates] = Coordinates.TOGETHER
     uses_weights: ClassVar[bool] = False
 

@@ -40,6 +40,7 @@ __all__ = ["HegselmannKrause"]
 class HegselmannKrause(BoundedConfidence):
     """Move to the mean of all close opinions."""
 
+    is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:
@@ -98,6 +99,7 @@ class HegselmannKrause(BoundedConfidence):
 class _OwnBounds(HegselmannKrause):
     """The rule for parties with their own bounds."""
 
+    is_convex: ClassVar[bool] = True
     # the fast form needs a common bound
     on_complete_network: ClassVar[Any] = Rule.on_complete_network
 

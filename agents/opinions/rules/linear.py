@@ -34,6 +34,7 @@ __all__ = ["Linear"]
 class Linear(Rule):
     """Move to a weighted mean of opinions."""
 
+    is_convex: ClassVar[bool] = True
     is_linear: ClassVar[bool] = True
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:

@@ -34,8 +34,14 @@ __all__ = ["Majority"]
 class Majority(Rule):
     """Adopt the most frequent opinion in the neighbourhood."""
 
+    is_convex: ClassVar[bool] = True
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
     uses_weights: ClassVar[bool] = False
+
+    @property
+    def trimmed_per_side(self) -> int:
+        """A single neighbour never outvotes the party itself."""
+        return 1
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:
         """Return the most frequent opinions. Neighbours that sent nothing are not counted."""

@@ -30,6 +30,7 @@ __all__ = ["Max"]
 class Max(Rule):
     """Adopt the greatest opinion in the neighbourhood."""
 
+    is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:

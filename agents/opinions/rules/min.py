@@ -30,6 +30,7 @@ __all__ = ["Min"]
 class Min(Rule):
     """Adopt the smallest opinion in the neighbourhood."""
 
+    is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:

@@ -1,9 +1,9 @@
 """Random pairs of neighbours adopt the mean of their opinions.
 
 **Rule.** A random party i and a random neighbour j meet. Both adopt (x_i + x_j) / 2.
-**Guarantee.** The average is conserved. On connected networks without traitors, all opinions converge to it with
-probability 1. On complete networks, each meeting multiplies the expected variance of the opinions by exactly
-1 - 1 / (n - 1). One stubborn traitor can lead all parties to its opinion.
+**Guarantee.** The average is conserved, but only without delays. On connected networks without traitors, all opinions
+then converge to it with probability 1. On complete networks, each meeting multiplies the expected variance of the
+opinions by exactly 1 - 1 / (n - 1). One stubborn traitor can lead all parties to its opinion.
 **Cost.** Two opinions for each meeting. No clock is needed that all parties share.
 **Names.** Randomised gossip, asynchronous averaging, pairwise averaging.
 
@@ -31,6 +31,7 @@ __all__ = ["PairwiseGossip"]
 class PairwiseGossip(Rule):
     """Pairs adopt the mean of their opinions."""
 
+    is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True
 

@@ -4,8 +4,9 @@
 half, with its opinion, to itself or to one random party that hears it. Its new mass is the sum of all halves that it
 has now, and its new opinion is their weighted mean.
 **Guarantee.** On strongly connected networks without traitors, all opinions converge to the average of the initial
-opinions, also if links have directions. The sum of mass times opinion is conserved, but the mean of the opinions is not
-constant during the run. On complete networks, each step multiplies the expected potential by 1/2 - 1 / (4n).
+opinions, also if links have directions or delays. The sum of mass times opinion is conserved if the messages in transit
+are included, but the mean of the opinions is not constant during the run. On complete networks without delays, each
+step multiplies the expected potential by 1/2 - 1 / (4n).
 Nothing is guaranteed with traitors. In the simulation, they send false opinions, but always half of their true mass.
 **Cost.** One message with two numbers from each party in each step. No party needs to know who hears it, except the one
 it has chosen.
@@ -38,6 +39,7 @@ __all__ = ["PushSum"]
 class PushSum(Rule):
     """Send half of the mass to a random party."""
 
+    is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PUSH
     uses_weights: ClassVar[bool] = False
 

@@ -34,6 +34,7 @@ __all__ = ["QVoter"]
 class QVoter(Rule):
     """Adopt the opinion of q neighbours if they are unanimous."""
 
+    is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.ONE
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
 

@@ -2,9 +2,10 @@
 
 **Rule.** A random party i and a random neighbour j meet. They move k quanta from the greater to the smaller opinion,
 where k is half of the difference in quanta, rounded up. Opinions that differ by one quantum are therefore exchanged.
-**Guarantee.** The sum of all opinions is conserved exactly. If the initial opinions are multiples of the quantum, the
-network is connected, and there are no traitors, then the range of the opinions shrinks to at most one quantum with
-probability 1. Set the tolerance of the run to the quantum. Other initial opinions can stop further apart.
+**Guarantee.** The sum of all opinions is conserved exactly, but only without delays. If the initial opinions are
+multiples of the quantum, the network is connected, and there are no traitors, then the range of the opinions shrinks to
+at most one quantum with probability 1. Set the tolerance of the run to the quantum. Other initial opinions can stop
+further apart.
 **Cost.** Two opinions for each meeting. Each opinion is an integer.
 **Names.** Quantised gossip, quantized consensus, integer averaging, token-based load balancing.
 
@@ -37,6 +38,7 @@ _ROUNDING = 1e-6
 class Quantised(Rule):
     """Pairs balance opinions that are multiples of a quantum."""
 
+    is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True
 
@@ -49,9 +51,16 @@ class Quantised(Rule):
         """Return the balanced opinions. If the neighbour says nothing, the party keeps its own opinion."""
         own, other = np.asarray(own, dtype=float), np.asarray(heard, dtype=float)[0]
         difference = np.where(np.isnan(other), 0.0, other - own)
-        quanta = np.floor(np.abs(difference) / (2 * self.quantum) + 0.5 + _ROUNDING)
+        quanta = self._count_moved_quanta(np.abs(difference))
         after: NDArray[np.float64] = own + np.sign(difference) * quanta * self.quantum
         return after
+
+    def heeds_distance(self, distances: NDArray[np.float64], nodes: ArrayLike) -> NDArray[np.bool_]:
+        """Return whether the distances are at least one quantum."""
+        return self._count_moved_quanta(distances) > 0
+
+    def _count_moved_quanta(self, distances: NDArray[np.float64]) -> NDArray[np.float64]:
+        return np.floor(distances / (2 * self.quantum) + 0.5 + _ROUNDING)
 
     @property
     def numbers(self) -> tuple[float, ...]:

@@ -36,6 +36,7 @@ __all__ = ["TrimmedMean"]
 class TrimmedMean(ResilientRule):
     """Move to the mean of the opinions that remain after f are dropped at each end."""
 
+    is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 
     f: int | None = Field(
@@ -45,7 +46,7 @@ class TrimmedMean(ResilientRule):
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:
         """Return the trimmed mean. Neighbours that sent nothing count as dropped."""
         own, heard = np.asarray(own, dtype=float), np.asarray(heard, dtype=float)
-        f = speaking_traitors(self.f or 0, heard, weights)
+        f = speaking_traitors(self.trimmed_per_side, heard, weights)
         opinions = np.sort(np.concatenate([own[None], heard]), axis=0)
         count = np.sum(~np.isnan(opinions), axis=0)  # NaN sorts last
 

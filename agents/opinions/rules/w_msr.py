@@ -29,7 +29,7 @@ The rule ignores the neighbours with the opinions 100 and 0.1.
 0.54
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -44,6 +44,8 @@ __all__ = ["WMSR"]
 class WMSR(ResilientRule):
     """Ignore the f most extreme neighbours on each side, then average."""
 
+    is_convex: ClassVar[bool] = True
+
     f: int | None = Field(
         None,
         ge=0,
@@ -54,7 +56,7 @@ class WMSR(ResilientRule):
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:
         """Return the weighted mean of the party's own opinion and the remaining neighbours' opinions."""
         own, heard = np.asarray(own, dtype=float), np.asarray(heard, dtype=float)
-        f = speaking_traitors(self.f or 0, heard, weights)
+        f = speaking_traitors(self.trimmed_per_side, heard, weights)
 
         # a stable sort keeps the order of neighbours with equal opinions, so padding changes nothing; NaN sorts last
         order = np.argsort(heard, axis=0, kind="stable")

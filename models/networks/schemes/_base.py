@@ -42,6 +42,14 @@ class Scheme(Parameters, ABC):
     reads_link_weights: ClassVar[bool] = True
     is_local: ClassVar[bool] = False
 
+    @property
+    def convex_up_to(self) -> float:
+        """The greatest strength (weighted degree) up to which no weight is negative, including a party's own.
+
+        With this promise, a run on changing links can end as soon as its result is certain. A subclass must repeat it.
+        """
+        return 0.0
+
     def suited(self, network: Network) -> Network:
         """Return the network to which the scheme applies: without directions, unless the scheme uses them.
 

@@ -54,6 +54,11 @@ class Constant(Scheme):
         False, description="whether to accept a step size with which averaging does not converge"
     )
 
+    @property
+    def convex_up_to(self) -> float:
+        """A party's own weight is one minus alpha times its strength."""
+        return 1 / self.alpha
+
     def among_all(self, n: int) -> float | None:
         return self.alpha if self.allow_unstable or self.alpha * n < 2 * _BELOW else None
 

@@ -47,6 +47,11 @@ class MaxDegree(Scheme):
         "1/d_max; d_max is the largest degree",
     )
 
+    @property
+    def convex_up_to(self) -> float:
+        """No weight is ever negative."""
+        return np.inf
+
     def among_all(self, n: int) -> float | None:
         return 1 / (n if self.plus_one else n - 1)
 

@@ -50,6 +50,11 @@ class Metropolis(Scheme):
         "of 1/max(d_i, d_j); d_i is the degree of node i",
     )
 
+    @property
+    def convex_up_to(self) -> float:
+        """No weight is ever negative."""
+        return np.inf
+
     def among_all(self, n: int) -> float | None:
         return 1 / (n if self.plus_one else n - 1)
 

@@ -48,6 +48,11 @@ class Uniform(Scheme):
     conserves_average: ClassVar[bool | None] = False
     keeps_directions: ClassVar[bool] = True
 
+    @property
+    def convex_up_to(self) -> float:
+        """No weight is ever negative."""
+        return np.inf
+
     def among_all(self, n: int) -> float | None:
         return (n - 1) / (n * (n - 1.0))
 

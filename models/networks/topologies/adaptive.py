@@ -29,8 +29,9 @@ from pydantic import Field
 
 from ....agents.opinions.rules import within
 from ....core.errors import InputError
-from ..changing import ChangingTopology
+from ..changing import ChangingTopology, Outlook
 from ..network import Network
+from ..routes import is_complete
 from ..sampling import free
 
 __all__ = ["Adaptive"]
@@ -60,6 +61,15 @@ class Adaptive(ChangingTopology):
         if network.delays is not None:
             raise InputError(f"of={self.of}: new ties have no delays; use a network without delays")
         return network
+
+    def foresee_links(
+        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
+    ) -> Outlook:
+        """Return that the present ties stay if none can be replaced. Otherwise, any tie can form."""
+        if self.p == 0 or is_complete(now):
+            return Outlook(now, period=1)
+        distances = np.maximum(high[now.rows] - low[now.indices], high[now.indices] - low[now.rows])
+        return Outlook(now, period=1) if (distances <= within(self.epsilon)).all() else Outlook()
 
     def step(
         self,

@@ -3,6 +3,7 @@
 **Network.** Each link of the network `of` has a constant delay, drawn at random from `low` to `high` steps. Both
 directions of an edge have the same delay. With a delay of d, a party hears the opinion that its neighbour had d steps
 before. At first, it hears the initial opinion. Traitors choose what they say in each step, so their lies have no delay.
+With `push-sum`, a message and its mass arrive d steps after they were sent. Any delays in `of` are replaced.
 **Guarantee.** Linear averaging still leads to agreement if each party gives a positive weight to its own opinion. The
 common opinion is not the average of the initial opinions. Parties with short delays have more influence.
 **Names.** Heterogeneous delays, asynchronous averaging, partially asynchronous consensus.

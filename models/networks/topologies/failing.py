@@ -21,7 +21,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ..changing import ChangingTopology
+from ..changing import ChangingTopology, Outlook
 from ..network import Network
 
 __all__ = ["Failing"]
@@ -31,6 +31,14 @@ class Failing(ChangingTopology):
     """Links that fail at random."""
 
     p: float = Field(0.1, ge=0, le=1, description="probability that a link fails in a step")
+
+    def foresee_links(
+        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
+    ) -> Outlook:
+        """Return that any link can work, unless all fail."""
+        if self.p == 1:
+            return Outlook(whole.with_links(np.zeros(whole.m, dtype=np.bool_)), period=1)
+        return Outlook(whole, period=1 if self.p == 0 else None)
 
     def step(
         self,

@@ -22,7 +22,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ..changing import ChangingTopology
+from ..changing import ChangingTopology, Outlook
 from ..network import Network
 
 __all__ = ["Switching"]
@@ -32,6 +32,12 @@ class Switching(ChangingTopology):
     """Groups of links that take turns."""
 
     parts: int = Field(2, ge=1, le=1_000_000, description="number of groups")
+
+    def foresee_links(
+        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
+    ) -> Outlook:
+        """Return that the links repeat when all groups have had their turn."""
+        return Outlook(whole, period=self.parts)
 
     def step(
         self,
