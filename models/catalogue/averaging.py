@@ -36,19 +36,22 @@ from ..declarations import Feature, Theory, ToleranceCriterion
 from ..limits import Sizes
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..networks.built import build, check_enough_honest_parties
-from ..networks.changing import ChangingTopology
+from ..networks.changing import ChangingTopology, foresee_links
 from ..networks.network import Network
+from ..networks.phrases import ONE_WAY_LINKS
 from ..networks.routes import is_complete
 from ..networks.schemes import Scheme, schemes
 from ..networks.schemes.trust import Trust
 from ..networks.stored import remember_network
 from ..networks.topologies import Topology, find_innermost_topology, topologies
 from ..networks.topologies.given import Given
+from ..networks.wrappers import list_delay_wrappers, remove_wrappers
 from ..openings import Opening, openings
 from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
 from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.equal_weights import EqualWeights
+from ..opinions.finality import has_own_steps
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.robustness import ALTERNATIVES
@@ -68,6 +71,7 @@ __all__ = ["Averaging"]
 # Maximum number of opinions in one batch, so that a batch fits in a processor's cache. More runs need more batches.
 _MAX_OPINIONS_PER_BATCH = 600_000
 
+_WEIGHTS_ADVICE = "leave the weights out, such as with weight=none for a file, or use rule=voter"
 _SETTLES_ADVICE = "if an agent stays at rest once it is at rest, give its class the attribute settles = True"
 
 
@@ -147,7 +151,7 @@ class AveragingScenario(PartyScenario):
 
     @model_validator(mode="after")
     def _check_parameters_fit(self) -> "AveragingScenario":
-        """Check that the parameters fit the network, if the network is the same in every replicate."""
+        """Check that the parameters fit the network, if its nodes and links are the same in every replicate."""
         if not (self.conduct.needs_briefing and self.briefs_traitors):
             self.conduct.check(opinions=True)
         if self.rule.coordinates not in self.usable:
@@ -157,10 +161,10 @@ class AveragingScenario(PartyScenario):
             )
 
         own_matrix = self.weights.given if isinstance(self.weights, Trust) else None
-        fixed = None
-        if not self.network.is_random:
-            fixed = build(self.topology, np.random.default_rng(0), changing=True)
-        is_directed = getattr(self.network, "directed", False) if fixed is None else fixed.directed
+        fixed = self._build_fixed_links()
+        is_directed = (
+            getattr(remove_wrappers(self.network), "directed", False) if fixed is None else fixed.directed
+        )
         if is_directed:
             self._set_default("weights", schemes.choose("uniform"))
 
@@ -186,6 +190,13 @@ class AveragingScenario(PartyScenario):
             check_enough_honest_parties(self.traitors, str(self.network), int(self.network.size[0]))
         return self
 
+    def _build_fixed_links(self) -> Network | None:
+        """Return the network at the start of a run; None if its links are random. Its delays may be random."""
+        if remove_wrappers(self.network).is_random:
+            return None
+        network: Network = build(self.topology, np.random.default_rng(0), changing=True)
+        return network
+
     def _check_trust_matrix(self, *, is_network_random: bool) -> None:
         """Raise InputError if the user's trust matrix does not fit the network or the rule."""
         own_matrix = self.weights.given if isinstance(self.weights, Trust) else None
@@ -210,11 +221,11 @@ class AveragingScenario(PartyScenario):
 
     def _check_contacts(self, fixed: Network | None) -> None:
         """Raise InputError if the rule's meetings do not fit the network, which is None if it is random."""
-        ignores_weights = self.rule.contact is not Contact.ALL and not self.rule.uses_weights
-        if ignores_weights and fixed is not None and fixed.edge_weights is not None:
+        # released versions accepted ignored weights under random delays, so `idle_settings` only warns of those
+        if fixed is not None and not self.network.is_random and self._ignores_link_weights():
             raise InputError(
                 f"rule={self.rule} gives all neighbours the same probability, but the links of {fixed.name} have "
-                "weights; leave the weights out, such as with weight=none for a file, or use rule=voter"
+                f"weights; {_WEIGHTS_ADVICE}"
             )
 
         if self.rule.has_groups and (fixed is None or fixed.m < fixed.n * (fixed.n - 1) // 2):
@@ -223,6 +234,13 @@ class AveragingScenario(PartyScenario):
                 f"network, such as network='complete(n={99 if fixed is None else fixed.n})'"
             )
 
+    def _ignores_link_weights(self) -> bool:
+        """Return whether the rule picks all neighbours with the same probability although the links have weights."""
+        if self.rule.contact is Contact.ALL or self.rule.uses_weights:
+            return False
+        fixed = self._build_fixed_links()
+        return fixed is not None and fixed.edge_weights is not None
+
     def _check_pairs(self, fixed: Network | None, *, has_matrix: bool) -> None:
         """Raise InputError unless all neighbours in a directed network hear each other. It is None if it is random."""
         if fixed is not None and fixed.is_mutual and fixed.changes is None:
@@ -230,7 +248,7 @@ class AveragingScenario(PartyScenario):
 
         # push-sum is the usual rule for directed networks, but it cannot use weights
         is_weighted = has_matrix or (fixed is not None and fixed.edge_weights is not None)
-        start = f"rule={self.rule} needs neighbours that hear each other, but"
+        start = f"rule={self.rule} {ONE_WAY_LINKS}, but"
         rule = "voter" if is_weighted else "push-sum"
         if has_matrix and self.network == self.default_of("network"):
             raise InputError(
@@ -268,16 +286,33 @@ class AveragingScenario(PartyScenario):
         ]
 
     def idle_settings(self) -> list[str]:
-        """Return a sentence if groups ignore the weights or the directions of links."""
-        if not self.rule.has_groups:
-            return super().idle_settings()
+        """Return a sentence for each property of the links that the run ignores."""
+        sentences = super().idle_settings()
+        if self.rule.has_groups:
+            sentences += self._describe_links_that_groups_ignore()
+        if self._ignores_link_weights():
+            sentences.append(
+                f"the weights of the links have no effect, because rule={self.rule} gives all neighbours the same "
+                f"probability; {_WEIGHTS_ADVICE}"
+            )
+        if any(inner.high for inner in list_delay_wrappers(self.network)[1:]):
+            sentences.append(
+                "the inner delays have no effect, because an outer delayed replaces them; use delayed only once, "
+                "with the total delays as low and high"
+            )
+        return sentences
+
+    def _describe_links_that_groups_ignore(self) -> list[str]:
         network, _ = build_fixed_network_and_weights(self.topology, self.weights)
-        if is_complete(network) and network.edge_weights is None and not isinstance(self.weights, Trust):
-            return super().idle_settings()
+        ignored = []
+        if not is_complete(network) or network.edge_weights is not None or isinstance(self.weights, Trust):
+            ignored.append("the weights and the directions of links have no effect")
+        links, period = foresee_links(network)
+        if period != 1 or links is None or links.m < network.m:
+            ignored.append("failed or inactive links have no effect on who meets")
         return [
-            *super().idle_settings(),
-            "the weights and the directions of links have no effect, because the rule divides all parties into random "
-            "groups; use rule='galam(shared=false)'",
+            f"{finding}, because the rule divides all parties into random groups; use rule='galam(shared=false)'"
+            for finding in ignored
         ]
 
     def _derive_default_network(self) -> Topology | None:
@@ -356,7 +391,9 @@ class Averaging(AgreementModel[AveragingScenario]):
             )
             return candidates[worst]
 
-        trial = _build_batch(self.scenario, candidates, frozenset())
+        trial = _build_batch(
+            self.scenario, candidates, frozenset(), may_be_disturbed=has_own_steps(type(self))
+        )
         trial.run()
         worst = _find_worst_run(trial, range(len(candidates)))
         # the trial has used the candidates' generators, so the run needs new ones
@@ -385,7 +422,13 @@ class Averaging(AgreementModel[AveragingScenario]):
     @cached_property
     def _simulation(self) -> Batch:
         """The simulation of this run. Some predictions of the run do not need it."""
-        return _build_batch(self.scenario, [self._setting], self.record, self.stage)
+        return _build_batch(
+            self.scenario,
+            [self._setting],
+            self.record,
+            self.stage,
+            may_be_disturbed=has_own_steps(type(self)),
+        )
 
     @property
     def _batch(self) -> Batch:
@@ -561,6 +604,8 @@ def _build_batch(
     settings: Sequence[Setting],
     record: frozenset[Detail],
     stage: Stage[Averaging] | None = None,
+    *,
+    may_be_disturbed: bool = False,
 ) -> Batch:
     """Return one simulation of several runs, at its start."""
     conserves = None if settings[0].network.directed else scenario.weights.conserves_average
@@ -579,6 +624,7 @@ def _build_batch(
         max_steps=scenario.max_steps,
         conserves=conserves,
         record=record,
+        may_be_disturbed=may_be_disturbed,
     )
 
 

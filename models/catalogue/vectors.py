@@ -27,6 +27,7 @@ from ..networks.network import Network
 from ..openings.attribute import Attribute
 from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
+from ..opinions.finality import has_own_steps
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.setup import Setting, draw_initial_settings
@@ -167,6 +168,7 @@ class Vectors(AgreementModel[VectorsScenario]):
             conserves=None if scenario.rule.is_linear else bool(scenario.rule.conserves_average),
             record=self.record,
             joined=True,
+            may_be_disturbed=has_own_steps(type(self)),
         )
 
     def _coordinates(self, setting: Setting) -> list[Setting]:

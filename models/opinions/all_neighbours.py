@@ -1,5 +1,6 @@
 """All neighbours: how opinions change if each party hears all its neighbours, and the rule is not linear."""
 
+import warnings
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 
@@ -61,6 +62,11 @@ class AllNeighbours:
                 else Neighbourhoods(*layout.heard, layout.link_weights(matrix), columns, *lies, cheap)
             )
 
+        # the rows that hear nobody, but may still move; a convex rule leaves them where they are
+        self._isolated = np.zeros(0, dtype=np.intp)
+        if isinstance(self._neighbourhoods, Neighbourhoods) and not rule.promises_convexity():
+            self._isolated = np.flatnonzero(np.diff(self._neighbourhoods.indptr) == 0)
+
     def step(
         self,
         before: Values,
@@ -82,6 +88,8 @@ class AllNeighbours:
         else:
             after = before.copy()
             self._apply_rule_to_buckets(before, after, said, extras)
+            if len(self._isolated):
+                after[self._isolated] = self._update_isolated_parties(before, extras)
 
         for run in self._complete:
             self._update_complete_run(before, after, run)
@@ -104,6 +112,7 @@ class AllNeighbours:
             type(self._rule).form_for_one_party() is None
             or not isinstance(self._neighbourhoods, Neighbourhoods)
             or self._rule.needs()
+            or len(self._isolated)
         ):
             return False
         if not self._rule.ranks_opinions:
@@ -135,8 +144,23 @@ class AllNeighbours:
 
             own = before[bucket.hearers]
             more = {name: values[bucket.hearers] for name, values in extras.items()}
-            if self._adds_axis:
-                updated = self._rule(own[..., None], heard[..., None], bucket.weights[..., None])[..., 0]
-            else:
-                updated = self._rule(own, heard, bucket.weights, **more)
-            after[bucket.nodes] = updated[: len(bucket.nodes)]
+            after[bucket.nodes] = self._apply_rule(own, heard, bucket.weights, more)[: len(bucket.nodes)]
+
+    def _update_isolated_parties(self, before: Values, extras: Mapping[str, Values]) -> Values:
+        """Return the next opinions of the parties without neighbours, which can still follow their memory or chance."""
+        own = before[self._isolated]
+        more = {name: values[self._isolated] for name, values in extras.items()}
+        silence = np.full((1, *own.shape), np.nan)
+
+        # a user's rule may be undefined here, like the mean or the greatest of no numbers
+        try:
+            with warnings.catch_warnings(action="ignore", category=RuntimeWarning):
+                updated = self._apply_rule(own.copy(), silence, np.zeros((1, len(own), 1)), more)
+        except (ArithmeticError, IndexError, ValueError):
+            return own
+        return np.where(np.isfinite(updated), updated, own)
+
+    def _apply_rule(self, own: Values, heard: Values, weights: Values, more: Mapping[str, Values]) -> Values:
+        if self._adds_axis:
+            return self._rule(own[..., None], heard[..., None], weights[..., None])[..., 0]
+        return self._rule(own, heard, weights, **more)

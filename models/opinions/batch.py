@@ -81,6 +81,8 @@ class Batch:
         Whether all runs end together. The runs are then the coordinates of vectors.
     engine
         The engine for these settings, if it is not the usual one.
+    may_be_disturbed
+        Whether other code may change the opinions between steps, so that the promises of the rule prove nothing.
     """
 
     earliest = 0
@@ -98,6 +100,7 @@ class Batch:
         record: frozenset[Detail],
         joined: bool = False,
         engine: Opinions | None = None,
+        may_be_disturbed: bool = False,
     ) -> None:
         self._settings = list(settings)
         self._rule = rule
@@ -109,7 +112,7 @@ class Batch:
 
         self.clock = 0
         self.opinions = engine or Opinions(settings, rule, conduct, joined=joined)
-        self._endings = Endings(self.opinions, rule, self._tolerance)
+        self._endings = Endings(self.opinions, rule, self._tolerance, may_be_disturbed=may_be_disturbed)
         self._monitor = Monitor(self.opinions)
         self._rates: dict[int, float] = {}  # spectral rates, by the identity of the weight matrix
 
@@ -357,6 +360,7 @@ class Batch:
             conserves=self._is_balanced(run) if self._conserves is None else self._conserves,
             shifted=self._monitor.shifted.get(run),
             rested=self._endings.get_start_of_rest(self.steps(run)),
+            has_changing_links=self.opinions.is_changing,
         )
 
     def _is_balanced(self, run: int) -> bool:

@@ -2,6 +2,7 @@
 
 A run settles when its honest opinions are at rest, whether they agree or not. One step without movement does not always
 show this, because a new lie, a new link, another random contact or a delayed opinion can move the parties again.
+If links change, a run with traitors or without agreement settles only if `Finality` shows that its result is certain.
 """
 
 from typing import NamedTuple
@@ -12,6 +13,7 @@ from numpy.typing import NDArray
 from ...agents.opinions.rules import Rule
 from .columns import HIGH, LOW
 from .engine import Opinions
+from .finality import Finality
 from .stretch import Stretch
 
 __all__ = ["Ending", "Endings", "Thresholds"]
@@ -45,14 +47,24 @@ class Thresholds(NamedTuple):
 
 
 class Endings:
-    """The tests for the end of each run. They must be created before the engine's first step."""
+    """The tests for the end of each run. They must be created before the engine's first step.
 
-    def __init__(self, engine: Opinions, rule: Rule, tolerance: float) -> None:
+    `Batch` explains the parameters.
+    """
+
+    def __init__(
+        self, engine: Opinions, rule: Rule, tolerance: float, *, may_be_disturbed: bool = False
+    ) -> None:
         self._engine = engine
         self._rule = rule
         self._tolerance = tolerance
         self._has_traitors: Flags = np.count_nonzero(~engine.honest, axis=0) > 0
         self._initial_scales = np.maximum(engine.high - engine.low, tolerance)
+
+        self._finality = None
+        if engine.is_changing and not may_be_disturbed:
+            self._finality = Finality(engine, rule, tolerance)
+        self._last_moving_steps = np.zeros(len(engine.low), dtype=np.int64)  # kept only for `Finality`
 
         self._steps_at_rest = np.zeros(len(engine.low), dtype=np.int64)
         # the latest period of rest, in a single run that must wait for a later step; 0 if there was none
@@ -82,6 +94,10 @@ class Endings:
             range_moves = np.abs(stretch.after - stretch.before)[[LOW, HIGH]].max(axis=0)
             is_range_still = range_moves <= _AT_REST * self._tolerance
         has_agreed = ranges <= self._tolerance
+
+        if self._finality is not None:  # with changing links, a stretch has one step
+            moves = self._engine.measure_moves(np.zeros_like(stretch.columns), stretch.columns)
+            self._last_moving_steps[stretch.runs[moves > _AT_REST * self._tolerance]] = stretch.first_step
 
         is_over = has_diverged.copy()
         steps, places = np.nonzero((has_agreed | is_range_still) & ~has_diverged)
@@ -113,6 +129,15 @@ class Endings:
         share = np.where(has_agreed, share_with_agreement, _AT_REST)
         is_at_rest: Flags = (moves <= share * self._tolerance) & (has_agreed | ~has_new_quotes)
 
+        is_final = np.zeros_like(is_at_rest)
+        if self._finality is not None:
+            still_steps = stretch.first_step - self._last_moving_steps[runs]
+            if engine.is_joined:  # one coordinate can move another
+                still_steps[:] = stretch.first_step - self._last_moving_steps.max()
+            needs_proof = np.where(has_traitors, has_agreed, ~has_agreed)
+            for index in np.flatnonzero(is_at_rest & needs_proof):
+                is_final[index] = self._finality.is_final(columns[index], still_steps[index])
+
         if engine.is_changing:  # the next links can bring new opinions
             is_at_rest &= has_agreed & ~has_traitors
         elif self._rule.is_random():  # parties that did not move may meet others in the next step
@@ -125,8 +150,8 @@ class Endings:
 
         if engine.memory:  # an earlier state can still move the parties
             self._count_steps_at_rest(runs[is_at_rest])
-            is_at_rest &= self._steps_at_rest[runs] > engine.memory
-        return is_at_rest
+            is_at_rest &= self._steps_at_rest[runs] > engine.memories[columns]
+        return is_at_rest | is_final
 
     def _is_time_to_test_contacts(self, step: int) -> bool:
         """Return True after about as many meetings as there are parties, because the test of all contacts is slow."""

@@ -44,6 +44,7 @@ from .random_contacts import RandomContacts
 from .replacements import Replacements
 from .setup import Setting
 from .statistics import Statistics
+from .transit import Transit
 
 __all__ = ["Lies", "Opinions", "Setting"]
 
@@ -83,6 +84,8 @@ class Opinions:
         The opinions that traitors quoted in the last step, with one entry for each pair of a traitor and an honest
         neighbour. The arrays `speakers`, `listeners` and `runs` describe the pairs. `honest_quotes` contains the
         traitors' own opinions at that time.
+    transit : Transit or None
+        The mass on its way, for rules with the contact "push" on links with delays.
     """
 
     def __init__(
@@ -91,16 +94,20 @@ class Opinions:
         self._settings = list(settings)
         self._rule = rule
         self._conduct = conduct.under(str(rule)) if conduct.needs_briefing else conduct
-        self._joined = joined
+        self.is_joined = joined
         self._needs = rule.needs()
 
         networks = [setting.network for setting in settings]
-        delays = [int(network.delays.max(initial=0)) for network in networks if network.delays is not None]
-        self.longest_delay = max(delays, default=0)
+        delays = [0 if network.delays is None else int(network.delays.max(initial=0)) for network in networks]
+        self._longest_delays: Indices = np.array(delays)  # by run
+        self.longest_delay = max(delays)
         self.is_changing = any(network.changes is not None for network in networks)
 
         self._openings = np.stack([setting.opinions for setting in settings], axis=1)
         self._past = [self._openings] * self.longest_delay  # earlier opinions, oldest first
+        self.transit: Transit | None = None
+        if rule.contact is Contact.PUSH and self.longest_delay:
+            self.transit = Transit(self.longest_delay, *self._openings.shape)
         self._is_compiled = False  # whether to use compiled loops
         self._arrange_runs(self._openings.copy())
         self._before = self._state  # the state before the last step
@@ -140,8 +147,9 @@ class Opinions:
         settings, rule, layout, replaced = self._settings, self._rule, self._layout, self._replaced
         self._complete: list[int] = []  # the runs with a fast form of the rule
         has_fast_form = type(rule).on_complete_network is not Rule.on_complete_network
-        if has_fast_form and self.honest.all() and not self.longest_delay:
-            self._complete = [run for run, setting in enumerate(settings) if is_complete(setting.network)]
+        if has_fast_form and self.honest.all():
+            undelayed = np.flatnonzero(self._longest_delays == 0).tolist()
+            self._complete = [run for run in undelayed if is_complete(settings[run].network)]
 
         self._averages: Averages | None = None
         self._neighbours: AllNeighbours | None = None
@@ -149,7 +157,7 @@ class Opinions:
         if rule.contact is Contact.ALL and rule.is_linear:
             self._averages = Averages(layout, matrices, replaced)
         elif rule.contact is Contact.ALL:
-            self._neighbours = AllNeighbours(rule, layout, matrices, replaced, self._complete, self._joined)
+            self._neighbours = AllNeighbours(rule, layout, matrices, replaced, self._complete, self.is_joined)
 
         # a random rule that hears all neighbours needs the contacts too, but only for `are_absorbed`
         self._contacts: RandomContacts | None = None
@@ -159,7 +167,15 @@ class Opinions:
             has_odds = rule.uses_weights and rule.contact is not Contact.ALL
             odds = Odds.of(settings, layout) if has_odds else None
             self._contacts = RandomContacts(
-                rule, layout, honest, replaced.said_by, replaced.said_to, mass, odds
+                rule,
+                layout,
+                honest,
+                replaced.said_by,
+                replaced.said_to,
+                mass,
+                odds,
+                transit=self.transit,
+                delays=replaced.delays,
             )
 
     @property
@@ -171,6 +187,15 @@ class Opinions:
     def present(self) -> Setting:
         """The setting of the first run, with the links and the weights of the latest step."""
         return self._settings[0]
+
+    def get_setting(self, run: int) -> Setting:
+        """Return the setting of a run, with the links and the weights of the latest step."""
+        return self._settings[run]
+
+    def list_audible_opinions(self, run: int) -> Values:
+        """Return the earlier opinions of a run that can still arrive, and then the current ones, (delay + 1, n)."""
+        oldest = len(self._past) - self._longest_delays[run]
+        return np.stack([opinions[:, run] for opinions in (*self._past[oldest:], self.now)])
 
     # A step ---------------------------------------------------------------------------------------
 
@@ -208,9 +233,14 @@ class Opinions:
         return after.reshape(before.shape)
 
     @property
+    def memories(self) -> Indices:
+        """Number of earlier states that the next opinions of each run depend on, besides the current one, (R,)."""
+        return self._longest_delays + 1 if "previous" in self._needs else self._longest_delays
+
+    @property
     def memory(self) -> int:
-        """Number of earlier states that the next opinions depend on, in addition to the current one."""
-        return self.longest_delay + 1 if "previous" in self._needs else self.longest_delay
+        """The longest memory of any run."""
+        return int(self.memories.max())
 
     @property
     def can_leap(self) -> bool:
@@ -279,7 +309,7 @@ class Opinions:
         for run, setting in enumerate(self._settings):
             if setting.network.changes is None or setting.links is None or setting.scheme is None:
                 continue
-            if run and self._joined:  # all coordinates have the links of the first one
+            if run and self.is_joined:  # all coordinates have the links of the first one
                 network, matrix = self._settings[0].network, self._settings[0].matrix
             else:
                 network = setting.network.advanced(setting.links, now[:, run])
@@ -437,6 +467,9 @@ class Opinions:
         self._openings = self._openings[:, runs]
         self._hull_low = self._hull_low[runs]
         self._hull_high = self._hull_high[runs]
+        self._longest_delays = self._longest_delays[runs]
+        if self.transit is not None:
+            self.transit.keep_runs(runs)
 
         self._arrange_runs(now, mass)
         self._before = self._layout.state(before)

@@ -11,7 +11,10 @@ from numpy.typing import NDArray
 
 from ..verdict import Judgement, Kind, Property, Status
 
-__all__ = ["PROPERTIES", "Account", "judge"]
+__all__ = ["LATE_HARM", "PROPERTIES", "Account", "judge"]
+
+LATE_HARM = "later harm by the traitors was not ruled out on changing links"
+"""The reason why a run goes on although its parties agree."""
 
 PROPERTIES = (
     Property(
@@ -81,6 +84,8 @@ class Account:
         Number of steps after which theory expects agreement; infinite if theory does not say this.
     rested
         The step since which the opinions rest, if the run had to go on after it; otherwise 0.
+    has_changing_links
+        Whether the links change during the run.
     """
 
     steps: int
@@ -97,6 +102,7 @@ class Account:
     shifted: tuple[int, float] | None
     expected_steps: float = inf
     rested: int = 0
+    has_changing_links: bool = False
 
     @property
     def idle(self) -> bool:
@@ -167,6 +173,9 @@ def _judge_termination(account: Account) -> Judgement:
         return Judgement(Status.VIOLATED, account.steps, account.extremes, "opinions diverged")
 
     reason = account.unfinished
+    is_exposed = account.has_changing_links and len(account.traitors) > 0
+    if account.end == "limit" and is_exposed and account.last_range <= account.tolerance:
+        reason = f"the parties agreed, and were watched until the limit of {account.steps} steps, because {LATE_HARM}"
     if account.expected_steps < inf:
         unit = 10 ** max(int(log10(account.expected_steps)) - 1, 0)  # round up to two digits
         steps = ceil(account.expected_steps / unit) * unit

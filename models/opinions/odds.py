@@ -73,6 +73,9 @@ class Odds:
 
         `but` has the place of a neighbour that is not picked, or -1.
         """
+        if not len(self._neighbours):  # all links are down
+            return row, np.ones(len(row), dtype=np.bool_)
+
         start, end = self._ends[self._first[row]], self._ends[self._first[row + 1]]
         excluded_weight = np.zeros(len(row))
         place = self._first[row] if but is None else self._first[row] + np.maximum(but, 0)

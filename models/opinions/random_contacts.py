@@ -10,6 +10,7 @@ from ...agents.opinions.rules import Contact, Rule
 from .layout import Layout
 from .meetings import Meetings, group_independent_meetings
 from .odds import Odds
+from .transit import Transit
 
 __all__ = ["RandomContacts"]
 
@@ -32,6 +33,8 @@ class RandomContacts:
         The mass of each party, for rules with the contact "push".
     odds
         The probabilities of the neighbours; None if all neighbours are equally likely.
+    transit, delays
+        The mass on its way, and the delay of each link in `said_by`. Only the contact "push" with delays needs them.
 
     Attributes
     ----------
@@ -48,7 +51,12 @@ class RandomContacts:
         said_to: Indices,
         mass: Values | None,
         odds: Odds | None = None,
+        *,
+        transit: Transit | None = None,
+        delays: Indices | None = None,
     ) -> None:
+        self._transit = transit
+        self._delays = delays
         self._odds = odds
         self._rule = rule
         self._layout = layout
@@ -196,8 +204,21 @@ class RandomContacts:
         sent = np.where(is_silent, 0.0, mass[speakers] / 2)
         difference = np.where(is_silent, 0.0, heard - before[listeners])
 
+        layout, transit = self._layout, self._transit
+        if transit is not None and self._delays is not None and lies is not None:
+            delays = np.where(lies >= 0, self._delays[lies], 0).ravel()
+            late = np.flatnonzero(delays)
+            nodes = layout.row_of(listeners[late]) % layout.n
+            runs = layout.run_of(listeners[late])
+            transit.send_mass(delays[late], nodes, runs, sent[late], before[speakers[late]])
+            sent[late] = 0
+
         self.mass = mass / 2 + np.bincount(listeners, sent, minlength=before.size)
-        moved = np.bincount(listeners, sent * difference, minlength=before.size)
+        moved = np.bincount(listeners, sent * difference, minlength=before.size).astype(float, copy=False)
+        if transit is not None:
+            arrived, sums = (layout.state(values).ravel() for values in transit.deliver_mass())
+            self.mass += arrived
+            moved += sums - arrived * before
         return before + np.divide(moved, self.mass, out=np.zeros_like(moved), where=self.mass > 0)
 
     # Traitors and messages ------------------------------------------------------------------------

@@ -41,6 +41,8 @@ class Replacements:
         The position of the neighbour among those of the traitor, from 0 to 1.
     said_by, said_to : (k,)
         The numbers of the speaker and the listener on each link, as parties of the layout.
+    delays : (k,)
+        The delay on each link.
     """
 
     def __init__(
@@ -60,6 +62,7 @@ class Replacements:
         self.listeners = listener % layout.n
 
         self._delayed = _list_delayed_links(layout, honest)
+        self.delays = np.concatenate([np.zeros_like(run), self._delayed.delay])
         run = np.concatenate([run, self._delayed.run])
         self.said_by = layout.party(np.concatenate([speaker, self._delayed.speaker]), run)
         self.said_to = layout.party(np.concatenate([listener, self._delayed.listener]), run)

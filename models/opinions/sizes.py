@@ -5,7 +5,7 @@ from typing import Any
 from ...agents.opinions.rules import Contact, Coordinates, Rule
 from ..limits import HEARD, HEARING_ALL, MET, OPINIONS, PAST, QUOTES, SEARCHED, Sizes
 from ..networks.built import count_nodes_and_edges
-from ..networks.topologies.delayed import Delayed
+from ..networks.wrappers import list_delay_wrappers
 
 __all__ = ["estimate_run_sizes"]
 
@@ -36,6 +36,5 @@ def estimate_run_sizes(topology: Any, rule: Rule, traitors: int, copies: int) ->
 
 
 def _find_longest_delay(topology: Any) -> int:
-    if isinstance(topology, Delayed):
-        return topology.high
-    return _find_longest_delay(topology.of) if hasattr(topology, "of") else 0
+    wrappers = list_delay_wrappers(topology)
+    return wrappers[0].high if wrappers else 0

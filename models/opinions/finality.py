@@ -1,0 +1,175 @@
+"""Finality: whether the result of a run with changing links is certain, whichever links come next.
+
+Rest alone does not show this, because the next links can bring new opinions or let traitors outnumber a party's honest
+neighbours. Three arguments do:
+
+**Trimming.** The honest parties agree, and their rule trims at least as many opinions as there are traitors. No lie can
+then draw a party out of the range of the honest opinions.
+**Closed clusters.** There are no traitors, and the parties form clusters of practically equal opinions. Each party
+ignores or trims all members of other clusters that it could ever hear, so it stays within the range of its cluster.
+**A period of rest.** There are no traitors, the rule is not random, and the links repeat. Nobody has moved for a whole
+period, so all later periods are the same.
+
+A range includes the earlier opinions that can still arrive on links with delays. The arguments rest on the promises
+`Rule.is_convex`, `Scheme.convex_up_to` and `ChangingTopology.foresee_links`. A subclass may break the promise of its
+base, so a promise counts only if the class itself makes it.
+"""
+
+from itertools import takewhile
+from typing import NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.opinions.rules import Contact, Rule
+from ...agents.party.parts import Agents
+from ...core.parameters import is_of_accord
+from ..networks.changing import Outlook, foresee_links
+from ..networks.laplacian import strengths
+from ..networks.network import Network
+from .engine import Opinions
+
+__all__ = ["Finality", "can_become_final", "has_own_steps"]
+
+Values = NDArray[np.float64]
+Indices = NDArray[np.intp]
+
+_SAME_CLUSTER = 1e-3  # opinions that differ by at most this share of the tolerance belong to one cluster
+
+
+def can_become_final(rule: Rule, traitors: int) -> bool:
+    """Return whether one of the three arguments can apply to a rule with this number of traitors."""
+    if rule.promises_convexity():
+        return traitors <= rule.trimmed_per_side
+    return not traitors and _is_known_to_repeat(rule)
+
+
+def has_own_steps(model: type) -> bool:
+    """Return whether a user's subclass of a model defines its steps, in which it may change opinions at any time."""
+    own_classes = takewhile(lambda base: not is_of_accord(base), model.__mro__)
+    return any("step" in vars(base) or "advance" in vars(base) for base in own_classes)
+
+
+def _is_known_to_repeat(rule: Rule) -> bool:
+    """Return whether equal inputs surely give equal opinions. The user's code may have a clock or its own chance."""
+    return is_of_accord(type(rule)) and not isinstance(rule, Agents) and not rule.is_random()
+
+
+class _Clusters(NamedTuple):
+    """The clusters of a run, numbered in ascending order of their opinions."""
+
+    of_node: Indices
+    low: Values
+    high: Values
+
+
+class Finality:
+    """The three arguments for the runs of an engine. `column` is the position of a run in the engine."""
+
+    def __init__(self, engine: Opinions, rule: Rule, tolerance: float) -> None:
+        self._engine = engine
+        self._rule = rule
+        self._tolerance = tolerance
+
+    def is_final(self, column: int, still_steps: int) -> bool:
+        """Return whether the result of a run is certain. Its opinions have not moved in the last `still_steps`."""
+        traitors = len(self._engine.get_setting(column).traitors)
+        if not can_become_final(self._rule, traitors):
+            return False
+        if traitors:
+            return self._is_agreement_protected(column)
+
+        clusters = self._find_clusters(column)
+        links, period = self._foresee_links(column, clusters)
+        has_rested = period is not None and still_steps >= period + self._engine.memories[column]
+        if has_rested and _is_known_to_repeat(self._rule):
+            return True
+
+        if self._rule.has_groups:  # groups form without regard to links
+            links = None
+        return self._is_update_convex(column, links) and self._are_closed(clusters, links)
+
+    def _foresee_links(self, column: int, clusters: _Clusters) -> Outlook:
+        """Return what is certain about the links as long as all parties stay in their clusters."""
+        if self._engine.is_joined:  # the links of vectors follow the first coordinate
+            clusters = self._find_clusters(0)
+        network = self._engine.get_setting(column).network
+        of_node, low, high = clusters
+        if (
+            high.max() - low.min() <= self._tolerance
+        ):  # a coordinate that agrees can move within its whole range
+            return foresee_links(network, low.min(), high.max())
+        return foresee_links(network, low[of_node], high[of_node])
+
+    def _is_agreement_protected(self, column: int) -> bool:
+        """Return whether all honest opinions that can still be heard agree, and no update can leave their range."""
+        engine = self._engine
+        honest_opinions = engine.list_audible_opinions(column)[:, engine.honest[:, column]]
+        if np.ptp(honest_opinions) > self._tolerance:
+            return False
+        return self._is_update_convex(column, foresee_links(engine.get_setting(column).network).links)
+
+    def _is_update_convex(self, column: int, links: Network | None) -> bool:
+        """Return whether no party can overshoot the opinions that it heeds. `links` is None if any link can occur."""
+        rule = self._rule
+        if not rule.promises_convexity():
+            return False
+        if rule.contact is not Contact.ALL or not rule.uses_weights:
+            return True
+
+        setting = self._engine.get_setting(column)
+        if setting.scheme is None or "convex_up_to" not in vars(type(setting.scheme)):
+            return False
+        greatest_strength = np.inf if links is None else strengths(links).max()
+        return bool(greatest_strength <= setting.scheme.convex_up_to)
+
+    def _find_clusters(self, column: int) -> _Clusters:
+        """Divide the parties at the gaps between their present opinions."""
+        audible = self._engine.list_audible_opinions(column)
+        order = np.argsort(audible[-1])
+        ranked = audible[:, order]
+        begins_cluster = np.diff(ranked[-1], prepend=-np.inf) > _SAME_CLUSTER * self._tolerance
+        begins_cluster[0] = True
+        starts = np.flatnonzero(begins_cluster)
+
+        of_node = np.empty_like(order)
+        of_node[order] = np.cumsum(begins_cluster) - 1
+        low = np.minimum.reduceat(ranked.min(axis=0), starts)
+        high = np.maximum.reduceat(ranked.max(axis=0), starts)
+        return _Clusters(of_node, low, high)
+
+    def _are_closed(self, clusters: _Clusters, links: Network | None) -> bool:
+        """Return whether the clusters are narrow and rule out agreement, and no party can leave its own."""
+        of_node, low, high = clusters
+        are_narrow = (high - low <= self._tolerance).all()
+        are_apart = (low[1:] > high[:-1]).all() and low[-1] - high[0] > self._tolerance
+        if not (are_narrow and are_apart):
+            return False
+
+        if links is None:
+            # a party that heeds neither the nearest nor the furthest clusters heeds none between them
+            last = len(low) - 1
+            candidates = [of_node - 1, of_node + 1, np.zeros_like(of_node), np.full_like(of_node, last)]
+            listeners = np.tile(np.arange(len(of_node)), len(candidates))
+            return self._count_outsiders(clusters, listeners, np.concatenate(candidates).clip(0, last)) == 0
+        return (
+            self._count_outsiders(clusters, links.rows, of_node[links.indices]) <= self._rule.trimmed_per_side
+        )
+
+    def _count_outsiders(self, clusters: _Clusters, listeners: NDArray[np.integer], heard: Indices) -> int:
+        """Return the greatest number of opinions that a party may heed on one side of its cluster.
+
+        For each possible link, `listeners` has the listener's node, and `heard` the speaker's cluster.
+        """
+        own = clusters.of_node[listeners]
+        lower = np.minimum(own, heard)
+        upper = np.maximum(own, heard)
+        shortest = clusters.low[upper] - clusters.high[lower]
+        longest = clusters.high[upper] - clusters.low[lower]
+        is_heeded = self._rule.heeds_distance(shortest, listeners) | self._rule.heeds_distance(
+            longest, listeners
+        )
+
+        below = np.bincount(listeners[is_heeded & (heard < own)], minlength=1)
+        above = np.bincount(listeners[is_heeded & (heard > own)], minlength=1)
+        return int(max(below.max(), above.max()))
