@@ -214,7 +214,9 @@ class RandomContacts:
             sent[late] = 0
 
         self.mass = mass / 2 + np.bincount(listeners, sent, minlength=before.size)
-        moved = np.bincount(listeners, sent * difference, minlength=before.size).astype(float, copy=False)
+        moved = np.bincount(listeners, sent * difference, minlength=before.size).astype(
+            np.float64, copy=False
+        )
         if transit is not None:
             arrived, sums = (layout.state(values).ravel() for values in transit.deliver_mass())
             self.mass += arrived

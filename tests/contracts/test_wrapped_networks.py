@@ -33,7 +33,7 @@ def test_a_wrapper_keeps_the_promises_of_a_rule(name, wrapper):
 
     # with this tolerance, the runs of a batch end at different steps
     scenario = Averaging.Scenario(network=active, rule=name, tolerance=0.3, max_steps=12)
-    seeds = [Seed(1, replicate) for replicate in range(3)]
+    seeds = [Seed(6, replicate) for replicate in range(3)]  # their longest delays differ
     record = ["steps", "trajectories"]
     models = [Averaging(scenario, rng=seed, record=record).run() for seed in seeds]
     assert Averaging.run_many(scenario, seeds, record) == [model.recorded() for model in models]
