@@ -265,7 +265,7 @@ def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:
         )
     same = all(len(np.unique(column[there])) <= 1 for column, there in zip(values.T, known.T, strict=True))
     if same and not response.is_share and values[known].any():
-        is_limit = any(each.tally["unfinished"] for each in tried)
+        is_limit = any(each.tally["unfinished"] and each.tally["too_short"] for each in tried)
         advice = (
             "these runs hit the step limit, so use a greater max_steps"
             if is_limit

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok
+from ...experiments.frames.outcomes import is_cut, is_ok, may_end_later
 from ..statistics.ending_notes import describe_endings
 from ..statistics.endings import GAPS, Outcome
 
@@ -20,7 +20,7 @@ def marks_of(runs: pd.DataFrame, outcome: Outcome) -> pd.DataFrame:
     """
     ok, cut = is_ok(runs), is_cut(runs)
     gaps = pd.DataFrame({gap: outcome.gaps.get(gap, False) for gap in GAPS}, index=runs.index)
-    return gaps.assign(ok=ok, failed=~ok, cut=cut, too_short=cut & gaps.any(axis=1) & ~has_lost_quorum(runs))
+    return gaps.assign(ok=ok, failed=~ok, cut=cut, too_short=may_end_later(runs) & gaps.any(axis=1))
 
 
 def tally_of(marks: pd.DataFrame) -> Counter[str]:

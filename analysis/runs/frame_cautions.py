@@ -12,9 +12,10 @@ from collections.abc import Collection, Mapping
 import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
-from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok
+from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok, was_watched
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, Theory
+from ...models.opinions.judge import LATE_HARM
 
 __all__ = ["find_explained_cuts", "list_frame_cautions"]
 
@@ -39,7 +40,7 @@ def list_frame_cautions(
         ignored, because they have no kind or subject.
     explained
         The numbers of the runs whose model has already said why they were cut. The caution about the limit leaves
-        them out, and also the runs that have lost their quorum.
+        them out, and also the runs that have lost their quorum or were only watched.
     """
     cautions = []
     finished = runs[is_ok(runs)]
@@ -52,7 +53,10 @@ def list_frame_cautions(
     cut = runs[is_cut(runs)]
     if cut.empty:
         return cautions
-    is_explained = has_lost_quorum(cut)
+    is_watched = was_watched(cut)
+    if is_watched.any():
+        cautions.append(_describe_watched_runs(int(is_watched.sum()), len(runs)))
+    is_explained = has_lost_quorum(cut) | is_watched
     if explained:
         is_explained = is_explained | cut["run"].isin(explained)
     if not is_explained.all():
@@ -76,6 +80,16 @@ def _find_blameless_settings(sentences: Collection[str]) -> set[str]:
     if any(caution.subject == "valuation" for caution in cautions):
         blameless.add("shouts")  # too wide a price range wastes them
     return blameless
+
+
+def _describe_watched_runs(count: int, total: int) -> Caution:
+    return Caution(
+        f"{count:,} of {total:,} runs agreed and were watched until the limit of steps, because {LATE_HARM}; "
+        "report their verdicts together with this limit, and do not read steps as the time to agreement",
+        CautionKind.CUT_RUNS,
+        subject="max_steps",
+        caption="the results include runs that agreed and were watched until the limit of steps",
+    )
 
 
 def _describe_cut_runs(

@@ -29,7 +29,7 @@ from ...core.errors import InputError, UnknownNameError, quote_value
 from ...models.records import Column
 from ..frames.bounds import find_bounds, find_declaration, has_declared_share
 from ..frames.derived import list_derived_quantities
-from ..frames.outcomes import gaps_of, has_lost_quorum, is_cut, outcome_ends
+from ..frames.outcomes import gaps_of, may_end_later, outcome_ends
 from ..frames.padding import SHARE, Padding, describe_samples
 from ..frames.trade_names import depends_on_domain
 
@@ -169,7 +169,7 @@ class Precision:
                         "inconclusive": "its share is a range",
                     }
                     effect = effects.get(gap, "its share leaves them out")
-                    is_too_short = marks & is_cut(runs) & ~has_lost_quorum(runs)
+                    is_too_short = marks & may_end_later(runs)
                     advice = "; use a greater max_steps" if is_too_short.any() else ""
                     lines.append(
                         f"{outcome} is {gap} in {marks.sum()} of {len(runs)} runs, so {effect}{advice}"

@@ -44,8 +44,10 @@ __all__ = [
     "issues",
     "judges_termination",
     "marks",
+    "may_end_later",
     "outcome_ends",
     "outcome_values",
+    "was_watched",
     "with_failed_negotiations",
 ]
 
@@ -201,6 +203,24 @@ def has_lost_quorum(runs: "pd.DataFrame") -> "Marks":
     import pandas as pd
 
     return marks(runs["quorum_lost"]) if "quorum_lost" in runs.columns else pd.Series(False, index=runs.index)
+
+
+def was_watched(runs: "pd.DataFrame") -> "Marks":
+    """Mark the cut runs whose opinions agreed, but which went on because they have traitors and changing links."""
+    import pandas as pd
+
+    from ...models.networks.changing import ChangingTopology
+
+    if not {"network", "agreement", "traitor_nodes", "final_disagreement"} <= {*runs.columns}:
+        return pd.Series(False, index=runs.index)
+    changing = [level for level in runs["network"].unique() if ChangingTopology.is_named_by(str(level))]
+    has_traitors = runs["traitor_nodes"].notna() & marks(runs["traitor_nodes"] != "")
+    return is_cut(runs) & runs["network"].isin(changing) & has_traitors & marks(runs["agreement"] == "held")
+
+
+def may_end_later(runs: "pd.DataFrame") -> "Marks":
+    """Mark the cut runs that a higher limit may help."""
+    return is_cut(runs) & ~has_lost_quorum(runs) & ~was_watched(runs)
 
 
 def _has_planned_length(runs: "pd.DataFrame") -> "Marks":

@@ -34,6 +34,8 @@ from ...models.networks.laplacian import own_weights
 from ...models.networks.routes import is_complete
 from ...models.networks.schemes.trust import Trust
 from ...models.networks.topologies.file import File
+from ...models.networks.wrappers import list_delay_wrappers, remove_wrappers
+from ...models.opinions.finality import can_become_final
 from ...models.opinions.setup import build_fixed_network_and_weights
 from ...models.parties.table_parts import FromFile
 from ...models.placements.worst import Worst
@@ -54,8 +56,10 @@ if TYPE_CHECKING:
     from ...models.stores.ledgers.scenario import ServersScenario
 
 __all__ = [
+    "delays_mass",
     "has_abandoned_broadcast",
     "has_another_problem",
+    "has_cut_opinions",
     "has_file_note",
     "has_fixed_steps",
     "has_ignored_entries",
@@ -74,10 +78,13 @@ __all__ = [
     "may_be_cut",
     "may_break_ledger",
     "may_catch_other_traitors",
+    "may_depend_on_batch",
+    "may_end_earlier",
     "may_have_lying_pairs",
     "may_have_lying_sender",
     "may_have_missed_a_stall",
     "may_have_preferred_the_sender",
+    "may_skip_rule",
     "may_split_votes",
     "misreports_a_limit",
     "relays_ratification",
@@ -88,6 +95,7 @@ __all__ = [
 ]
 
 _DRAWS = 5  # of a random domain, to find ties
+_NEGLIGIBLE = 1e-9  # probability that a run is affected
 
 
 def has_ignored_entries(manifest: Mapping[str, Any]) -> bool:
@@ -180,6 +188,65 @@ def ignored_links(scenario: "AveragingScenario") -> bool:
     if any(isinstance(part, ChangingTopology) for part in (network, getattr(network, "of", None))):
         return True
     return rule.contact is not Contact.ALL and rule.uses_weights and isinstance(scenario.weights, Trust)
+
+
+def may_skip_rule(scenario: "AveragingScenario") -> bool:
+    """Return whether a party may have no neighbours in a step, although its rule would move it."""
+    rule = scenario.rule
+    if (
+        rule.contact is not Contact.ALL
+        or rule.is_linear
+        or rule.promises_convexity()
+        or isinstance(rule, Agents)
+    ):
+        return False
+    if isinstance(scenario.network, ChangingTopology):
+        return True
+
+    # the built-in rules do not move a party that never hears anybody
+    if not has_own_code(rule):
+        return False
+    source = remove_wrappers(scenario.network)
+    if source.is_random:
+        return (
+            getattr(source, "directed", False)
+            or getattr(source, "connected", "") == "any"
+            or has_own_code(source)
+        )
+    network, _ = build_fixed_network_and_weights(scenario.topology, scenario.weights)
+    return not network.in_degrees.all()
+
+
+def delays_mass(scenario: "AveragingScenario") -> bool:
+    """Return whether parties push their mass along links with delays."""
+    wrappers = list_delay_wrappers(scenario.network)
+    return scenario.rule.contact is Contact.PUSH and bool(wrappers) and wrappers[0].high > 0
+
+
+def may_depend_on_batch(scenario: "AveragingScenario") -> bool:
+    """Return whether the runs of a batch may differ in their longest delay."""
+    wrappers = list_delay_wrappers(scenario.network)
+    if not wrappers or isinstance(scenario.rule, Agents):  # agents never share a batch
+        return False
+    delayed = wrappers[0]
+    if delayed.low == delayed.high or not delayed.is_random:
+        return False
+
+    # among many links, one almost surely has the longest possible delay
+    _, links = count_nodes_and_edges(remove_wrappers(delayed))
+    share_of_shorter_delays = 1 - 1 / (delayed.high - delayed.low + 1)
+    return bool(delayed.of.is_random or share_of_shorter_delays**links > _NEGLIGIBLE)
+
+
+def may_end_earlier(scenario: "AveragingScenario") -> bool:
+    """Return whether the links change, and the result of a run can be certain before the step limit."""
+    rule = scenario.rule.facing(scenario.traitors)
+    return isinstance(scenario.network, ChangingTopology) and can_become_final(rule, scenario.traitors)
+
+
+def has_cut_opinions(runs: Any) -> bool:
+    """Return whether a run of an opinion model reached its step limit."""
+    return bool(runs["termination"].eq("inconclusive").any())
 
 
 def has_ties(scenario: "NegotiationScenario") -> bool:

@@ -21,6 +21,7 @@ from ...models.market.price_range import spreads
 from ...models.networks.built import build
 from ...models.networks.formats.arrowheads import AS_DRAWN
 from ...models.networks.formats.ends import TRADERS_AS_ENDS
+from ...models.networks.phrases import ONE_WAY_LINKS
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
@@ -73,6 +74,7 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     `model` is its name. `meaning` says what has changed, as the end of a sentence. `concerns` says whether the results
     of a scenario can have changed. `frame` is the only frame that has changed, or empty for any frames.
     If a `symptom` is given, a folder is affected only if this function also finds it in the stored frame `runs`.
+    If the affected scenarios are no longer valid, `refusal` is a phrase of their error message.
     """
 
     model: str
@@ -80,6 +82,7 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     concerns: Callable[[_ScenarioT], bool]
     frame: str = ""
     symptom: Callable[[Any], bool] | None = None
+    refusal: str = ""
 
 
 # These names tell the type checker which scenario a lambda receives.
@@ -535,6 +538,51 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         OWN_CODE,
         "in a Society, a loop over neighbours sees the entries at its start, even if it calls rewire",
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "isolated-parties": Correction(
+        "averaging", "a party without working links still applies its rule", affected_runs.may_skip_rule
+    ),
+    "isolated-vectors": Correction(
+        "vectors", "a party without working links still applies its rule", affected_runs.may_skip_rule
+    ),
+    "delayed-mass": Correction(
+        "averaging",
+        "push-sum keeps the mass that is in transit on links with delays",
+        affected_runs.delays_mass,
+    ),
+    "delayed-vector-mass": Correction(
+        "vectors",
+        "push-sum keeps the mass that is in transit on links with delays",
+        affected_runs.delays_mass,
+    ),
+    "batched-delays": Correction(
+        "averaging",
+        "a run with random delays no longer depends on the other runs",
+        affected_runs.may_depend_on_batch,
+    ),
+    "final-opinions": Correction(
+        "averaging",
+        "a run on changing links ends when its result is certain",
+        affected_runs.may_end_earlier,
+        symptom=affected_runs.has_cut_opinions,
+    ),
+    "final-vectors": Correction(
+        "vectors",
+        "a run on changing links ends when its result is certain",
+        affected_runs.may_end_earlier,
+        symptom=affected_runs.has_cut_opinions,
+    ),
+    "one-way-pairs": Correction(
+        "averaging",
+        "rules for pairs no longer send opinions against the direction of a link",
+        lambda scenario: False,  # such a scenario is now refused: see `refusal`
+        refusal=ONE_WAY_LINKS,
+    ),
+    "one-way-vectors": Correction(
+        "vectors",
+        "rules for pairs no longer send opinions against the direction of a link",
+        lambda scenario: False,  # such a scenario is now refused: see `refusal`
+        refusal=ONE_WAY_LINKS,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

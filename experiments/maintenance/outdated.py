@@ -59,8 +59,9 @@ def _examine_folder(
         with warnings.catch_warnings(action="ignore"):  # the sweep has given its advice on these settings
             scenarios = _scenarios(folder, manifest, layout) if own else []
             certain, possible = [name for name, fix in own.items() if any(map(fix.concerns, scenarios))], []
-    except InputError:
-        certain, possible = [], [*own]
+    except InputError as error:
+        certain = [name for name, fix in own.items() if fix.refusal and fix.refusal in str(error)]
+        possible = [] if certain else [*own]
     if has_lost_control_seats(manifest):
         certain.append("control-seats")
     if has_ignored_entries(manifest):

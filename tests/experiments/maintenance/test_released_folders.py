@@ -318,6 +318,19 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     for name in after_080:  # see the other files test_old_*.py
         assert "0.8.0" in versions[name]
         newer.add(name)
+    for name in (
+        "isolated-parties",
+        "isolated-vectors",
+        "delayed-mass",
+        "delayed-vector-mass",
+        "batched-delays",
+        "final-opinions",
+        "final-vectors",
+        "one-way-pairs",
+        "one-way-vectors",
+    ):  # see test_old_links.py
+        assert "0.8.0" in versions[name]
+        newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
