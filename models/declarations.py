@@ -179,6 +179,9 @@ class Alternative(Generic[S]):
         Whether the alternative suits a setting. `Assumptions.can_affect_runs` must be true as well.
     compute, rule
         A function that takes the place of `value`, and its formula for readers, such as "traitors+1".
+    raise_within
+        In place of `value`, a function that returns an upper bound. The parameter is then the model's threshold, and
+        rises to its highest value in the sweep, as far as this bound permits.
     replaces_typed
         Whether the alternative also replaces a value that the user has given.
     sums
@@ -191,6 +194,7 @@ class Alternative(Generic[S]):
     applies: "Callable[[S, pd.DataFrame], bool] | None" = None
     compute: "Callable[[S, pd.DataFrame], object] | None" = None
     rule: str = ""
+    raise_within: "Callable[[S, pd.DataFrame], int] | None" = None
     replaces_typed: bool = False
     sums: tuple[str, ...] = ()
 
@@ -235,6 +239,14 @@ class Assumptions(Generic[S]):
             count = scenario.count_traitors_by_parameter().get(TRAITOR_COUNTS[name])
             return bool(count) and getattr(scenario, name) is not None
         return True
+
+    def is_worth_stating(self, name: str, scenarios: Sequence[S]) -> bool:
+        """Return whether summaries and reports name a choice, given the scenarios whose runs it can affect."""
+        return True
+
+    def read_threshold(self, scenario: S) -> int | None:
+        """Return the number that sets a defence up for some traitors, such as a quorum's size; None without one."""
+        return self.count_tolerated_faults(scenario)
 
     def read_value(self, name: str, scenario: S) -> object:
         """Return the value of a choice as a report shows it."""

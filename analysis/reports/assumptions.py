@@ -171,7 +171,7 @@ def _describe_choice(declared: Assumptions[Any], name: str, points: _Points, bri
         for scenario in affected
     ]
     settings = {_format_setting(name, value) for value in values}
-    if len(settings) != 1:
+    if len(settings) != 1 or not declared.is_worth_stating(name, affected):
         return []
 
     text = declared.explain_choice(name, settings.pop(), affected)

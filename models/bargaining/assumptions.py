@@ -25,9 +25,13 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
     def can_affect_runs(self, name: str, scenario: NegotiationScenario, unknown: Collection[str]) -> bool:
         """Return whether a choice matters with this procedure and these tactics."""
         procedure, tactic = scenario.procedure, scenario.tactic
-        if name == "rivals":  # users easily overlook that `tactic` applies to only one side
-            differs = scenario.rivals != tactic and not isinstance(tactic, PerParty)
-            return differs and self.can_affect_runs("tactic", scenario, unknown)
+        if name == "rivals":
+            is_replaced = isinstance(tactic, PerParty) or scenario._replaced_rivals is not None
+            return not is_replaced and self.can_affect_runs("tactic", scenario, unknown)
+        if name == "discounting" and getattr(scenario.domain, "discount", None) == 1:
+            return False
+        if name == "rival_offers" and scenario.capacity is None and not scenario.inventions:
+            return False
         if isinstance(procedure, DeferredAcceptance) and name in procedure.unused:
             return False
         if type(procedure) is SingleText and name == "tactic":  # the parties only vote
@@ -36,6 +40,10 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
             tactics = [tactic, scenario.rivals, *scenario.tactics.by_name.values()]
             return has_own_code(scenario) or any(map(_may_plan_later_rounds, tactics))
         return super().can_affect_runs(name, scenario, unknown)
+
+    def is_worth_stating(self, name: str, scenarios: Sequence[NegotiationScenario]) -> bool:
+        """Name the rivals only if their tactic differs, as users easily overlook that `tactic` applies to one side."""
+        return name != "rivals" or any(scenario.rivals != scenario.tactic for scenario in scenarios)
 
     def explain_choice(self, name: str, setting: str, scenarios: Sequence[NegotiationScenario]) -> str:
         """Say that the default tactic ignores discounting, because unequal payoffs then look like bargaining power."""

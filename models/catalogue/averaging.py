@@ -353,7 +353,9 @@ class Averaging(AgreementModel[AveragingScenario]):
 
     Scenario = AveragingScenario
     headlines = HEADLINES
-    reported_assumptions = OpinionAssumptions(choices=("rule", "network"), alternatives=ALTERNATIVES)
+    reported_assumptions = OpinionAssumptions(
+        choices=("rule", "network", "weights"), alternatives=ALTERNATIVES
+    )
     has = (Feature.NETWORK, Feature.OPINIONS)
     theory = (Theory.SPECTRUM, Theory.ROBUSTNESS)
     properties = PROPERTIES

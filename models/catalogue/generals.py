@@ -33,7 +33,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
-from ..declarations import Alternative, ToleranceCriterion
+from ..declarations import ToleranceCriterion
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.assumptions import MessageAssumptions
 from ..messages.base import CONNECTIVITY, MessageModel
@@ -41,11 +41,11 @@ from ..messages.batch import BatchResult, simulate_batches
 from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.judge import PROPERTIES, judge
 from ..messages.outcome_cautions import list_sender_cautions
+from ..messages.robustness import ALTERNATIVES
 from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.validity_cautions import list_validity_cautions
 from ..networks.built import count_nodes_and_edges
 from ..openings import Opening, openings
-from ..parties.robustness import declare_lies
 from ..records import Column, Detail, Record, rows_to_step_columns
 from ..seeds import Seed, seed_global_numbers
 from ..verdict import Judgement, Property, Status
@@ -163,7 +163,7 @@ class Generals(MessageModel[GeneralsScenario]):
     headlines = ("succeeded", "solved", "last_decision", "messages")
     reported_assumptions = MessageAssumptions(
         choices=("protocol", "network", "initial", "f", "channel"),
-        alternatives=(Alternative("initial", "bits(p=1)"), *declare_lies("colluding", "corrupting")),
+        alternatives=ALTERNATIVES,
     )
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

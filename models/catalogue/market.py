@@ -103,7 +103,7 @@ class Market(DealingModel[MarketScenario]):
     party_nouns = ("trader", "traders")
     headlines = ("efficiency", "honest_gain", "price")
     reported_assumptions = MarketAssumptions(
-        choices=("institution", "trader", "periods", "shouts", "escrow"),
+        choices=("institution", "trader", "periods", "shouts", "escrow", "reputation"),
         alternatives=ALTERNATIVES,
         default_sources={"sellers": ("trader",)},
     )

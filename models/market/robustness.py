@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from ...agents.market.traders._reinforced import Reinforced
+from ...agents.reputation.rules.accusers import Accusers
 from ..declarations import Alternative
 from ..parties.robustness import TRAITORS_AT_HUBS
 from .institutions import WithReserve
@@ -36,6 +37,10 @@ def _has_memory(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
     return has_learners or scenario.remembers
 
 
+def _has_accusers(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
+    return isinstance(scenario.reputation, Accusers)
+
+
 def _is_one_sided(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
     return isinstance(scenario.institution, WithReserve)
 
@@ -45,6 +50,8 @@ ALTERNATIVES: tuple[Alternative[MarketScenario], ...] = (
     Alternative("periods", 20, applies=_has_memory, sums=_SUMS_OVER_PERIODS),
     Alternative("tick", 0.001),
     Alternative("trader", "equilibrium", applies=_is_one_sided),
+    Alternative("reputation.q", 1, applies=_has_accusers),
+    Alternative("reputation.record", False, applies=_has_accusers),
     Alternative("conduct", "breach"),
     Alternative("placement", "buyer"),
     TRAITORS_AT_HUBS,

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from ..declarations import Alternative
-from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies
+from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies, has_unequal_degrees
 from ..scenario import Scenario
 
 if TYPE_CHECKING:
@@ -22,6 +22,7 @@ def _has_runs_cut_early(_scenario: Scenario, runs: "pd.DataFrame") -> bool:
 
 ALTERNATIVES: tuple[Alternative[Any], ...] = (
     Alternative("max_steps", _AMPLE_STEPS, applies=_has_runs_cut_early),
+    Alternative("weights", "uniform", applies=lambda scenario, _: has_unequal_degrees(scenario)),
     *declare_lies("extreme", "equivocating"),
     TRAITORS_AT_HUBS,
 )

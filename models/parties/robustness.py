@@ -8,15 +8,17 @@ from ...agents.conducts.delaying import Delaying
 from ...agents.conducts.hunting import Hunting
 from ...agents.conducts.selective import Selective
 from ...agents.conducts.silent import Silent
+from ...core.parameters import has_own_code
 from ..declarations import Alternative
 from ..networks.built import Same
+from ..networks.topologies.random_regular import RandomRegular
 from ..placements._ties import draw_degrees
 from .scenario import PartyScenario
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["TRAITORS_AT_HUBS", "declare_lies"]
+__all__ = ["TRAITORS_AT_HUBS", "declare_lies", "has_unequal_degrees"]
 
 _BENIGN_FAULTS = (Crash, Delaying, Hunting, Selective, Silent)
 
@@ -35,10 +37,15 @@ def _permits_other_lies(scenario: PartyScenario, runs: "pd.DataFrame") -> bool:
     return conduct.lies and not any(isinstance(single, _BENIGN_FAULTS) for single in conduct.singles)
 
 
-def _has_unequal_degrees(scenario: PartyScenario, _runs: "pd.DataFrame") -> bool:
-    if scenario.network is None:
+def has_unequal_degrees(scenario: PartyScenario) -> bool:
+    """Return whether some parties can have more neighbours than others."""
+    if scenario.network is None or type(scenario.network) is RandomRegular:  # its draws would cost time
         return False
+    if scenario.network.is_random and has_own_code(scenario.network):
+        return True  # a summary must not run the user's code to find out
     return any(degrees.min() < degrees.max() for degrees in draw_degrees(Same(scenario.topology)))
 
 
-TRAITORS_AT_HUBS: Alternative[Any] = Alternative("placement", "highest-degree", applies=_has_unequal_degrees)
+TRAITORS_AT_HUBS: Alternative[Any] = Alternative(
+    "placement", "highest-degree", applies=lambda scenario, _: has_unequal_degrees(scenario)
+)

@@ -27,6 +27,13 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
             return do_traitors_speak and tells_lies(conduct) and can_delay_or_lose(scenario.channel)
         return super().can_affect_runs(name, scenario, unknown)
 
+    def read_threshold(self, scenario: PriceLedgerScenario) -> int | None:
+        """Return the size of a quorum, or the number of prices that a server trims at each end."""
+        mechanism = scenario.mechanism
+        if isinstance(mechanism, Quorum):
+            return mechanism.size
+        return mechanism.f if isinstance(mechanism, TrimmedAveraging) else None
+
     def format_threshold(self, name: str, scenario: PriceLedgerScenario) -> str:
         """Return a mechanism with its decisive parameter, even if this is the default."""
         value = getattr(scenario, name)

@@ -1,0 +1,35 @@
+"""The alternatives that `Result.robustness` tries in the model `generals`."""
+
+from typing import TYPE_CHECKING
+
+from ..declarations import Alternative
+from ..parties.robustness import declare_lies
+from .guarantees import may_lie, most_tolerated
+from .scenario import MessageScenario
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["ALTERNATIVES"]
+
+
+def _find_bound(scenario: MessageScenario, runs: "pd.DataFrame") -> int:
+    """Return the number of traitors that the protocol and its relay tolerate on the networks of all runs."""
+    sizes = runs["nodes"].dropna()
+    if sizes.empty:  # all runs failed
+        return 0
+
+    nodes = int(sizes.min())
+    bound = most_tolerated(scenario, nodes)
+    if "connectivity" not in runs.columns or not (runs["connectivity"] < nodes - 1).any():
+        return bound  # no message is relayed
+    routes = int(runs["connectivity"].min())
+    routes_per_traitor = 2 if may_lie(scenario) else 1
+    return min(bound, (routes - 1) // routes_per_traitor)
+
+
+ALTERNATIVES: tuple[Alternative[MessageScenario], ...] = (
+    Alternative("initial", "bits(p=1)"),
+    Alternative("f", raise_within=_find_bound, rule="min(most traitors, bound)"),
+    *declare_lies("colluding", "corrupting"),
+)
