@@ -59,8 +59,13 @@ class Setting:
         level = self.levels.get(part)
         if not isinstance(level, Parameters):
             return False
-        # a stored level omits a typed value that equals the default, but its label has it
-        return name in level.model_fields_set or bool(re.search(rf"\b{name}\s*=", self.labels[part]))
+        return name in level.model_fields_set or self.is_in_label(parameter)
+
+    def is_in_label(self, parameter: str) -> bool:
+        """Return whether the label of a part names a parameter. A stored level omits one that equals its default."""
+        label = self.labels.get(parameter.partition(".")[0], "")
+        name = parameter.rpartition(".")[2]
+        return bool(re.search(rf"\b{name}\s*=", label))
 
 
 class Original:

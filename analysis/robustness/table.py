@@ -1,7 +1,6 @@
 """The table of `Result.robustness`: a DataFrame that prints within 100 columns, with notes below its rows."""
 
 from collections.abc import Iterator, Sequence
-from html import escape
 from textwrap import fill
 from typing import Any, NamedTuple
 
@@ -10,14 +9,17 @@ import pandas as pd
 from ...core.errors import escape_control_characters
 from ...core.printing import escape_unprintable_text
 from ..labels import number
-from ..statistics.cells import align_columns
+from ..runs.cautions import format_caution
+from ..statistics.printed_form import PrintedForm
 from .original import Original
-from .variants import Variant, list_unvaried_assumptions
+from .unvaried import list_unvaried_defaults
+from .variants import Variant
 from .verdicts import Finding, Verdict
 
 __all__ = ["Trial", "build_table"]
 
 _WIDTH = 100
+_MAX_UNVARIED = 80  # a user's default can be a dict with an entry for each agent
 _COLUMNS = ["alternative", "verdict", "finding", "before", "after", "after_low", "after_high"]
 _MEANINGS = {
     Verdict.REVERSES: "a difference between two settings changes its sign",
@@ -35,6 +37,9 @@ class Trial(NamedTuple):
     variant: Variant
     finding: Finding
     remarks: list[str]
+    cautions: list[str]
+    identical_runs: int
+    """The number of the variant's runs if all have the same value as before, and otherwise 0."""
 
 
 @escape_unprintable_text
@@ -48,38 +53,41 @@ class _Findings(pd.DataFrame):
     def __repr__(self) -> str:
         if list(self.columns) != _COLUMNS:
             return repr(pd.DataFrame(self))
-        lines = [*self._format_rows(), "", *self._list_notes()]
+        form = self._build_form()
+        lines = [*_fit_rows(form), "", *form.notes]
         return "\n".join(fill(line, _WIDTH, subsequent_indent="  ", break_on_hyphens=False) for line in lines)
 
     def _repr_html_(self) -> Any:
-        with pd.option_context("display.max_colwidth", None):
-            html = pd.DataFrame(self)._repr_html_()  # type: ignore[operator]
-        if not html or list(self.columns) != _COLUMNS:
-            return html
-        return html + "".join(f"<p>{escape(note)}</p>" for note in self._list_notes())
+        if list(self.columns) != _COLUMNS or not pd.get_option("display.notebook_repr_html"):
+            return pd.DataFrame(self)._repr_html_()  # type: ignore[operator]
+        return self._build_form().format_html()
 
-    def _format_rows(self) -> list[str]:
-        """Return the heading and the rows. If they are too wide, each finding gets a line below its row."""
+    def _build_form(self) -> PrintedForm:
         cells = {name: [_format_cell(value) for value in self[name]] for name in _COLUMNS}
         intervals = zip(cells.pop("after_low"), cells.pop("after_high"), strict=True)
         for row, (low, high) in enumerate(intervals):
             if low != high:
                 cells["after"][row] += f" ({low} to {high})"
-        lines = align_columns(cells.items())
-        if max(map(len, lines)) <= _WIDTH:
-            return lines
-
-        findings = cells.pop("finding")
-        heading, *rows = align_columns(cells.items())
-        lines = [heading]
-        for line, finding in zip(rows, findings, strict=True):
-            lines += [line, f"  {finding}"]
-        return lines
+        return PrintedForm(pd.DataFrame(cells), self._list_notes())
 
     def _list_notes(self) -> list[str]:
         verdicts = set(self["verdict"])
         meanings = [f"{verdict}: {meaning}." for verdict, meaning in _MEANINGS.items() if verdict in verdicts]
         return [*meanings, *map(escape_control_characters, self.attrs.get("notes", ()))]
+
+
+def _fit_rows(form: PrintedForm) -> list[str]:
+    """Return the heading and the rows. If they are too wide, each finding gets a line below its row."""
+    lines = form.format_rows()
+    if max(map(len, lines)) <= _WIDTH:
+        return lines
+
+    narrow_form = form._replace(cells=form.cells.drop(columns="finding"))
+    heading, *rows = narrow_form.format_rows()
+    lines = [heading]
+    for line, finding in zip(rows, form.cells["finding"], strict=True):
+        lines += [line, f"  {finding}"]
+    return lines
 
 
 def _format_cell(value: object) -> str:
@@ -91,16 +99,21 @@ def build_table(
 ) -> pd.DataFrame:
     """Return the table with a row for each trial. `replicates` has their number at each setting."""
     rows = []
-    for variant, finding, _ in trials:
-        words = [variant.label, str(finding.verdict), _describe_finding(original, finding)]
+    for trial in trials:
+        finding = trial.finding
+        words = [trial.variant.label, str(finding.verdict), _describe_finding(original, trial)]
         rows.append([*words, finding.before, finding.after, finding.after_low, finding.after_high])
     table = _Findings(rows, columns=_COLUMNS)
     table.attrs["notes"] = list(_write_notes(original, column, replicates, trials))
     return table
 
 
-def _describe_finding(original: Original, finding: Finding) -> str:
+def _describe_finding(original: Original, trial: Trial) -> str:
     """Return words such as "difference: traitors=2 minus 0, at network=ring"."""
+    if trial.identical_runs:
+        return f"identical in all {trial.identical_runs:,} runs"
+
+    finding = trial.finding
     labels = original.settings[finding.setting].labels
     levels = {factor: f"{factor}={labels[factor]}" for factor in original.swept}
     if finding.baseline is None:
@@ -116,6 +129,9 @@ def _describe_finding(original: Original, finding: Finding) -> str:
 def _write_notes(
     original: Original, column: str, replicates: Sequence[int], trials: Sequence[Trial]
 ) -> Iterator[str]:
+    if any(trial.identical_runs for trial in trials):
+        yield f"identical: {column} changed in no run, so the alternative may never have acted."
+
     most = max(replicates)
     count = str(most) if min(replicates) == most else f"{min(replicates)} to {most}"
     yield f"Values of {column} from {count} replicates, with 95 % intervals."
@@ -126,9 +142,13 @@ def _write_notes(
     for trial in trials:
         if remarks := _list_remarks(original, trial):
             yield f"With {trial.variant.label}, {'; '.join(remarks)}."
+        for caution in trial.cautions:
+            yield format_caution(f"with {trial.variant.label}, {caution}")
 
-    unvaried = list_unvaried_assumptions(original, variants)
-    yield f"Not varied: {', '.join(unvaried) or 'the other parameters and the rules of the model'}."
+    unvaried = list_unvaried_defaults(original, variants)
+    if len(unvaried) > _MAX_UNVARIED:
+        unvaried[_MAX_UNVARIED:] = [f"and {len(unvaried) - _MAX_UNVARIED:,} more"]
+    yield f"Not varied: {', '.join(unvaried) or 'the values that you fixed, and the rules of the model'}."
 
     if any(trial.finding.verdict == Verdict.UNCLEAR and not trial.finding.lacks_values for trial in trials):
         more = 4 * most  # halves the intervals

@@ -1,5 +1,6 @@
 """Run a sweep with each alternative, after a check that the present code still gives the stored results."""
 
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
@@ -8,10 +9,9 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...core.cautions import CautionKind
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.plan import Plan, check_integer
-from ...experiments.designs.plan_cautions import list_plan_cautions
 from ...experiments.executors.running import check_options, run_plan_quietly
 from ...experiments.frames.outcomes import NO_OUTCOMES, is_cut, is_ok
 from ...experiments.result import Result
@@ -27,7 +27,7 @@ from .verdicts import MIN_PAIRS, Finding, Verdict, judge_alternative
 
 __all__ = ["can_test_column", "try_alternatives"]
 
-_MIN_REPLICATES = 10
+_MIN_REPLICATES = 20
 _MAX_UNFINISHED_SHARE = 0.05
 
 
@@ -64,11 +64,10 @@ def try_alternatives(
 
     run = partial(run_plan_quietly, workers=workers, progress=progress)
     before = _repeat_original(original, column, counts, run)
-    trials = []
-    for variant, plan in zip(variants, plans, strict=True):
-        trial = _judge_variant(original, variant, column, counts, before, run(plan))
-        trial.remarks.extend(_list_idle_cautions(plan, variant.parameter))
-        trials.append(trial)
+    trials = [
+        _judge_variant(original, variant, column, counts, before, run(plan))
+        for variant, plan in zip(variants, plans, strict=True)
+    ]
     return build_table(original, column, counts, trials)
 
 
@@ -190,13 +189,41 @@ def _judge_variant(
         remarks.append(f"{column} is rescaled to the sweep's number of {parameter}")
 
     comparisons = [pair for pair in original.list_comparisons() if variant.refusals.keys().isdisjoint(pair)]
+    if unfair := _find_unfair_comparisons(original, variant, comparisons):
+        comparisons = [pair for pair in comparisons if pair not in unfair]
+        remarks.append("numbers of traitors with unequal thresholds are not compared")
+
     resolution = MAX_CONVERGED_ERROR if has_converged(original.result.runs, before.outcome) else 0.0
     outcome = _join_values(before, new._replace(ends=after))
     finding = judge_alternative(outcome, counts, changed, comparisons, resolution=resolution)
     if _rests_on_lower_bounds(finding, variant, before, new):
         finding = finding._replace(verdict=Verdict.UNCLEAR, lacks_values=True)
         remarks.append("the means of unfinished durations are only lower bounds")
-    return Trial(variant, finding, remarks)
+
+    # missing values and unfinished durations are equal too, but their verdict is unclear
+    has_same_values = np.array_equal(before.ends[changed], new.ends, equal_nan=True)
+    is_identical = has_same_values and finding.verdict == Verdict.HOLDS
+    cautions = _list_new_cautions(original, variant, result)
+    return Trial(variant, finding, remarks, cautions, identical_runs=len(result.runs) if is_identical else 0)
+
+
+def _find_unfair_comparisons(
+    original: Original, variant: Variant, comparisons: Sequence[tuple[int, int]]
+) -> set[tuple[int, int]]:
+    """Return the comparisons that would blame the traitors for a threshold that the variant has changed."""
+    read_threshold = original.model.reported_assumptions.read_threshold
+    traitors = [setting.scenario.count_traitors_by_parameter() for setting in original.settings]
+    before = [read_threshold(setting.scenario) for setting in original.settings]
+    after = before.copy()
+    for position, levels in variant.levels.items():
+        after[position] = read_threshold(original.build_scenario(levels))
+
+    unfair = set()
+    for first, second in comparisons:
+        has_changed = after[first] != before[first] or after[second] != before[second]
+        if has_changed and after[first] != after[second] and traitors[first] != traitors[second]:
+            unfair.add((first, second))
+    return unfair
 
 
 def _rests_on_lower_bounds(finding: Finding, variant: Variant, before: _Values, new: _Values) -> bool:
@@ -239,7 +266,19 @@ def _describe_endings(runs: pd.DataFrame) -> Iterator[str]:
         yield f"{cut} of {len(runs)} runs hit a limit of steps or events"
 
 
-def _list_idle_cautions(plan: Plan, parameter: str) -> list[str]:
-    """Return the cautions that say that a parameter has no effect, so that its row tests nothing."""
-    idle = [caution for caution in list_plan_cautions(plan) if caution.kind == CautionKind.IDLE_SETTING]
-    return [caution for caution in idle if caution.subject == parameter]
+def _list_new_cautions(original: Original, variant: Variant, result: Result) -> list[str]:
+    """Return the cautions of a variant's `result` that the sweep lacks, and all about the changed parameter."""
+    known = set(map(_identify_caution, original.result.cautions))
+    cautions: list[str] = []
+    for caution in result.cautions:
+        is_counted = caution.kind in (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)  # in `_describe_endings`
+        is_new = caution.subject == variant.parameter or _identify_caution(caution) not in known
+        if is_new and not is_counted:
+            cautions.append(caution)
+    return cautions
+
+
+def _identify_caution(caution: Caution) -> tuple[str, str]:
+    """Return what stays the same if a caution recurs with other numbers, or in other runs."""
+    text = caution.partition(" (seen in ")[0]
+    return caution.kind, caution.subject or re.sub(r"[\d.,]+", "", text)

@@ -1,15 +1,19 @@
 """Variants: the settings of a sweep after one alternative has been applied to them. Nothing here runs a model."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 import numpy as np
+import pandas as pd
 
 from ...agents.conducts._several import Several
 from ...core.cautions import Caution, CautionKind
+from ...core.dotted_parameters import get_default_or_none
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import Parameters, allow_incomplete_parts
+from ...core.settings_objects import find_entry, flatten_entries, is_settings_object
+from ...core.text_form import text_to_value
 from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.design import grid
 from ...experiments.designs.factors import check_names
@@ -23,9 +27,10 @@ from ...models.mesa_model import add_open_parameters
 from ...models.parties.scenario import PartyScenario
 from .original import Original, Setting
 
-__all__ = ["Variant", "build_variants", "can_test_assumptions", "list_unvaried_assumptions"]
+__all__ = ["Variant", "build_variants", "can_test_assumptions", "change_levels", "has_effect"]
 
 _MAX_PROBED_SETTINGS = 30
+_MISSING = object()
 _TECHNICAL_PARAMETERS = ("max_steps", "model_seed", "traitor_share")
 
 
@@ -84,36 +89,22 @@ def build_variants(original: Original, own: Mapping[str, Any]) -> list[Variant]:
         reason = "this model declares no alternatives"
         if original.model.reported_assumptions.alternatives:
             reason = "none of the model's alternatives applies to this sweep"
-        names = list_unvaried_assumptions(original, []) or ["max_steps"]
-        raise InputError(f"{reason}; give your own, as in result.robustness({names[0]}=[...])")
+        example = f"result.robustness({_suggest_parameter(original)}=[...])"
+        raise InputError(f"{reason}; give your own, as in {example} in Python")
     return variants
 
 
-def list_unvaried_assumptions(original: Original, variants: Sequence[Variant]) -> list[str]:
-    """Return the assumptions that neither the sweep nor a variant changes; without declared ones, all parameters."""
-    declared = original.model.reported_assumptions
-    fields = original.model.Scenario.model_fields
-    if declared.choices:
-        choices = [*declared.list_choices(), "conduct"]
-    else:
-        choices = [name for name in fields if name not in _TECHNICAL_PARAMETERS]
-    candidates = [*(Alternative(name) for name in choices if name in fields), *declared.alternatives]
-    tested = {variant.parameter for variant in variants}
-
-    names = []
-    for candidate in candidates:
-        name = candidate.parameter
-        is_varied = name in tested or _is_among(name, original.swept)
-        if not is_varied and any(
-            _is_applicable(original, candidate, setting) for setting in original.settings
-        ):
-            names.append(name)
-    return list(dict.fromkeys(names))
+def _suggest_parameter(original: Original) -> str:
+    """Return a parameter that the sweep does not vary, for the example in a message."""
+    for name in (*original.model.reported_assumptions.choices, *original.model.Scenario.model_fields):
+        if name not in _TECHNICAL_PARAMETERS and not _is_among(name, original.swept):
+            return name
+    return "max_steps"
 
 
 def _is_among(parameter: str, factors: Iterable[str]) -> bool:
     """Return whether a parameter such as `rule`, or a part of it such as `rule.f`, is one of some factors."""
-    return any(parameter in (factor, factor.partition(".")[0]) for factor in factors)
+    return any(factor == parameter or factor.startswith(f"{parameter}.") for factor in factors)
 
 
 def _is_applicable(original: Original, alternative: Alternative[Any], setting: Setting) -> bool:
@@ -130,20 +121,20 @@ def _build_declared_variants(original: Original, settings: Sequence[Setting]) ->
         refusals = {}
         for position, value in values.items():
             try:
-                levels[position] = _change_levels(original, settings[position], parameter, value)
+                levels[position] = change_levels(original, settings[position], parameter, value)
             except InputError as error:
                 refusals[position] = str(error)
-        if not any(_has_effect(original, parameter, changed) for changed in levels.values()):
+        if not any(has_effect(original, parameter, changed) for changed in levels.values()):
             continue
 
         texts = {_format_value(value) for value in values.values()}
-        is_uniform = len(texts) == 1 and len(values) == len(settings)
+        is_uniform = len(texts) == 1 and (len(values) == len(settings) or alternative.raise_within)
         text = alternative.rule if alternative.rule and not is_uniform else texts.pop()
         replaced = settings[min(levels)].labels.get(parameter, "")
         yield Variant(f"{parameter}={text}", parameter, levels, refusals, replaced)
 
 
-def _has_effect(original: Original, parameter: str, levels: Mapping[str, Any]) -> bool:
+def has_effect(original: Original, parameter: str, levels: Mapping[str, Any]) -> bool:
     """Return False if the model knows that a parameter is idle, as is a lie that no traitor gets to tell."""
     sentences = original.build_scenario(levels).idle_settings()
     return not any(isinstance(sentence, Caution) and sentence.subject == parameter for sentence in sentences)
@@ -161,7 +152,7 @@ def _choose_values(
     if _is_among(parameter, original.swept_among_treated):
         return {}
 
-    values = {}
+    applicable = {}
     for position, setting in enumerate(settings):
         if _defines_control(original, setting, parameter) or not _is_applicable(
             original, alternative, setting
@@ -169,11 +160,33 @@ def _choose_values(
             continue
         if setting.is_typed(parameter) and not alternative.replaces_typed:
             return {}
+        applicable[position] = setting
+    if alternative.raise_within:
+        return _raise_thresholds(original, applicable, alternative.raise_within)
+
+    values = {}
+    for position, setting in applicable.items():
         value = (
             alternative.compute(setting.scenario, setting.runs) if alternative.compute else alternative.value
         )
         if str(getattr(setting.scenario, parameter, None)) != str(value):
             values[position] = value
+    return values
+
+
+def _raise_thresholds(
+    original: Original, settings: Mapping[int, Setting], find_bound: Callable[[Any, pd.DataFrame], int]
+) -> dict[int, object]:
+    """Return the highest threshold of the sweep, or else the bound, for each setting whose own threshold is lower."""
+    read_threshold = original.model.reported_assumptions.read_threshold
+    thresholds = {position: read_threshold(setting.scenario) or 0 for position, setting in settings.items()}
+    highest = max(thresholds.values(), default=0)
+
+    values: dict[int, object] = {}
+    for position, setting in settings.items():
+        raised = min(highest, find_bound(setting.scenario, setting.runs))
+        if raised > thresholds[position]:
+            values[position] = raised
     return values
 
 
@@ -195,7 +208,42 @@ def _build_own_variant(original: Original, parameter: str, level: Level) -> Vari
         raise InputError(
             f"the sweep already varies {parameter}; add the value to its levels, or select one level first"
         )
+    for position, changed in levels.items():
+        for factor in changed:
+            if _is_overruled(original, settings[position], parameter, level.value, by=factor):
+                raise InputError(
+                    f"the sweep's factor {factor} would overrule this entry of your alternative for {parameter}; "
+                    f'name only the entry to change, as in **{{"{parameter}.NAME": ...}}, or sweep without {factor}'
+                )
     return Variant(f"{parameter}={level.name or _format_value(level.value)}", parameter, levels)
+
+
+def _is_overruled(original: Original, setting: Setting, parameter: str, value: object, *, by: str) -> bool:
+    """Return whether a factor such as `bank.rate` would replace an entry of the new value of `bank`."""
+    if not by.startswith(f"{parameter}."):
+        return False
+    entry = _read_entry(value, by.removeprefix(f"{parameter}."))
+    if entry is _MISSING or entry == level_to_label(setting.levels[by]):
+        return False
+    if by not in original.swept:
+        return True
+
+    # a whole object needs some value for a swept entry, and asks for no change if it keeps the former one
+    name, _, path = by.partition(".")
+    default = get_default_or_none(type(setting.scenario).model_fields[name])
+    return entry != _read_entry(setting.levels.get(name, default), path)
+
+
+def _read_entry(value: object, path: str) -> object:
+    """Return the label of an entry in a settings object, or of a parameter that a part was given; else `_MISSING`."""
+    if isinstance(value, Parameters):
+        value = value.collect_given_parameters()
+    elif isinstance(value, str):
+        value = text_to_value(value)
+    if not is_settings_object(value):
+        return _MISSING
+    entry = find_entry(value, path)
+    return _MISSING if entry is None and path not in flatten_entries(value) else level_to_label(entry)
 
 
 def _change_all_settings(
@@ -208,9 +256,7 @@ def _change_all_settings(
         if _defines_control(original, setting, parameter) and parameter in original.swept:
             continue
         try:
-            levels[position] = _change_levels(
-                original, setting, parameter, value, keeps_details=keeps_details
-            )
+            levels[position] = change_levels(original, setting, parameter, value, keeps_details=keeps_details)
         except UnknownNameError as error:
             errors.append(error)
     if not levels or (errors and "." not in parameter):
@@ -222,7 +268,7 @@ def _count_distinct(points: Iterable[Mapping[str, Any]]) -> int:
     return len({tuple(map(level_to_key, levels.values())) for levels in points})
 
 
-def _change_levels(
+def change_levels(
     original: Original, setting: Setting, parameter: str, value: object, *, keeps_details: bool = False
 ) -> dict[str, Any]:
     """Return the levels of a setting with another value of one parameter. Raise InputError if the model refuses them.

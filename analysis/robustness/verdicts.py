@@ -5,7 +5,9 @@
    correction for all means and differences. The intervals are those of `against` and `versus`.
 3. A difference is *present* if it is that large, and its 95 % interval excludes 0. This decides whether a changed
    difference reverses, vanishes, appears or only shifts.
-4. A lack of significance is no evidence of equality. Without a change, the verdict is therefore "holds" only if no mean
+4. A reversal needs no smallest effect, because a paper can rest on the sign of a small difference. It only has to
+   exceed numerical errors.
+5. A lack of significance is no evidence of equality. Without a change, the verdict is therefore "holds" only if no mean
    has moved by the smallest effect.
 """
 
@@ -84,14 +86,19 @@ def judge_alternative(
     before, after = _split_halves(_estimate_blocks(outcome, size))
     is_share = outcome.is_share or outcome.padding is not None
     scale = 1.0 if is_share else before["mean"].abs().fillna(0).max()
-    smallest = max(_SMALLEST_EFFECT * scale * (1 - _ROUNDING), resolution, _ROUNDING)
+    resolution = max(resolution, _ROUNDING, _ROUNDING * scale)
+    smallest = max(_SMALLEST_EFFECT * scale * (1 - _ROUNDING), resolution)
     confidence = 1 - _RISK / (len(replicates) + len(comparisons))
 
-    if comparisons and (finding := _judge_differences(outcome, size, comparisons, smallest, confidence)):
+    finding = _judge_differences(
+        outcome, size, comparisons, smallest=smallest, resolution=resolution, confidence=confidence
+    )
+    if finding:
         return finding
 
     movement = (after - before)[["mean", "mean_upper"]].abs().max(axis=1).iloc[list(changed)].fillna(-1)
-    has_changed = _mark_changes(outcome, size, smallest, confidence)[list(changed)]
+    changes = _estimate_changes(outcome, size, confidence)
+    has_changed = _find_signs(changes, smallest)[list(changed)] != 0
     has_value_before, has_value_after = outcome.values.notna().to_numpy().reshape(2, -1, size)
     unpaired_shares = (has_value_before != has_value_after).sum(axis=1) / np.array(replicates)
     has_pairs = (before["mean"].notna().to_numpy() & has_value_after.any(axis=1))[list(changed)].any()
@@ -113,34 +120,51 @@ def judge_alternative(
 
 
 def _judge_differences(
-    outcome: Outcome, size: int, comparisons: Sequence[tuple[int, int]], smallest: float, confidence: float
+    outcome: Outcome,
+    size: int,
+    comparisons: Sequence[tuple[int, int]],
+    *,
+    smallest: float,
+    resolution: float,
+    confidence: float,
 ) -> Finding | None:
     """Return the gravest finding among the differences that have changed, if there are any."""
+    if not comparisons:
+        return None
+
     setting_count = len(outcome.values) // (2 * size)
     baselines, treated = np.concatenate([comparisons, np.add(comparisons, setting_count)]).T
     differences = _subtract_blocks(outcome, size, treated, baselines)
-    changed_rows = np.flatnonzero(_mark_changes(differences, size, smallest, confidence)).tolist()
-    if not changed_rows:
+    changes = _estimate_changes(differences, size, confidence)
+    is_significant = _find_signs(changes, resolution) != 0
+    if not is_significant.any():
         return None
 
     before, after = _split_halves(_estimate_blocks(differences, size))
+    has_opposite_signs = _find_signs(before, resolution) * _find_signs(after, resolution) < 0
+    is_reversed = is_significant & has_opposite_signs
+    has_changed = _find_signs(changes, smallest) != 0
     signs_before = _find_signs(before, smallest)
     signs_after = _find_signs(after, smallest)
+
     findings = []
-    for row in changed_rows:
+    for row in np.flatnonzero(is_reversed | has_changed).tolist():
         old, new, low, high = _read_numbers(before, after, row)
-        verdict = _classify_change(old, new, signs_before[row], signs_after[row])
+        if is_reversed[row]:
+            verdict = Verdict.REVERSES
+        else:
+            verdict = _classify_change(old, new, signs_before[row], signs_after[row])
         baseline, setting = comparisons[row]
         findings.append(Finding(verdict, setting, baseline, old, new, low, high))
     return max(
-        findings, key=lambda found: (list(Verdict).index(found.verdict), abs(found.after - found.before))
+        findings,
+        key=lambda found: (list(Verdict).index(found.verdict), abs(found.after - found.before)),
+        default=None,
     )
 
 
 def _classify_change(old: float, new: float, old_sign: int, new_sign: int) -> Verdict:
-    """Return the verdict on a difference that has changed. Its sign is 0 where it is not present."""
-    if old_sign and new_sign == -old_sign:
-        return Verdict.REVERSES
+    """Return the verdict on a difference that has changed, but not reversed. Its sign is 0 where it is not present."""
     if old_sign and not new_sign and new / old < 0.5:
         return Verdict.VANISHES
     if new_sign and not old_sign and old / new < 0.5:
@@ -148,11 +172,10 @@ def _classify_change(old: float, new: float, old_sign: int, new_sign: int) -> Ve
     return Verdict.SHIFTS
 
 
-def _mark_changes(outcome: Outcome, size: int, smallest: float, confidence: float) -> NDArray[np.bool_]:
-    """Return whether each block of the second half differs from its partner in the first half."""
+def _estimate_changes(outcome: Outcome, size: int, confidence: float) -> pd.DataFrame:
+    """Return the mean by which each block of the second half differs from its partner in the first half."""
     first, second = np.arange(len(outcome.values) // size).reshape(2, -1)
-    changes = _estimate_blocks(_subtract_blocks(outcome, size, second, first), size, confidence)
-    return _find_signs(changes, smallest).astype(bool)
+    return _estimate_blocks(_subtract_blocks(outcome, size, second, first), size, confidence)
 
 
 def _find_signs(estimates: pd.DataFrame, smallest: float) -> NDArray[np.int64]:

@@ -1,9 +1,8 @@
 """The table of `Result.tolerance`: a DataFrame of numbers, whose printed form claims only what was tried."""
 
 from collections.abc import Sequence
-from html import escape
 from textwrap import fill
-from typing import Any, NamedTuple
+from typing import Any
 
 import pandas as pd
 
@@ -16,27 +15,15 @@ from ...models.agreement import AgreementModel
 from ...models.shares import SHARE
 from ..reports.assumptions import describe_assumptions
 from ..runs.cautions import format_caution
-from ..statistics.cells import align_columns, drop_empty_columns
+from ..statistics.cells import drop_empty_columns
+from ..statistics.printed_form import PrintedForm
 from .notes import write_notes
 from .rows import Row, build_rows
 
-__all__ = ["PrintedForm", "build_tolerance_table"]
+__all__ = ["build_tolerance_table"]
 
 _WIDTH = 100
 _NUMBERS = ("tolerated", "safe", "proven", "fails_at", "run")
-
-
-class PrintedForm(NamedTuple):
-    """The text of each cell, and the paragraphs below the rows."""
-
-    cells: pd.DataFrame
-    notes: list[str]
-    assumptions: str
-    cautions: list[str]
-
-    def format_rows(self) -> list[str]:
-        """Return the heading and the rows."""
-        return align_columns((str(name), texts.tolist()) for name, texts in self.cells.items())
 
 
 @escape_unprintable_text
@@ -65,9 +52,7 @@ class _Tolerance(pd.DataFrame):
         form = self._select_form()
         if form is None or not pd.get_option("display.notebook_repr_html"):
             return pd.DataFrame(self)._repr_html_()  # type: ignore[operator]
-        notes = [f"<p>{escape(text)}</p>" for text in (*form.notes, form.assumptions) if text]
-        cautions = [f"<p><b>{escape(text)}</b></p>" for text in form.cautions]
-        return "".join([form.cells.to_html(index=False, border=0), *notes, *cautions])
+        return form.format_html()
 
     def _select_form(self) -> PrintedForm | None:
         """Return the printed form of the remaining rows and columns; None if their values have changed."""

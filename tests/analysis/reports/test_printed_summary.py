@@ -146,7 +146,7 @@ def test_the_assumptions_end_with_the_call_that_tests_them(bluffs):
     assert str(bluffs.summary()).endswith('Test them: result.robustness("realised_efficiency")')
     assert str(bluffs.summary("deal_share")).endswith('Test them: result.robustness("deal_share")')
     assert "Test them" not in read_words("locks", max_steps=5)
-    assert "Test them" not in read_words("averaging")  # no alternative applies
+    assert "Test them" not in read_words("averaging", network="ring")  # no alternative applies
     assert "Test them" not in str(bluffs.summary("seconds"))
     assert "Test them" not in str(bluffs.select(traitors=0).summary("traitor_gain"))
 

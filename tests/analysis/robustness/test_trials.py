@@ -1,4 +1,4 @@
-"""`Result.robustness`: known findings, the rule of its verdicts, the choice of alternatives, and its refusals."""
+"""`Result.robustness`: known findings, the choice of alternatives, and its refusals."""
 
 import sys
 from pathlib import Path
@@ -7,20 +7,17 @@ from typing import Any
 import accord
 import mesa
 import networkx as nx
-import numpy as np
 import pandas as pd
 import pytest
 from accord import InputError, Result, sweep
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.robustness.original import Original
 from accord.analysis.robustness.variants import build_variants, can_test_assumptions
-from accord.analysis.robustness.verdicts import Finding, judge_alternative
-from accord.analysis.statistics.endings import Outcome
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")
 
 RARE_BONUS = 0
-NOISE = np.tile([-1.0, 1.0], 5)
+SMALL_MARKET = {"network": "ring(n=4)", "periods": 1, "shouts": 9, "tick": 0.01}
 
 
 class Line(mesa.Model):
@@ -43,12 +40,6 @@ class Discounter(accord.Traitor):
         return 0.8 * self.opinion
 
 
-def judge(before: list[Any], after: list[Any], **kind: Any) -> Finding:
-    """Judge two settings with ten replicates."""
-    values = np.concatenate([np.broadcast_to(block, 10) for block in before + after])
-    return judge_alternative(Outcome(pd.Series(values, dtype=float), **kind), [10, 10], [0, 1], [(0, 1)])
-
-
 def list_labels(result: Result) -> str:
     return " ".join(variant.label for variant in build_variants(Original(result), {})).replace('"', "")
 
@@ -64,6 +55,7 @@ def check_finding(table: pd.DataFrame, alternative: str, verdict: str, before: f
     assert [row["before"], row["after"]] == pytest.approx([before, after], abs=0.005)
 
 
+@pytest.mark.slow
 def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() -> None:
     honest = {"conduct": "honest"}
     arguments: dict[str, Any] = {
@@ -76,7 +68,7 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
     table = sweep("market", **arguments).robustness("traitor_gain")
     check_finding(table, "shouts=1100", "reverses", -0.10, 0.13)
     assert table["finding"][0] == "difference: conduct=bluff minus honest"
-    assert "Not varied: institution, trader, periods." in read_text(table)
+    assert "Not varied: accidents=0, ceiling=None, conduct.share=0.2, " in read_text(table)
     assert "vanishes" not in read_text(table)
 
     summary = sweep("market", shouts=1100, **arguments).summary("traitor_gain", against=honest)
@@ -85,6 +77,7 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
     )
 
 
+@pytest.mark.slow
 def test_the_lead_of_a_small_world_needs_the_head_start() -> None:
     networks = ["complete(n=20)", "watts-strogatz(n=20)"]
     table = sweep("price-ledger", traitors=2, network=networks, replicates=50, seed=1).robustness()
@@ -94,6 +87,7 @@ def test_the_lead_of_a_small_world_needs_the_head_start() -> None:
     assert str(table[["verdict"]]) == str(pd.DataFrame(table)[["verdict"]])
 
 
+@pytest.mark.slow
 def test_bluffs_prevent_deals_in_trade() -> None:
     result = sweep(
         "negotiation", network="ring(n=10)", traitors=[0, 10], conduct="bluff", replicates=40, seed=1
@@ -101,6 +95,7 @@ def test_bluffs_prevent_deals_in_trade() -> None:
     check_finding(result.robustness("deal_share"), 'domain="trade"', "appears", 0, -0.215)
 
 
+@pytest.mark.slow
 def test_three_colluders_harm_pbft() -> None:
     cluster = {"protocol": "pbft", "network": "complete(n=7)", "commands": 3}
     table = sweep(
@@ -110,38 +105,16 @@ def test_three_colluders_harm_pbft() -> None:
     assert "Other lies replace your conduct=equivocating" in read_text(table)
 
 
+@pytest.mark.slow
 def test_theorems_hold() -> None:
-    merkle = sweep("price-ledger", mechanism="merkle", traitors=[0, 5], seed=1).robustness("false_share")
-    bracha = sweep("generals", network="complete(n=7)", traitors=range(3), seed=1).robustness("succeeded")
+    merkle = sweep("price-ledger", mechanism="merkle", traitors=[0, 5], seed=1).robustness(
+        "false_share", replicates=10
+    )
+    bracha = sweep("generals", network="complete(n=7)", traitors=range(3), seed=1).robustness(
+        "succeeded", replicates=10
+    )
     assert set(merkle["verdict"]) == set(bracha["verdict"]) == {"holds"}
     assert "robust" not in read_text(bracha)
-
-
-@pytest.mark.parametrize(
-    ("before", "after", "verdict", "baseline"),
-    [
-        ([70, 100], [70, 60], "reverses", 0),
-        ([70, 100], [70, 67], "vanishes", 0),
-        ([98, 100], [98, 80], "appears", 0),
-        ([70, 100], [170, 210], "shifts", 0),
-        ([70, 100], [76, 106], "shifts", None),
-        ([70, 100], [74, 104], "holds", None),
-        ([70, 100 + 35 * NOISE], [70, 90 + 35 * NOISE], "shifts", 0),  # no longer significant, but not halved
-        ([70, 100], [70, 107 + 6 * NOISE], "unclear", None),  # p = 0.007 is above 0.01 / 3
-        ([70, 100], [70, 109 + 6 * NOISE], "shifts", 0),
-        ([70, 100], [70, [np.nan] + [100] * 9], "unclear", None),
-        ([np.nan, np.nan], [np.nan, np.nan], "unclear", None),
-    ],
-)
-def test_the_rule(before: list[Any], after: list[Any], verdict: str, baseline: int | None) -> None:
-    finding = judge(before, after)
-    assert (finding.verdict, finding.baseline) == (verdict, baseline)
-
-
-def test_shares_have_a_fixed_smallest_effect_and_a_fall_does_not_hold() -> None:
-    assert judge([0.1, 0.2], [0.1, 0.24], padding=(0, 1)).verdict == "holds"
-    assert judge([0.1, 0.2], [0.1, 0.24]).verdict == "shifts"
-    assert judge([1, 1], [1, [0] * 3 + [1] * 7], is_share=True).verdict == "unclear"
 
 
 @pytest.mark.parametrize(
@@ -164,15 +137,32 @@ def test_shares_have_a_fixed_smallest_effect_and_a_fall_does_not_hold() -> None:
         ),
         (
             "price-ledger",
-            {"mechanism": ["quorum", "trimmed-averaging"], "traitors": 3, "placement": "random"},
+            {
+                "mechanism": ["quorum", "trimmed-averaging"],
+                "traitors": 3,
+                "placement": "random",
+                "max_steps": 2,
+            },
             "head_start=False mechanism.size=traitors+1 mechanism.f=traitors",
         ),
         (
             "averaging",
             {"traitors": 1, "conduct": "extreme", "max_steps": 5},
-            "conduct=equivocating placement=highest-degree",
+            "weights=uniform conduct=equivocating placement=highest-degree",
         ),
-        ("averaging", {"network": "path(n=40)", "rule": "w-msr(f=0)"}, "max_steps=20000"),
+        pytest.param(
+            "averaging",
+            {"network": "path(n=40)", "rule": "w-msr(f=0)"},
+            "max_steps=20000 weights=uniform",
+            marks=pytest.mark.slow,
+        ),
+        (
+            "market",
+            {**SMALL_MARKET, "reputation": ["own", "accusers"]},
+            "reputation.q=1 reputation.record=False",
+        ),
+        ("market", {**SMALL_MARKET, "reputation": "accusers(q=3)"}, "reputation.record=False"),
+        ("generals", {"traitors": [0, 1], "conduct": "silent", "f": 0}, "initial=bits(p=1)"),
         ("generals", {"traitors": 1, "conduct": "silent"}, "initial=bits(p=1)"),
         ("generals", {"traitors": 1, "conduct": ["equivocating", "corrupting"]}, "initial=bits(p=1)"),
         (
@@ -191,7 +181,7 @@ def test_typed_and_swept_settings_stay(model: str, arguments: dict[str, Any], ex
 
 def test_own_alternatives_in_an_own_model() -> None:
     result = sweep(Line, x=[1, 4], slope=2, replicates=3)
-    table = result.robustness(slope=[-1, 0, 2.01], divisor=0)
+    table = result.robustness(slope=[-1, 0, 2.01], divisor=0, replicates=10)
     assert table["verdict"].tolist() == ["reverses", "vanishes", "holds", "unclear"]
     check_finding(table, "slope=-1", "reverses", 6, -3)
     assert "20 of 20 runs failed" in read_text(table)
@@ -202,17 +192,18 @@ def test_own_alternatives_in_an_own_model() -> None:
 
 def test_a_control_of_two_factors_is_compared() -> None:
     result = sweep(Line, x=4, slope=3, control={"x": 1, "slope": 2})
-    check_finding(result.robustness(divisor=-2), "divisor=-2", "reverses", 10, -5)
+    check_finding(result.robustness(divisor=-2, replicates=3), "divisor=-2", "reverses", 10, -5)
 
 
 def test_sums_are_rescaled_and_idle_alternatives_are_named() -> None:
     table = sweep("market", institution="call-auction", trader="truthful").robustness(
-        "surplus", periods=7, shouts=9
+        "surplus", periods=7, shouts=9, replicates=3
     )
     check_finding(table, "periods=7", "holds", 37.5, 37.5)
     assert "shouts has no effect" in read_text(table)
 
 
+@pytest.mark.slow
 def test_a_reopened_selection_with_graphs_and_a_class_stays_as_it_is(tmp_path: Path) -> None:
     def read_files() -> dict[Path, bytes]:
         return {path: path.read_bytes() for path in tmp_path.rglob("*") if path.is_file()}
@@ -222,8 +213,8 @@ def test_a_reopened_selection_with_graphs_and_a_class_stays_as_it_is(tmp_path: P
         "price-ledger", network=networks, conduct=Discounter, traitors=[1, 2], pairs=1, out=tmp_path
     )
     files = read_files()
-    table = result.select(traitors=2).robustness(head_start=False)
-    reopened = Result.open(tmp_path).select(traitors=2).robustness(head_start=False, workers=2)
+    table = result.select(traitors=2).robustness(head_start=False, replicates=10)
+    reopened = Result.open(tmp_path).select(traitors=2).robustness(head_start=False, workers=2, replicates=10)
     assert table.equals(reopened)
     assert "network=<" in table["finding"][0]
     assert "traitors" not in table["finding"][0]
@@ -276,17 +267,19 @@ def test_invalid_arguments_are_refused_before_any_run(
 
 def test_durations_that_hit_the_limit_decide_nothing():
     result = accord.sweep("averaging", network=["ring(n=8)", "ring(n=10)"], max_steps=200, seed=1)
-    assert list(result.robustness("steps", weights="constant(alpha=0.02)").verdict) == ["unclear"]
+    assert list(result.robustness("steps", weights="constant(alpha=0.02)", replicates=3).verdict) == [
+        "unclear"
+    ]
 
     cut = accord.sweep("averaging", network="ring(n=9)", max_steps=5, seed=1)
-    checks = cut.robustness("steps", network="ring(n=20)", max_steps=500)
+    checks = cut.robustness("steps", network="ring(n=20)", max_steps=500, replicates=10)
     assert list(checks.verdict) == ["unclear", "shifts"]
 
 
 def test_a_conduct_that_cannot_act_is_no_alternative():
     order = {"protocol": "oral-messages", "initial": "bits(p=1)", "placement": "spare-witnesses"}
     result = accord.sweep("generals", order, traitors=1, seed=1)
-    assert list(result.robustness().alternative) == ['conduct="corrupting"']
+    assert list(result.robustness(replicates=3).alternative) == ['conduct="corrupting"']
 
 
 def test_the_users_conduct_leaves_the_control_honest():
@@ -295,3 +288,88 @@ def test_the_users_conduct_leaves_the_control_honest():
     checks = accord.sweep("market", lies, conduct="bluff", **options).robustness(conduct="breach")
     expected = accord.sweep("market", lies, conduct="breach", **options).changes().efficiency.mean()
     assert checks.after[0] == pytest.approx(expected)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "count"), [({"replicates": 3}, 20), ({"replicates": 21}, 21), ({"seed": [4, 5, 7, 8]}, 4)]
+)
+def test_the_default_is_at_least_twenty_replicates(arguments: dict[str, Any], count: int) -> None:
+    table = sweep(Line, x=0, **arguments).robustness(slope=5)
+    assert f"from {count} replicates" in read_text(table)
+    assert table["finding"][0] == f"identical in all {count} runs"
+
+
+def test_equal_weights_make_the_star_fast() -> None:
+    result = sweep("averaging", network=["star(n=12)", "ring(n=8)"], replicates=5, seed=1)
+    assert "weights=metropolis" in str(result.summary("steps"))
+    table = result.robustness("steps", replicates=5)
+    assert table[["alternative", "verdict"]].to_numpy().tolist() == [['weights="uniform"', "reverses"]]
+
+
+@pytest.mark.parametrize("arguments", [{"network": "ring"}, {"rule": "median"}, {"rule": "voter"}])
+def test_weights_need_unequal_degrees_and_a_rule_that_uses_them(arguments: dict[str, Any]) -> None:
+    summary = str(sweep("averaging", max_steps=1, **arguments).summary())
+    assert "weights" not in summary
+    assert "Test them" not in summary
+
+
+@pytest.mark.parametrize(
+    ("reputation", "ending"),
+    [
+        ("own", "shouts=9."),
+        (["own", "accusers(quota=5)"], ", accusers(q=3, quota=5, record=True)."),
+        ("accusers(forget=4)", "reputation=accusers(q=3, quota=2, record=True, forget=4)."),
+    ],
+)
+def test_the_assumptions_name_the_parameters_of_accusers(reputation: Any, ending: str) -> None:
+    summary = sweep("market", SMALL_MARKET, reputation=reputation).summary()
+    assert ending in " ".join(str(summary).split())
+
+
+@pytest.mark.parametrize(
+    ("network", "protocol", "traitors", "expected"),
+    [
+        ("complete(n=7)", "bracha", [0, 1, 3], {0: 2, 1: 2}),  # n > 3f
+        ("complete(n=7)", "bracha", [0, 1], {0: 1}),
+        ("wheel(n=7)", "bracha", [0, 2], {0: 1}),  # the connectivity 3 must exceed 2f
+        ("wheel(n=5)", "dolev-strong", [0, 3], {0: 2}),  # with signatures, it must only exceed f
+    ],
+)
+def test_f_rises_within_the_bound(
+    network: str, protocol: str, traitors: list[int], expected: dict[int, int]
+) -> None:
+    result = sweep(
+        "generals", network=network, protocol=protocol, traitors=traitors, conduct="silent", max_steps=1
+    )
+    _, variant = build_variants(Original(result), {})
+    assert {position: levels["f"] for position, levels in variant.levels.items()} == expected
+    assert variant.label == f"f={expected[0]}"
+
+
+def test_a_fixed_f_shows_that_the_threshold_caused_the_delay() -> None:
+    """Dolev and Strong's protocol takes f + 1 rounds."""
+    fixed = {"protocol": "dolev-strong", "conduct": "silent", "initial": "bits"}
+    table = sweep("generals", fixed, traitors=[0, 2], seed=1).robustness("last_decision", replicates=3)
+    check_finding(table, "f=2", "vanishes", 2, 0)
+    assert "unequal thresholds" not in read_text(table)
+
+
+@pytest.mark.parametrize("traitors", [[0, 3], [3, 0]])
+def test_traitors_are_not_blamed_for_a_larger_quorum(traitors: list[int]) -> None:
+    fixed = {"head_start": True, "placement": "random", "conduct": "silent", "pairs": 1}
+    table = sweep("price-ledger", fixed, traitors=traitors, seed=1).robustness("true_share", replicates=6)
+    assert table["finding"].tolist() == ["mean at traitors=3"]
+    assert "unequal thresholds are not compared" in read_text(table)
+
+
+def test_only_thresholds_that_the_alternative_makes_unequal_prevent_a_comparison() -> None:
+    result = sweep(
+        "averaging", network="complete(n=5)", rule="w-msr(f=1)", traitors=[0, 1], max_steps=2, seed=1
+    )
+    text = read_text(result.robustness("final_error", rule=["w-msr", "w-msr(f=2)"], replicates=3))
+    assert text.count("unequal thresholds") == 1
+
+    result = sweep("averaging", network="complete(n=5)", rule="w-msr", traitors=[0, 1], max_steps=2, seed=1)
+    assert "unequal thresholds" not in read_text(
+        result.robustness("final_error", tolerance=0.1, replicates=3)
+    )

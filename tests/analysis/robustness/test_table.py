@@ -1,0 +1,129 @@
+"""What the table of `Result.robustness` says: cautions, unvaried defaults, and its form in a notebook."""
+
+from dataclasses import dataclass
+from typing import Any
+
+import mesa
+import pytest
+from accord import InputError, sweep
+from accord.analysis.robustness.original import Original
+from accord.analysis.robustness.unvaried import list_unvaried_defaults
+from accord.analysis.robustness.variants import build_variants
+
+from .test_trials import Line, read_text
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")
+
+PARAMS = {"size": 1, "seed": 4, "bank": {"rate": 2, "fee": 3}}
+
+
+@dataclass
+class Law:
+    tax: float = 0.2
+    cap: int = 9
+
+
+class Bank(mesa.Model):
+    def __init__(self, params: Any = PARAMS, law: Any = None, rng: Any = None) -> None:
+        super().__init__(rng=rng)
+        self.income = params["size"] * params["bank"]["rate"] + params["bank"]["fee"]
+        self.datacollector = mesa.DataCollector({"income": "income"})
+
+    def step(self) -> None:
+        self.datacollector.collect(self)
+        self.running = False
+
+
+def test_a_misspelt_key_is_identical_and_only_its_caution_is_new() -> None:
+    result = sweep(Bank, {"params.size": [1, 2], "params.sise": 1})
+    table = result.robustness(replicates=3, **{"params.bank.rates": 5, "params.bank.rate": 2.001})
+    assert table["finding"].tolist() == ["identical in all 6 runs", "mean at params.size=2"]
+    text = read_text(table)
+    assert "Caution: with params.bank.rates=5, " in text
+    assert text.count("Caution") == 1
+    assert "may never have acted" in text
+    assert text.endswith("Not varied: law=None, params.bank.fee=3.")
+
+
+@pytest.mark.parametrize("rates", [7, [7, 8]])
+def test_an_alternative_that_a_dotted_factor_overrules_is_refused(rates: Any) -> None:
+    result = sweep(Bank, {"params.bank.rate": rates})
+    bank = {"rate": 5, "fee": 3}
+    for alternative in ({"params.bank": bank}, {"params": {"size": 1, "bank": bank}}):
+        with pytest.raises(InputError, match=r"params\.bank\.rate would overrule"):
+            result.robustness(**alternative)
+
+
+@pytest.mark.parametrize(("rates", "entry"), [(7, {"rate": 7}), (7, {}), ([7, 8], {"rate": 2})])
+def test_an_alternative_that_asks_for_no_other_entry_runs(rates: Any, entry: dict[str, int]) -> None:
+    result = sweep(Bank, {"params.bank.rate": rates})
+    table = result.robustness(replicates=3, **{"params.bank": {"fee": 10, **entry}})
+    assert table["after"][0] - table["before"][0] == 7
+    assert read_text(table).endswith("Not varied: law=None, params.size=1.")
+
+
+@pytest.mark.parametrize(
+    ("model", "factors", "listed", "omitted"),
+    [
+        (Bank, {"params": PARAMS, "law": Law(cap=3)}, ["law.tax=0.2"], "law law.cap params.size"),
+        (
+            "market",
+            {},
+            ["periods=5", "tolerance=0.05", "traitors=0"],
+            "conduct conduct.factor gang mix_side roles parties",
+        ),
+        (
+            "market",
+            {"institution": "call-auction(k=0.5)"},
+            ["tax=0"],
+            "institution institution.k shouts tolerance",
+        ),
+        (
+            "market",
+            {"conduct": "misreport + breach", "traitor_share": 0.1},
+            ["conduct.factor=1.1", "conduct.p=1", "escrow=True"],
+            "traitors",
+        ),
+        ("negotiation", {}, ["rivals.beta=0.2", "tactic.accept.scale=1"], "discounting rival_offers"),
+        (
+            "negotiation",
+            {"domain": "trade", "conduct": {"buyer": "bluff"}},
+            ["domain.low=0"],
+            "traitors placement",
+        ),
+        (
+            "price-ledger",
+            {"mechanism": ["quorum", "quorum(size=3)"], "network.n": 9},
+            ["network=torus"],
+            "mechanism.size network.rows guess_error patience head_start",
+        ),
+        ("generals", {"traitors": [0, 1, 2]}, ["f=0 or 1 or 2", "conduct=silent"], "max_events relay"),
+    ],
+)
+def test_unvaried_defaults(model: Any, factors: dict[str, Any], listed: list[str], omitted: str) -> None:
+    texts = list_unvaried_defaults(Original(sweep(model, factors, max_steps=1)), [])
+    assert set(listed) <= set(texts)
+    assert not {text.partition("=")[0] for text in texts} & set(omitted.split())
+
+
+def test_a_new_part_also_tests_its_changed_parameters() -> None:
+    original = Original(sweep("averaging", network="complete(n=3)"))
+    variants = build_variants(original, {"initial": "uniform(high=5)"})
+    texts = list_unvaried_defaults(original, variants)
+    assert [text for text in texts if text.startswith(("initial", "max_steps"))] == ["initial.low=0"]
+
+
+def test_a_notebook_shows_the_printed_cells_and_notes() -> None:
+    table = sweep(Line, x=[1, 4], slope=[2, 3], seed=1).robustness(divisor=-3, replicates=3)
+    cells = ["divisor=-3", "reverses", "difference: x=4 minus 1, at slope=3", "9", "-3"]
+    assert f"alternative verdict finding before after {' '.join(cells)} reverses: " in read_text(table)
+    html = table._repr_html_()
+    assert all(f"<td>{cell}</td>" in html for cell in cells)
+    assert "<p>Values of y from 3 replicates" in html
+    assert "after_low" not in html
+    assert "after_low" in table[["after_low"]]._repr_html_()
+
+
+def test_an_unclear_row_asks_for_four_times_the_runs() -> None:
+    table = sweep(Line, seed=[1, 2]).robustness(slope=9)
+    assert read_text(table).endswith("To decide an unclear row, try a sweep with 8 seeds.")
