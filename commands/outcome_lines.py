@@ -174,6 +174,21 @@ def _show_how_to_write_csv(folder: Path) -> None:
     typer.echo(f"note     {folder} is a folder; for a CSV file, run this in Python: {call}")
 
 
+def _offer_robustness(result: "Result") -> None:
+    """Show the command that tests the assumptions of a whole sweep, if a summary in Python would offer the call."""
+    from accord.analysis.robustness.trials import can_test_column
+    from accord.analysis.robustness.variants import can_test_assumptions
+    from accord.analysis.runs.headlines import find_headlines
+
+    if result.manifest.get("part") or not can_test_assumptions(result):
+        return
+    column = find_headlines(result).names[0]
+    if can_test_column(result, column):
+        typer.echo(
+            f"next     {format_shell_command('accord', 'plot', result.folder, '--robustness', column)}"
+        )
+
+
 def show_result(result: "Result") -> None:
     """Show the folder and the number of runs. The exit code is 1 if some runs were not successful."""
     _show_cautions(result.cautions)
@@ -196,6 +211,7 @@ def show_result(result: "Result") -> None:
         if old := old_report(result.folder, sum(result.counts.values())):
             typer.echo(f"note     {old}")
         typer.echo(f"next     {format_shell_command('accord', 'plot', result.folder)}")
+    _offer_robustness(result)
     if result._earlier_failures:
         _show_how_to_retry(result)
     if set(result.counts) - {"ok"}:

@@ -1,7 +1,7 @@
 """Commands that write reports, figures and descriptions for papers."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 from accord.analysis.reports.catalogue_entries import load_catalogue
@@ -68,6 +68,14 @@ def plot(
     interval: Interval = "auto",
     workers: Workers = 1,
     model: Model = None,
+    robustness: Annotated[
+        str | None,
+        typer.Option(
+            metavar="RESULT",
+            help="Instead of writing a report, repeat the sweep with one assumption changed at a time, and show what "
+            "happens to this result, such as efficiency.",
+        ),
+    ] = None,
 ) -> None:
     """Compute measures of results, draw figures, and write a report.
 
@@ -80,7 +88,13 @@ def plot(
     accord plot results/first --measure final_mean --against traitors=0
     accord plot results/first --measure tolerance --figure tolerance-map --figure disagreement
     accord plot results/first --figure disagreement --set rule=w-msr --out results/w-msr
+    accord plot results/first --robustness final_mean
     """
+    if robustness is not None and (measure or figure or against or out):
+        raise InputError(
+            "--robustness prints a table and writes no report; use --measure, --figure, --against and --out in a "
+            "separate command"
+        )
     check_sweep(folder)
     import_libraries()
     from accord.analysis.reports import result_report
@@ -89,6 +103,11 @@ def plot(
     from accord.experiments.frames.interval_choice import use_interval
 
     result = Result.open(folder, model)
+    if robustness is not None:
+        with use_interval(interval):
+            _show_robustness(result, robustness, levels_of(levels, None), workers)
+        return
+
     study = result_report.rebuild_study(result)
     measures = load_catalogue("measure")
     measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure or ()]
@@ -120,6 +139,16 @@ def plot(
         for kind, fit in find_suitable_entries(result).items():
             if fit:
                 typer.echo(f"{kind + 's':<8} available: {', '.join(fit)}; select one with --{kind} NAME")
+
+
+def _show_robustness(result: "Result", column: str, only: dict[str, Any] | None, workers: int) -> None:
+    """Show the table of `Result.robustness`, and the call that also takes the arguments that the command lacks."""
+    selected = result.select(**only) if only else result
+    typer.echo(selected.robustness(column, workers=workers))
+
+    selection = f".select(**{only!r})" if only else ""
+    call = f"accord.Result.open({str(result.folder)!r}){selection}.robustness({column!r})"
+    typer.echo(f"For more replicates or your own alternatives, add them to this call in Python:\n  {call}")
 
 
 def _is_column(result: "Result", kind: str, name: str) -> bool:

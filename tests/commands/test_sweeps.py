@@ -25,7 +25,10 @@ def test_sweep_leaves_a_folder_and_says_so(called: Called, capsys: pytest.Captur
     )
     summary, _, rest = capsys.readouterr().out.partition("results ")
     assert summary.startswith("summary  Traitors")
-    assert rest == " first\nruns     9 ok\nnext     accord plot first\n"
+    assert (
+        rest
+        == " first\nruns     9 ok\nnext     accord plot first\nnext     accord plot first --robustness final_error\n"
+    )
     runs = Result.open("first").runs
     assert runs["traitors"].tolist() == [0] * 3 + [1] * 3 + [2] * 3
     assert set(runs["network"]) == {"petersen"}
