@@ -39,8 +39,10 @@ def _permits_other_lies(scenario: PartyScenario, runs: "pd.DataFrame") -> bool:
 
 def has_unequal_degrees(scenario: PartyScenario) -> bool:
     """Return whether some parties can have more neighbours than others."""
-    if scenario.network is None or type(scenario.network) is RandomRegular:  # its draws would cost time
+    if scenario.network is None:
         return False
+    if type(scenario.network) is RandomRegular and not scenario.network.directed:
+        return False  # draws would only cost time
     if scenario.network.is_random and has_own_code(scenario.network):
         return True  # a summary must not run the user's code to find out
     return any(degrees.min() < degrees.max() for degrees in draw_degrees(Same(scenario.topology)))

@@ -299,6 +299,7 @@ def test_the_default_is_at_least_twenty_replicates(arguments: dict[str, Any], co
     assert table["finding"][0] == f"identical in all {count} runs"
 
 
+@pytest.mark.slow
 def test_equal_weights_make_the_star_fast() -> None:
     result = sweep("averaging", network=["star(n=12)", "ring(n=8)"], replicates=5, seed=1)
     assert "weights=metropolis" in str(result.summary("steps"))
@@ -306,7 +307,9 @@ def test_equal_weights_make_the_star_fast() -> None:
     assert table[["alternative", "verdict"]].to_numpy().tolist() == [['weights="uniform"', "reverses"]]
 
 
-@pytest.mark.parametrize("arguments", [{"network": "ring"}, {"rule": "median"}, {"rule": "voter"}])
+@pytest.mark.parametrize(
+    "arguments", [{"network": "ring"}, {"network": "random-regular"}, {"rule": "median"}, {"rule": "voter"}]
+)
 def test_weights_need_unequal_degrees_and_a_rule_that_uses_them(arguments: dict[str, Any]) -> None:
     summary = str(sweep("averaging", max_steps=1, **arguments).summary())
     assert "weights" not in summary
