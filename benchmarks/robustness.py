@@ -2,6 +2,7 @@
 
 A placebo splits replicates of one sweep at random, and treats one half as the runs of an alternative. A row is flagged
 unless it holds or is unclear. At most 1 % of placebos may be flagged, and each finding must be with 9 of 10 seeds.
+A seventh sweep has only placebos. Its 18 settings give chance many small differences to reverse.
 """
 
 from collections import Counter
@@ -75,6 +76,10 @@ CASES = (
 )
 
 
+WIDE_SWEEP = {"conduct": "bluff", "traitors": [1, 2, 4], "conduct.share": [0.1, 0.2, 0.3], "periods": [1, 2]}
+"""The factors of a market with 18 settings and 45 differences."""
+
+
 def measure() -> Iterator[str]:
     """Yield the findings, the placebos and the cost of each sweep."""
     for case in CASES:
@@ -91,12 +96,20 @@ def measure() -> Iterator[str]:
             found = (~verdicts.loc[[case.alternative]].isin(UNFLAGGED)).sum()
             yield f"{name}: {case.alternative} is flagged with {found} of {len(SEEDS)} seeds"
 
-        placebos = Counter(judge_placebos(results, case.column))
-        flagged = PLACEBOS - sum(placebos[verdict] for verdict in UNFLAGGED)
-        yield f"{name}: of {PLACEBOS} placebos, {flagged} are flagged and {placebos['unclear']} unclear"
+        yield f"{name}: {count_placebos(results, case.column)}"
 
         call, added = time_call_and_added_runs(results[0], case.column)
         yield f"{name}: the call takes {call:.2f} s, and its added runs alone {added:.2f} s"
+
+    results = [accord.sweep("market", WIDE_SWEEP, replicates=20, seed=seed, progress=False) for seed in SEEDS]
+    yield f"price in a market with 18 settings: {count_placebos(results, 'price')}"
+
+
+def count_placebos(results: Sequence[Result], column: str) -> str:
+    """Return a sentence with the numbers of flagged and unclear placebos."""
+    verdicts = Counter(judge_placebos(results, column))
+    flagged = PLACEBOS - sum(verdicts[verdict] for verdict in UNFLAGGED)
+    return f"of {PLACEBOS} placebos, {flagged} are flagged and {verdicts['unclear']} unclear"
 
 
 def judge_placebos(results: Sequence[Result], column: str) -> Iterator[str]:
