@@ -58,6 +58,7 @@ CORE_SOURCES = (
     "models/placements/*.py",
     "models/price_ledger/judge.py",
     "analysis/tolerance/*.py",
+    "analysis/robustness/*.py",
     *(
         f"analysis/reports/{name}.py"
         for name in ("printed_summary", "summary_layout", "summary_labels", "baseline_advice")

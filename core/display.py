@@ -349,7 +349,7 @@ class Summarised(Displayed):
         column
             The result to test, as in `summary`. The default is the one that `plot` draws.
         replicates
-            Number of runs at each setting. The default is that of the sweep, but at least 10.
+            Number of runs at each setting. The default is that of the sweep, but at least 20.
         workers, progress
             As in `accord.sweep`.
         **alternatives
@@ -366,8 +366,9 @@ class Summarised(Displayed):
         Raises
         ------
         InputError
-            If no alternative applies, or one of yours is invalid or already swept. Also for a sample, for a sweep with
-            language models or persons, and for runs that the present code does not repeat.
+            If no alternative applies, or one of yours is invalid, already swept or overruled by a dotted factor. Also
+            for a sample, for a sweep with language models or persons, and for runs that the present code does not
+            repeat.
         """
         table: pd.DataFrame = _analysis("robustness.trials").try_alternatives(
             self, column, alternatives, replicates=replicates, workers=workers, progress=progress

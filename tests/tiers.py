@@ -43,6 +43,7 @@ CORE = (
     "models/catalogue/test_price_ledger.py",
     *(f"models/price_ledger/test_{part}.py" for part in PRICE_LEDGER),
     "analysis/test_tolerance.py",
+    "analysis/robustness",
     "analysis/reports/test_printed_summary.py",
     "analysis/reports/test_summary_texts.py",
     "analysis/statistics",
