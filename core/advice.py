@@ -9,6 +9,7 @@ import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
+from .agent_classes import find_chosen_class
 from .catalogue import Catalogue, find_catalogue
 from .errors import InputError, UnknownNameError, quote_value
 from .fields import list_entry_names
@@ -106,7 +107,10 @@ def advise_on_settings(
     start = f"{get_name_for_errors(kind)}: " if first is None else f"{unknown}{quote_value(first)}; "
     reasons = "".join(f"{fix.reason}; " for fix in fixes.values() if fix.reason)
     new, old = _format_new_and_old(kind, given, fixes, several)
-    return f"{start}{reasons}write {new} in place of {old}"
+    # a model can accept a class and still fail to run it
+    moves_class = any(find_chosen_class(given[name]) for name in fixes)
+    condition = "if your class was designed for this model, " if moves_class else ""
+    return f"{start}{reasons}{condition}write {new} in place of {old}"
 
 
 def _choose_fix(

@@ -12,11 +12,11 @@ from .catalogue import find_catalogue, own_class
 from .parameters import Parameters
 from .side_effects import forbid_side_effects
 
-__all__ = ["add_advice_on_misplaced_class", "find_uses"]
+__all__ = ["TABLE_OF_PLACES", "add_advice_on_misplaced_class", "find_chosen_class", "find_uses"]
 
 _NEEDS: dict[str, dict[str, Any]] = {"conduct": {"traitors": 1}, "trader": {"sellers": "truthful"}}
 """The other settings with which a parameter is tried. A class of buyers needs other traders as sellers."""
-_ADVICE = "the table in docs/agent-interface.md shows which methods accord calls in each place"
+TABLE_OF_PLACES = "the table in docs/agent-interface.md shows which methods accord calls in each place"
 _is_searching: ContextVar[bool] = ContextVar("is_searching", default=False)
 
 
@@ -24,18 +24,22 @@ def add_advice_on_misplaced_class(
     scenario_class: type[Parameters], settings: Mapping[str, Any], refusal: str
 ) -> str:
     """Return a refusal. If it is about a class of agents in the wrong place, add where to look up the right one."""
-    if _is_searching.get() or _ADVICE in refusal:
+    if _is_searching.get() or TABLE_OF_PLACES in refusal:
         return refusal
     for parameter, value in settings.items():
-        usual = value.get("*") if isinstance(value, Mapping) else value
-        agent_class = getattr(type(usual), "agent_class", None) or own_class(usual)
-        if not (isinstance(agent_class, type) and hasattr(agent_class, "as_part")):
-            continue
-        if _accepts_class(scenario_class, parameter, agent_class):
+        agent_class = find_chosen_class(value)
+        if agent_class is None or _accepts_class(scenario_class, parameter, agent_class):
             continue
         if find_uses(agent_class):
-            return f"{refusal}; {_ADVICE}"
+            return f"{refusal}; {TABLE_OF_PLACES}"
     return refusal
+
+
+def find_chosen_class(value: object) -> type | None:
+    """Return the class of agents that the value of a setting chooses; None if it chooses something else."""
+    usual = value.get("*") if isinstance(value, Mapping) else value
+    agent_class = getattr(type(usual), "agent_class", None) or own_class(usual)
+    return agent_class if isinstance(agent_class, type) and hasattr(agent_class, "as_part") else None
 
 
 def find_uses(agent_class: type) -> tuple[tuple[str, str], ...]:

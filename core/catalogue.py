@@ -55,7 +55,7 @@ _CATALOGUES: list["Catalogue[Any]"] = []  # those that are imported
 _OWN_CLASSES = {
     "rule": "Rule, or in the model averaging from accord.agents.Negotiator",
     "protocol": "Protocol, or in the model generals from accord.agents.Server",
-    "conduct": "Conduct, or in averaging, generals, market, negotiation and price-ledger from accord.agents.Traitor",
+    "conduct": "Conduct, or from accord.agents.Traitor if the model takes classes of agents",
     "mechanism": "Mechanism, or from accord.Server",
     "tactic": "Tactic, or in negotiation and price-ledger from accord.Negotiator, with a method answer_offer",
     "trader": "Trader, or in the model market from accord.Buyer or Seller, with a method name_price",
@@ -248,10 +248,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
         chosen = self._choose(choice)
         if getattr(type(chosen), "stands_for", self.noun) != self.noun:
             chosen = chosen.convert_to(self.noun)
-        if (place := getattr(type(chosen), "stands_for", self.noun)) != self.noun:
-            raise InputError(
-                f"{chosen} is a class of agents, which can be a {place} but no {self.noun}; {self._instead}"
-            )
+        if getattr(type(chosen), "stands_for", self.noun) != self.noun:
+            raise InputError(f"{chosen} is a class of agents that cannot be the {self.noun}; {self._instead}")
         return chosen
 
     @property

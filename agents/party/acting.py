@@ -229,7 +229,7 @@ class Acting(mesa.Agent):
         if self._stage.turn is not self or self._stage.effects is None:
             if self._is_plain:
                 raise InputError(
-                    f"{type(self).__name__}.{method} needs a model that delivers messages, such as generals; "
+                    f"{type(self).__name__}.{method} needs a model that delivers messages; "
                     f"{_ADVICE_FOR_SOCIETIES}"
                 )
             raise InputError(

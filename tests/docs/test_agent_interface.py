@@ -105,3 +105,25 @@ def test_a_call_in_a_society_calls_the_listed_methods(row):
     traitor = build_spy(accord.Traitor, ANSWERS, lying)
     call(accord.Society(network="path(n=3)", traitors=1, placement="first", conduct=traitor, rng=1), server)
     assert lying == read_traitor_methods(row)
+
+
+class Witness(accord.Server):
+    """`generals` accepts this class, but has no witnesses."""
+
+    def step(self):
+        if self.is_witness:
+            self.say(self.opinion)
+
+
+@pytest.mark.parametrize(
+    ("place", "parameter"), [("averaging", "rule"), ("market", "trader"), ("price-ledger", "conduct")]
+)
+def test_a_refusal_promises_no_other_place(place, parameter):
+    with pytest.raises(accord.InputError, match="agent-interface") as refusal:
+        models[place](**{parameter: Witness})
+    assert not re.search("generals|protocol", str(refusal.value))
+
+
+def test_another_parameter_is_advised_only_with_a_condition():
+    with pytest.raises(accord.InputError, match="if your class was designed for this model, write protocol="):
+        models["generals"](mechanism=Witness)
