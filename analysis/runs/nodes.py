@@ -154,11 +154,12 @@ def _join_last_values(nodes: pd.DataFrame, result: Result) -> pd.DataFrame:
     last = select_last_steps(result.parties).drop(columns="step")
     last = last.drop(columns=[name for name in ("label", "traitor") if name in declared], errors="ignore")
 
-    has_sessions = "table" in declared
+    has_reporters = "model_seed" in result.columns["runs"]  # the user's reporters can have any name
+    has_sessions = "table" in declared and not has_reporters
     if has_sessions:
         last["gain"] = last.groupby(_KEYS)["gain"].transform("sum")
         last = last.drop(columns=_SESSION_COLUMNS, errors="ignore")
-    elif "coordinate" in declared:
+    elif "coordinate" in declared and not has_reporters:
         opinions = last.pivot(index=_KEYS, columns="coordinate", values="opinion").add_prefix("opinion_")
         last = last.drop(columns=["coordinate", "opinion"]).join(opinions, on=_KEYS)
 

@@ -121,3 +121,18 @@ def test_a_recorded_table_keeps_its_name():
 def test_a_model_without_traitors_on_nodes_is_refused():
     with pytest.raises(InputError, match="use the table 'agents'"):
         sweep("two-generals").to_pandas("nodes")
+
+
+class Inn(accord.Society):
+    def __init__(self, column="table", **settings):
+        super().__init__(**settings)
+        self.datacollector = mesa.DataCollector(agent_reporters={column: "node", "offer": "node"})
+
+    def step(self):
+        self.datacollector.collect(self)
+
+
+@pytest.mark.parametrize("column", ["table", "coordinate"])
+def test_a_reporter_can_have_the_name_of_a_column_of_another_model(column):
+    nodes = sweep(Inn, column=column, network="path(n=3)", max_steps=1, record=["parties"]).to_pandas("nodes")
+    assert nodes[column].tolist() == nodes["offer"].tolist() == [0, 1, 2]
