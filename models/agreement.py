@@ -348,6 +348,10 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         return []
 
     @classmethod
+    def _check_before_sweep(cls, scenario: Any) -> None:
+        """Raise InputError for a mistake that the scenario cannot find without the model."""
+
+    @classmethod
     def note_on(cls, record: Collection[str]) -> str:
         """Return a sentence about data that a sweep with these details will not store; usually empty."""
         return ""

@@ -59,6 +59,7 @@ def check_points(
             _probe_later_points(point, size, build_scenario)
 
         scenario = build_scenario(point)
+        model._check_before_sweep(scenario)
         if point < MAX_KEPT_SCENARIOS and is_built_in and not has_own_code(scenario):
             checked.scenarios[point] = scenario
         if found := find_language_model_parts(scenario):

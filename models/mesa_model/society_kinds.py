@@ -13,7 +13,7 @@ from ..placements import Placement
 from ..placements.among import Among
 from ..placements.worst import Worst
 
-__all__ = ["check_traitor_fits_node", "choose_kinds", "find_placement_by_class"]
+__all__ = ["check_traitor_fits_node", "choose_kinds", "find_placement_by_class", "is_name_of_agent_class"]
 
 _EXAMPLE = "lambda node, data: Notary if node < 7 else Trader"
 
@@ -73,6 +73,13 @@ def find_placement_by_class(placement: Placement) -> Among | None:
     if isinstance(placement, Worst):
         return find_placement_by_class(placement.of)
     return placement if isinstance(placement, Among) and placement.attribute is None else None
+
+
+def is_name_of_agent_class(name: object, base: type[mesa.Agent] = mesa.Agent) -> bool:
+    """Return whether this process has defined a class of agents with a name, or with a base of this name."""
+    if any(owner.__name__ == name for owner in base.__mro__):
+        return True
+    return any(is_name_of_agent_class(name, subclass) for subclass in base.__subclasses__())
 
 
 def _is_agent_class(kind: object) -> TypeGuard[type[mesa.Agent]]:

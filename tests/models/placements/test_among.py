@@ -84,3 +84,34 @@ def test_the_column_counts_as_read():
 def test_a_missing_or_small_group_is_refused(model, settings, message):
     with pytest.raises(accord.InputError, match=message):
         model(**{"traitors": 1} | settings, rng=1)
+
+
+@pytest.mark.parametrize("placement", ["among(Clerc)", "worst(of=among(Clerc))"])
+def test_a_misspelt_class_stops_a_sweep_before_its_runs(placement, tmp_path):
+    with pytest.raises(accord.InputError, match="no agent has this class; use one of Agent, Clerk"):
+        accord.sweep(
+            Firm, traitors=[0, 1], placement=["random", placement], max_steps=1, out=tmp_path / "runs"
+        )
+    assert not (tmp_path / "runs").exists()
+
+
+class Agency(Firm):
+    def __init__(self, job="Temp", **settings):
+        kind = type(job, (mesa.Agent,), {})
+        accord.Society.__init__(self, lambda node, data: kind if node == 3 else Clerk, **settings)
+
+
+def test_the_constructor_can_define_the_class():
+    result = accord.sweep(
+        Agency, job="Courier", traitors=1, placement="among(Courier)", conduct="honest", max_steps=1
+    )
+    assert result.runs["traitor_nodes"].tolist() == ["3"]
+
+
+@pytest.mark.filterwarnings("ignore:.*did not act")
+def test_a_control_and_the_table_of_nodes_have_the_same_traitors():
+    factors = {"traitors": 1, "placement": "among(Clerk)", "conduct": "silent", "max_steps": 1}
+    result = accord.sweep(Firm, factors, control={"conduct": "honest"}, replicates=4, seed=1)
+    traitors = result.to_pandas("nodes").query("is_traitor")["party"].tolist()
+    assert traitors == result.runs["traitor_nodes"].astype(int).tolist()
+    assert traitors[:4] == traitors[4:]
