@@ -85,10 +85,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.catalogue.registers": {
         "Registers.promise": Wrapper("stores:promise", "scenario.protocol.promise"),
     },
-    "models.mesa_model.acts": {
-        "Acts.note_heard_conduct": Removed("Society.hear, which warns itself"),
-        "Acts.warn_of_truth_in_hear": Alias("note_talk"),
-    },
+    "models.mesa_model.acts": {"Acts.warn_of_truth_in_hear": Alias("note_talk")},
     "models.mesa_model.cautions": {"collect_warnings": Alias("core.cautions:collect_cautions")},
     "models.messages.outcome_cautions": {
         "list_validity_cautions": Alias("models.messages.validity_cautions:list_validity_cautions"),

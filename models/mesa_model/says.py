@@ -90,9 +90,10 @@ class Choices:
         else:
             values = sorted(values) if self._are_numbers else [*values]
         self.values = values
-        self.are_amounts = self._are_numbers and not isinstance(values[0], bool | np.bool_ | Enum)
         self._numbers = values if self._are_numbers else range(len(values))
         self.ends = float(self._numbers[0]), float(self._numbers[-1])
+        are_yes_and_no = len(values) == 2 and self.ends in ((0, 1), (-1, 1))
+        self.are_amounts = self._are_numbers and not (are_yes_and_no or isinstance(values[0], Enum))
 
     def encode(self, value: Any) -> float | None:
         """Return the number with which conducts compute; None if the value is of another kind."""

@@ -22,13 +22,9 @@ from .talk import Overstating, is_misreport, quotes_lies, read_lies_in_talk
 
 __all__ = ["Topic"]
 
-_TRUTH_IN_HEAR = (
-    "conduct=misreport tells the truth in hear; to let it lie there, set lies_in_talk = True in your Society, or False "
-    "to keep these results"
-)
 _NO_MULTIPLES = (
     "conduct=misreport tells the truth in hear about {0}, even with lies_in_talk, because it can only multiply "
-    "numbers; use stubborn(value=...) with a choice from says = accord.Says({0}=[...])"
+    "amounts; use stubborn(value=...) with a choice from says = accord.Says({0}=[...])"
 )
 
 
@@ -86,13 +82,13 @@ class Topic(ABC):
             self._latest_without_misreport = conduct
             return conduct
 
-        cautions = get_caution_counts(self._society)
         if not self.has_multiples(truth):
             if not any(map(quotes_lies, parts)):
+                cautions = get_caution_counts(self._society)
                 cautions.tell(f"misreport of {self._name}", _NO_MULTIPLES.format(self._name))
             return conduct
         if not read_lies_in_talk(self._society):
-            cautions.tell("lies_in_talk", _TRUTH_IN_HEAR)
+            self._society._acts_of_accord.note_heard_conduct(self._society, conduct)
             return conduct
 
         self._society._acts_of_accord.count(speaker, "misreport")

@@ -113,6 +113,7 @@ def test_a_silent_buyer_leaves_the_market_to_the_others():
         (None, -0.5, -0.25),
         ((0, 5), 3, 5),
         ([1, 3, 7], 3, 7),
+        ([0, 0.5, 1], 0.5, 1),
         ((-9, 9), [3, -3], [6, -1.5]),
         ((0, 5), None, None),
     ],
@@ -124,7 +125,15 @@ def test_misreport_overstates_within_what_can_be_said(space, truth, lie):
 @pytest.mark.parametrize("switch", [True, None])
 @pytest.mark.parametrize(
     ("space", "truth"),
-    [(["a", "b", "c"], "b"), ([False, True], True), ([*Grade], Grade.HIGH), (None, True), (None, "b")],
+    [
+        (["a", "b", "c"], "b"),
+        ([False, True], True),
+        ([0, 1], 1),
+        ([1, -1], -1),
+        ([*Grade], Grade.HIGH),
+        (None, True),
+        (None, "b"),
+    ],
 )
 def test_misreport_cannot_lie_about_words_or_truth_values(space, truth, switch):
     says = space and Says(news=space)
