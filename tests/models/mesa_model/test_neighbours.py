@@ -30,3 +30,9 @@ def test_a_loop_sees_the_neighbours_at_its_start(order, nodes):
     assert seen == nodes
     assert auditor.neighbours is neighbours
     assert neighbours == []
+
+
+def test_links_accepts_neighbours_that_the_user_has_turned_into_a_set():
+    town = accord.Society(network="path(n=3)", rng=1)
+    town.at[1].neighbours = set(town.at[1].neighbours)
+    assert [(one.node, other.node) for one, other in town.links()] == [(0, 1), (1, 2)]
