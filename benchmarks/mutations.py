@@ -17,6 +17,7 @@ import os
 import random
 import re
 import resource
+import runpy
 import shutil
 import signal
 import sys
@@ -37,16 +38,15 @@ from cosmic_ray.mutating import mutate_code
 from cosmic_ray.operators.provider import OperatorProvider
 from coverage import Coverage
 
-from tests.tiers import CORE, ECONOMIC, ECONOMIC_MODELS
-
 ROOT = Path(__file__).resolve().parents[1]
+TIERS = runpy.run_path(str(ROOT / "tests/tiers.py"))  # an import would hide the tests of the changed copies
 OTHER_MODEL = "legislature"
 DEFAULTS = "tests/contracts/test_defaults.py"
 
 ECONOMIC_SOURCES = (
     *(f"agents/{folder}/**/*.py" for folder in ("market", "bargaining", "reputation", "settlement")),
     *(f"models/{folder}/**/*.py" for folder in ("market", "bargaining", "deals", "settlement")),
-    *(f"models/catalogue/{model}.py" for model in ECONOMIC_MODELS),
+    *(f"models/catalogue/{model}.py" for model in TIERS["ECONOMIC_MODELS"]),
 )
 CORE_SOURCES = (
     "agents/quorum.py",
@@ -75,9 +75,9 @@ class Subject(NamedTuple):
 
 
 SUBJECTS = {
-    "core": Subject(CORE_SOURCES, CORE),
-    "economics": Subject(ECONOMIC_SOURCES, ECONOMIC),
-    "all": Subject(CORE_SOURCES + ECONOMIC_SOURCES, CORE + ECONOMIC),
+    "core": Subject(CORE_SOURCES, TIERS["CORE"]),
+    "economics": Subject(ECONOMIC_SOURCES, TIERS["ECONOMIC"]),
+    "all": Subject(CORE_SOURCES + ECONOMIC_SOURCES, TIERS["CORE"] + TIERS["ECONOMIC"]),
 }
 
 # Any test would catch a shift in place of a sum, because it crashes. Only faults that a person could make count.
