@@ -20,7 +20,7 @@ class Traitor(Host):
 
     - ``quote(listener)`` returns the number to tell another agent, or None for silence. If you write
       ``quote(listener, about=None)``, `Society.hear` also passes the name of the attribute, and the traitor can lie
-      about other values than numbers, such as a Merkle root.
+      about strings, bytes and tuples too, such as a Merkle root.
     - ``step()`` replaces the honest rule or protocol, and is written as for a `Negotiator` or a `Server`.
     - ``honours(deal)`` returns whether to keep a deal. The traitor gains ``deal.gain`` if both sides keep it, and
       ``deal.loot`` if it alone breaks it.

@@ -166,11 +166,23 @@ def call(agent: object, hook: str, *values: Any, otherwise: Any = None) -> Any:
     return answer
 
 
-def unnamed_methods(kind: type) -> set[str]:
-    """Return the methods that the user has written, and that no other method of the user names."""
+@lru_cache(maxsize=256)
+def unnamed_methods(kind: type, *callers: type) -> frozenset[str]:
+    """Return the methods that the user has written, and that no other method of this class or the callers names."""
+    named: set[str] = set()
+    for caller in (kind, *callers):
+        for name, code in _find_own_methods(caller).items():
+            named |= set(_names(code)) - {name}
+    return frozenset(_find_own_methods(kind)) - named
+
+
+def _find_own_methods(kind: type) -> dict[str, CodeType]:
     methods = {name: method for base in reversed(kind.__mro__) for name, method in read_members(base).items()}
-    own = {name: code for name, code in methods.items() if isfunction(code) and is_own_definition(code)}
-    return own.keys() - {used for name in own for used in _names(own[name].__code__) if used != name}
+    return {
+        name: method.__code__
+        for name, method in methods.items()
+        if isfunction(method) and is_own_definition(method)
+    }
 
 
 def _names(code: CodeType) -> Iterator[str]:

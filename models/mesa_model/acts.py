@@ -103,7 +103,8 @@ class Acts:
 
         start = f"conduct={get_public_name(type(part))} did not act, because"
         if can_act(part, self.occasions):
-            return f"{start} no such traitor spoke or traded; check that your model gives traitors a turn"
+            deed = "spoke" if lies_in_talk and quotes_lies(part) else "spoke or traded"
+            return f"{start} no such traitor {deed}; check that your model gives traitors a turn"
         calls = _name_needed_calls(part, lies_in_talk)
         return (
             f"{start} it needs a call of {calls}; choose another conduct, or honest if your own code plays the "

@@ -38,6 +38,16 @@ class Neighbours(list[Any]):
     def __reversed__(self) -> Iterator[Any]:
         return iter(self[::-1])
 
+    def __repr__(self) -> str:
+        return f"[{', '.join(map(_name_neighbour, self))}]"
+
+
+def _name_neighbour(agent: object) -> str:
+    """Return a short text. Mesa 3.5 prints all attributes of an agent, and would follow every path of the network."""
+    if isinstance(agent, mesa.Agent) and type(agent).__repr__ is mesa.Agent.__repr__:
+        return f"<{type(agent).__name__} id={agent.unique_id}>"
+    return repr(agent)
+
 
 class Member(mesa.Agent):
     """The attributes that a society gives each agent with a node. Only annotations use this class."""

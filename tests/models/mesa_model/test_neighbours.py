@@ -36,3 +36,9 @@ def test_links_accepts_neighbours_that_the_user_has_turned_into_a_set():
     town = accord.Society(network="path(n=3)", rng=1)
     town.at[1].neighbours = set(town.at[1].neighbours)
     assert [(one.node, other.node) for one, other in town.links()] == [(0, 1), (1, 2)]
+
+
+def test_printing_an_agent_does_not_walk_through_the_network():
+    town = accord.Society(network="ring(n=5)", rng=1)
+    assert repr(town.at[0].neighbours) == "[<Agent id=1>, <Agent id=4>]"
+    assert "id=2" not in repr(town.at[0])

@@ -87,3 +87,18 @@ def test_undeclared_values_pass_unless_a_conduct_would_lie(value):
     for conduct in ("stubborn", "crash(at=1) + extreme", Crook):
         with pytest.raises(InputError, match=r"hear needs numbers.*about=None"):
             hear(build_town(conduct, None, news=value))
+
+
+def test_a_refusal_to_deal_that_nobody_asks_for_causes_a_warning():
+    class Wary(accord.Negotiator):
+        def deals_with(self, partner):
+            return partner == 1
+
+    class Polite(accord.Society):
+        def trade(self, buyer, seller):
+            return buyer.deals_with(seller.node) and accord.bargain(buyer, seller, 70, 20)
+
+    with pytest.warns(accord.agents.SettingWarning, match="do not call Wary.deals_with"):
+        assert accord.bargain(*accord.Society(Wary, network="path(n=2)", rng=1).at, 70, 20)
+    town = Polite(Wary, network="path(n=2)", rng=1)
+    assert town.trade(*town.at)
