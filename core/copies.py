@@ -93,11 +93,14 @@ def _has_immutable_parts(value: Any) -> bool:
     return not isinstance(value, Parameters) or is_immutable(value)
 
 
-def own_copies(values: Mapping[str, Any], model: type = object) -> tuple[dict[str, Any], list[str]]:
+def own_copies(
+    values: Mapping[str, Any], model: type = object, *, named: Mapping[int, Any] | None = None
+) -> tuple[dict[str, Any], list[str]]:
     """Return values with copies in place of the mutable ones, and the names of those that cannot be copied.
 
     If several values contain the same object, their copies do too. Objects that the code of the class `model` or of
-    the values can refer to are not copied; see `accord.core.named_objects`.
+    the values can refer to are not copied; see `accord.core.named_objects`. A caller can choose these objects
+    itself, and give them by their ids in `named`.
 
     >>> given = {"stock": [[1]], "prices": (price for price in (2, 3))}
     >>> copies, shared = own_copies(given)
@@ -107,7 +110,8 @@ def own_copies(values: Mapping[str, Any], model: type = object) -> tuple[dict[st
     mutable = {name: value for name, value in values.items() if not is_immutable(value)}
     if not mutable:
         return {**values}, []
-    named = named_in(values.values(), model)
+    if named is None:
+        named = named_in(values.values(), model)
     copies = _try_deep_copy(mutable, named)
     if copies is None:
         copies = (

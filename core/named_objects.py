@@ -21,7 +21,7 @@ from .code_owners import is_user_code
 from .lazy_globals import resolve_global
 from .signatures import read_members
 
-__all__ = ["list_reachable_objects", "named_in", "remembering"]
+__all__ = ["list_reachable_objects", "named_in", "remembering", "search_with_cache"]
 
 _ATOMS = {bool, int, float, complex, str, bytes, type(None), CodeType, FrameType, BuiltinFunctionType}
 _CONTAINERS = list, tuple, dict, set, frozenset, deque
@@ -35,9 +35,9 @@ def named_in(levels: Iterable[Any], model: type) -> dict[int, Any]:
 
     Only objects that compare by identity count, and instances of the user's classes.
     """
-    objects, code = _search_with_cache(_contents, [level for level in levels if type(level) not in _ATOMS])
+    objects, code = search_with_cache(_contents, [level for level in levels if type(level) not in _ATOMS])
     reached = (
-        _search_with_cache(_find_reachable_objects, [getattr(model, "mesa_class", model), *code])
+        search_with_cache(_find_reachable_objects, [getattr(model, "mesa_class", model), *code])
         if objects
         else {}
     )
@@ -59,7 +59,8 @@ def remembering() -> Iterator[None]:
         _memories.pop()
 
 
-def _search_with_cache(search: Callable[[list[Any]], Any], roots: list[Any]) -> Any:
+def search_with_cache(search: Callable[[list[Any]], Any], roots: list[Any]) -> Any:
+    """Return ``search(roots)``. Within `remembering`, the same objects are searched only once."""
     memory = next(iter(_memories), {})
     key = search, *map(id, roots)
     if (found := memory.get(key)) is None:

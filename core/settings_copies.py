@@ -1,120 +1,122 @@
 """Build a dataclass or a pydantic model again from its entries, without changing the user's objects.
 
-The class can write to an inner object, as in ``self.graph.nodes = self.people``. A trial with copies shows which
-entries it writes to, and only these are copied for the new object. All other entries keep their identity, on which the
-user's code can rely.
+The class can write to an inner object, as in ``self.graph.nodes = self.people``. It is not enough to pass all entries
+through `own_copies`, which shares every object that the user's code can name. That is right for ``policy is LOW``, but
+wrong for the graph inside a global default. A trial with copies therefore shows which objects the class writes to.
+These are copied, and all other entries keep their identity.
 """
 
 import dataclasses
-import pickle
 from collections.abc import Mapping
 from contextlib import suppress
 from copy import copy
-from hashlib import sha256
-from io import BytesIO
+from inspect import unwrap
+from types import GetSetDescriptorType, MemberDescriptorType
 from typing import Any
 
 from pydantic import BaseModel
 
+from .cautions import CautionKind, issue_caution
 from .copies import is_immutable, own_copies
+from .fingerprints import take_fingerprint
+from .named_objects import named_in
+from .signatures import read_members
 
-__all__ = ["SharedEntryError", "list_written_entries", "rebuild_settings", "take_fingerprint"]
+__all__ = ["SharedEntryError", "copy_written_entries", "rebuild_settings"]
 
 
 class SharedEntryError(Exception):
-    """The class has written to an entry that could not be copied. The argument is the name of this entry."""
+    """The class has stored a level in an entry that could not be copied. The argument is the name of this entry."""
 
 
-def rebuild_settings(settings: Any, entries: Mapping[str, Any], model: type) -> Any:
-    """Return an object of the same class with the given entries. `model` has the same meaning as in `own_copies`."""
+def rebuild_settings(
+    settings: Any, entries: Mapping[str, Any], replaced: Mapping[str, Any], model: type
+) -> Any:
+    """Return an object of the same class in which some of its entries are replaced."""
+    wanted = {**entries, **replaced}
     if _only_stores_entries(type(settings)):
-        return _construct_settings(settings, entries)
+        return _construct_settings(settings, wanted)
 
-    before = _fingerprint_mutable_entries(entries)
-    written = {key: entries[key] for key in list_written_entries(settings, entries)}
-    _check_entries_unchanged(written, before)
+    before = _fingerprint_mutable_values(wanted)
+    copies = copy_written_entries(settings, wanted, model)
+    rebuilt = _construct_settings(settings, wanted | copies)
 
-    copies = _copy_entries(settings, written, model)
-    # `own_copies` shares an object that the model can reach, for example through a global default
-    detached = {key: copy(value) for key, value in written.items() if copies[key] is value}
-    copies |= _copy_entries(settings, detached, model)
-
-    rebuilt = _construct_settings(settings, {**entries, **copies})
-    _check_entries_unchanged(written, before)
+    shared = [key for key in before if take_fingerprint(wanted[key]) != before[key]]
+    if shared:
+        # The original entries undo a stored level, but not a line in a log, which the levels may share.
+        with suppress(Exception):  # a default can be invalid until a factor replaces it
+            _construct_settings(settings, {**entries, **copy_written_entries(settings, entries, model)})
+        for key in shared:
+            if take_fingerprint(wanted[key]) == before[key]:
+                raise SharedEntryError(key)
+            issue_caution(
+                f"{type(settings).__name__} changes its field {key}, which accord cannot copy, so all levels share it; "
+                "if your results depend on it, let the class create a new object instead",
+                CautionKind.SHARED_STATE,
+            )
     return rebuilt
 
 
-def list_written_entries(settings: Any, entries: Mapping[str, Any]) -> list[str]:
-    """Return the names of the entries that the class of the settings changes in place when it receives them."""
-    if _only_stores_entries(type(settings)) or all(map(is_immutable, entries.values())):
-        return []
-    copies = _copy_entries(settings, entries, object)
-    before = _fingerprint_mutable_entries(copies)
-    with suppress(Exception):  # a validator may accept only the originals, so only their errors count
-        _construct_settings(settings, copies)
-    return [key for key in before if take_fingerprint(copies[key]) != before[key]]
+def copy_written_entries(settings: Any, entries: Mapping[str, Any], model: type) -> dict[str, Any]:
+    """Return copies of the entries that the class of the settings changes in place when it receives them.
 
-
-def take_fingerprint(value: Any) -> bytes:
-    """Return a checksum of a value's present state, which is valid only while the value exists.
-
-    Unlike the checksums in results folders, it tells all functions, sentinels and locks apart, by their identity.
-
-    >>> take_fingerprint([1, len]) == take_fingerprint([1, len]), take_fingerprint([1]) == take_fingerprint([2])
-    (True, False)
+    The copies share the objects that the code of this class or of `model` names, unless the class changes these too.
     """
-    content = BytesIO()
-    try:
-        _StatePickler(content, protocol=4).dump(value)
-    except Exception:  # objects can raise any error if they are pickled
-        return str(id(value)).encode()
-    return sha256(content.getbuffer()).digest()
+    if _only_stores_entries(type(settings)) or all(map(is_immutable, entries.values())):
+        return {}
+
+    # the trial shares what the methods name, so that a test such as `self.policy is LOW` takes the right branch
+    compared = named_in([*entries.values(), *_list_handwritten_methods(type(settings))], object)
+    written = _find_written_values(settings, entries, watched=entries, named=compared)
+    named = named_in([*written.values(), type(settings)], model) if written else {}
+    if named:
+        changed = _find_written_values(settings, entries, watched=named, named=compared)
+        named = {address: value for address, value in named.items() if address not in changed}
+    return _copy_values(written, named)
 
 
-class _StatePickler(pickle.Pickler):
-    """Writes only the identity of classes, functions, sentinels, and objects that cannot be pickled."""
-
-    def reducer_override(self, value: Any) -> Any:
-        if value is int:
-            return NotImplemented
-        identity = int, (id(value),)
-        kind: Any = type(value)
-        if kind.__eq__ is object.__eq__ and is_immutable(value):
-            return identity
-        try:
-            return value.__reduce_ex__(4)
-        except Exception:
-            return identity
+def _find_written_values(
+    settings: Any, entries: Mapping[str, Any], *, watched: Mapping[Any, Any], named: Mapping[int, Any]
+) -> dict[Any, Any]:
+    """Build the settings from copies of the entries, and return the watched values whose copies have changed."""
+    copies = _copy_values({**entries, **watched}, named)
+    before = _fingerprint_mutable_values({key: copies[key] for key in watched})
+    with suppress(Exception):  # a validator may accept only the originals
+        _construct_settings(settings, {key: copies[key] for key in entries})
+    return {key: watched[key] for key in before if take_fingerprint(copies[key]) != before[key]}
 
 
-def _fingerprint_mutable_entries(entries: Mapping[str, Any]) -> dict[str, bytes]:
-    return {key: take_fingerprint(value) for key, value in entries.items() if not is_immutable(value)}
+def _fingerprint_mutable_values(values: Mapping[Any, Any]) -> dict[Any, bytes]:
+    return {key: take_fingerprint(value) for key, value in values.items() if not is_immutable(value)}
 
 
-def _check_entries_unchanged(entries: Mapping[str, Any], fingerprints: Mapping[str, bytes]) -> None:
-    for key, value in entries.items():
-        if take_fingerprint(value) != fingerprints[key]:
-            raise SharedEntryError(key)
+def _copy_values(values: Mapping[Any, Any], named: Mapping[int, Any]) -> dict[Any, Any]:
+    """Return copies that share the named objects. Inner settings with a lock or an open file get a shallow copy."""
+    copies, uncopied = own_copies(values, named=named)
+    for key in uncopied:
+        if isinstance(values[key], dict | BaseModel) or dataclasses.is_dataclass(values[key]):
+            copies[key] = copy(values[key])
+    return copies
 
 
-def _copy_entries(settings: Any, entries: Mapping[str, Any], model: type) -> dict[str, Any]:
-    """Return copies of the entries. Inner settings with a lock or an open file get a shallow copy."""
-    # the class is among the values, so that the objects which its methods name keep their identity
-    copies, shared = own_copies({**entries, "__class__": type(settings)}, model)
-    for key in shared:
-        if isinstance(entries[key], dict | BaseModel) or dataclasses.is_dataclass(entries[key]):
-            copies[key] = copy(entries[key])
-    return {key: copies[key] for key in entries}
+def _only_stores_entries(kind: type) -> bool:
+    """Return whether a class is a dataclass without code of the user, and so needs no trial."""
+    return not issubclass(kind, BaseModel) and not _list_handwritten_methods(kind)
 
 
-def _only_stores_entries(kind: type[Any]) -> bool:
-    """Return whether a class is a dataclass whose constructor runs no code of the user, and so needs no trial."""
-    if issubclass(kind, BaseModel) or hasattr(kind, "__post_init__"):
+def _list_handwritten_methods(kind: type) -> list[Any]:
+    """Return the methods and other descriptors of a class, except those that Python or `dataclass` has generated."""
+    bases = [base for base in kind.__mro__ if base not in (object, BaseModel)]
+    return [member for base in bases for member in read_members(base).values() if _is_handwritten(member)]
+
+
+def _is_handwritten(member: Any) -> bool:
+    is_slot = isinstance(member, GetSetDescriptorType | MemberDescriptorType)
+    if is_slot or not hasattr(type(member), "__get__") or getattr(member, "__module__", "") == "dataclasses":
         return False
-    if any(isinstance(getattr(kind, field.name, None), property) for field in dataclasses.fields(kind)):
-        return False
-    methods = [method for method in (kind.__init__, kind.__setattr__) if hasattr(method, "__code__")]
-    return all(method.__code__.co_qualname.startswith("__create_fn__") for method in methods)
+    # `dataclass` compiles its methods inside a function of this name
+    code = getattr(unwrap(member), "__code__", None)
+    return code is None or not code.co_qualname.startswith("__create_fn__")
 
 
 def _construct_settings(settings: Any, entries: Mapping[str, Any]) -> Any:

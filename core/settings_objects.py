@@ -15,9 +15,11 @@ from typing import Any
 
 from pydantic import BaseModel, ValidationError
 
-from .errors import InputError, UnknownNameError, quote_value
+from .cautions import Caution, CautionKind, issue_caution
+from .errors import InputError, SettingWarning, UnknownNameError, quote_value
+from .named_objects import search_with_cache
 from .parameters import Parameters
-from .settings_copies import SharedEntryError, list_written_entries, rebuild_settings
+from .settings_copies import SharedEntryError, copy_written_entries, rebuild_settings
 from .signatures import read_annotations
 
 __all__ = [
@@ -69,9 +71,11 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model:
         changed = _copy_with_entries(settings, replaced, model)
     except SharedEntryError as error:
         raise InputError(
-            f"{type(settings).__name__} has changed your object {name}.{error}, which accord cannot copy; "
+            f"{type(settings).__name__} writes to {name}.{error}, which accord cannot copy for each level; "
             f"let the class create a new object instead, or give whole objects as the levels of {name}"
         ) from None
+    except SettingWarning:  # the user has turned warnings into errors
+        raise
     except ValidationError as error:
         raise InputError.from_validation(error, name, getattr(type(settings), "model_fields", {})) from None
     except Exception as error:  # the checks in the user's class can raise any error
@@ -161,29 +165,51 @@ def _convert_whole_number(settings: Any, key: Any, value: Any) -> Any:
 
 
 def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[Any]) -> None:
-    """Refuse an object that changes when it is built again from its fields, as one that converts a percentage does."""
+    """Refuse an object that changes when it is built again from its fields, as one that converts a percentage does.
+
+    A change inside an inner object only gets a caution, because this object may be a harmless log or counter.
+    """
     if isinstance(settings, Mapping | tuple):
         return
+    for key, old, new, is_in_place in search_with_cache(_list_changes_of_rebuild, [settings]):
+        if key in replaced:
+            continue
+        start = f"a dotted factor builds {name} again from its fields"
+        fix = f"give whole objects as the levels of {name}"
+        if not is_in_place:
+            raise InputError(
+                f"{start}, which would change {name}.{key} from {quote_value(old)} to {quote_value(new)}; {fix}"
+            )
+        text = f"{start}, which changes {name}.{key} a second time; if your results depend on it, {fix}"
+        issue_caution(Caution(text, CautionKind.DECISIVE_SETTING, subject=f"{name}.{key}"))
+
+
+def _list_changes_of_rebuild(roots: list[Any]) -> list[tuple[str, Any, Any, bool]]:
+    """Return each attribute that a rebuild alone changes, both its values, and whether it is changed in place."""
+    (settings,) = roots
     try:
         rebuilt = _copy_with_entries(settings, {})
     except Exception:  # a default can be invalid until a factor replaces it
-        return
+        return []
 
     entries = read_entries(settings)
     private = getattr(settings, "__pydantic_private__", None) or {}
-    for key, value in {**getattr(settings, "__dict__", {}), **private, **entries}.items():
-        is_cache = isinstance(getattr(type(settings), key, None), cached_property)
-        old = value
+    attributes = {**getattr(settings, "__dict__", {}), **private, **entries}
+    written = copy_written_entries(settings, entries, object)
+    changes = []
+    for key, old in attributes.items():
+        if isinstance(getattr(type(settings), key, None), cached_property):
+            continue
         new = getattr(rebuilt, key, None)
-        # a text with an address does not show the attributes that the class has written
-        if old is not new and _ADDRESS.search(repr(old)) and key in list_written_entries(settings, entries):
-            old = getattr(old, "__dict__", old)
-            new = getattr(new, "__dict__", new)
-        if key not in replaced and not is_cache and _differ_visibly(old, new):
-            raise InputError(
-                f"a dotted factor builds {name} again from its fields, which would change {name}.{key} from "
-                f"{quote_value(old)} to {quote_value(new)}; give whole objects as the levels of {name}"
-            )
+        is_in_place = any(old is entries[entry] for entry in written)
+        if _differ_visibly(old, new) or (is_in_place and _differ_in_attributes(old, new)):
+            changes.append((key, old, new, is_in_place))
+    return changes
+
+
+def _differ_in_attributes(old: Any, new: Any) -> bool:
+    """Return whether objects differ in their attributes, which the default `repr` does not show."""
+    return _differ_visibly(getattr(old, "__dict__", None), getattr(new, "__dict__", None))
 
 
 def _differ_visibly(old: Any, new: Any) -> bool:
@@ -236,4 +262,4 @@ def _copy_with_entries(settings: Any, replaced: dict[Any, Any], model: type = ob
         return changed
     if is_named_tuple(settings):
         return settings._replace(**replaced)
-    return rebuild_settings(settings, read_entries(settings) | replaced, model)
+    return rebuild_settings(settings, read_entries(settings), replaced, model)

@@ -48,7 +48,7 @@ def describe_shadowed_parameters(levels: Mapping[str, Sequence[Any]]) -> list[Ca
                 if factor in levels and factor != name and dotted not in levels:
                     text = (
                         f"{factor} sets the parameter of the model, and not that of {type(part).__name__}; write "
-                        f"{dotted} for your class, or give both if you meant the model's"
+                        f"{dotted} for your class, or set both to confirm that you mean the model"
                     )
                     cautions[dotted] = Caution(text, CautionKind.DECISIVE_SETTING, subject=factor)
     return list(cautions.values())

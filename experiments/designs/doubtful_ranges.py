@@ -1,6 +1,7 @@
 """Doubtful ranges: a sample from "0..1" draws only whole numbers for a field such as ``tax: float = 0``.
 
-The present value decides, and not the annotation. Results folders contain such samples, so accord only warns.
+accord takes the type from the field's value. Using the annotation would change the samples in existing results
+folders, so accord only warns.
 """
 
 import re
@@ -37,7 +38,7 @@ def describe_doubtful_range(
 
     scale = "..log" if span.is_log else ""
     text = (
-        f"{factor} is declared as a float, but its range has whole ends, so only whole numbers are drawn; write "
+        f"{factor} is declared as a float, but its range has integer bounds, so only whole numbers are drawn; write "
         f'"{span.low:.1f}..{span.high:.1f}{scale}" to draw fractions, or list the whole numbers'
     )
     return [Caution(text, CautionKind.DECISIVE_SETTING, subject=factor)]

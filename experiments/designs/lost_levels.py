@@ -6,15 +6,17 @@ cause. It builds the settings at points that differ in the factor, and compares 
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import pairwise
 from typing import Any, TypeVar
 
 import numpy as np
 
-from ...core.cautions import Caution
+from ...core.cautions import Caution, collect_cautions
 from ...core.dotted_parameters import get_default_or_none, holds_user_settings
 from ...core.errors import InputError, shorten_text
-from ...core.settings_copies import take_fingerprint
+from ...core.fingerprints import take_fingerprint
+from ...core.named_objects import remembering
 from ...core.settings_objects import is_settings_object, read_entries
 from ...models.scenario import Scenario
 from .design import Design
@@ -23,25 +25,30 @@ from .levels import level_to_key, level_to_label
 __all__ = ["describe_lost_levels"]
 
 _MAX_GROUPS = 10  # combinations of the other entries at which a factor is checked
-_MAX_LEVELS = 50  # levels that are compared at each of these combinations
+_MAX_LEVELS = 20  # levels that are compared at each of these combinations
 
 _Item = TypeVar("_Item")
 
 
 def describe_lost_levels(scenario_class: type[Scenario], design: Design) -> list[Caution]:
-    """Return a caution for each factor of which two levels build equal settings."""
-    cautions = []
+    """Return a caution for each factor with two levels that build equal settings, and those that building issues."""
+    cautions: list[Caution] = []
     for name in dict.fromkeys(factor.partition(".")[0] for factor in design.levels):
-        factors = [factor for factor in design.levels if factor.partition(".")[0] == name]
-        varied = [factor for factor in factors if len(design.levels[factor]) > 1]
-        if not varied or not _takes_settings_objects(scenario_class, design, name):
+        if not _takes_settings_objects(scenario_class, design, name):
             continue
 
-        codes = {factor: _number_levels(design, factor) for factor in varied}
-        for factor in varied:
-            pair = _find_lost_pair(scenario_class, design, factor, codes)
-            if pair:
-                cautions.append(_describe_lost_pair(factor, pair, factors))
+        factors = [factor for factor in design.levels if factor.partition(".")[0] == name]
+        codes = {
+            factor: _number_levels(design, factor) for factor in factors if len(design.levels[factor]) > 1
+        }
+        with remembering(), collect_cautions(cautions):
+            if factors != [name]:  # a dotted factor can issue a caution even if it has only one level
+                with suppress(InputError):
+                    scenario_class(**design.point(0))
+            for factor in codes:
+                pair = _find_lost_pair(scenario_class, design, factor, codes)
+                if pair:
+                    cautions.append(_describe_lost_pair(factor, pair, factors))
     return cautions
 
 
@@ -133,11 +140,12 @@ def _freeze_content(value: Any, known: dict[int, tuple[Hashable, Any]]) -> Hasha
     content: Hashable
     if is_settings_object(value):
         private = getattr(value, "__pydantic_private__", None) or {}
-        entries = {**getattr(value, "__dict__", {}), **private, **read_entries(value)}
-        content = (
-            type(value),
-            frozenset((key, _freeze_content(entry, known)) for key, entry in entries.items()),
-        )
+        slots = {
+            slot: getattr(value, slot, None) for slot in getattr(type(value), "__dataclass_fields__", ())
+        }
+        entries = {**slots, **getattr(value, "__dict__", {}), **private, **read_entries(value)}
+        # the order counts, because a model can loop over a dict
+        content = type(value), tuple((key, _freeze_content(entry, known)) for key, entry in entries.items())
     else:
         content = take_fingerprint(value)
     known[id(value)] = content, value
@@ -150,7 +158,7 @@ def _describe_lost_pair(factor: str, pair: tuple[Any, ...], factors: Sequence[st
     if inner:
         fix = f"if they differ only in {' or '.join(inner)}, set this entry in one place"
     else:
-        fix = "your class may compute, limit or ignore an entry, so vary one that it keeps"
-    return Caution.idle(
-        factor, f"the levels {first} and {second} of {factor} give your model equal settings; {fix}"
-    )
+        fix = "check whether your class overwrites or limits the value, and vary an entry that it keeps"
+    scope = " in at least one combination" if len(factors) > 1 else ""
+    text = f"the levels {first} and {second} of {factor} give your model equal settings{scope}; {fix}"
+    return Caution.idle(factor, text)

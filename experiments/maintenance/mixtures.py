@@ -38,7 +38,7 @@ from .corrections import (
     Correction,
     has_lost_control_seats,
 )
-from .inner_settings import has_written_inner_objects
+from .inner_settings import has_wrong_inner_settings
 from .inputs import are_read_differently
 from .old_seeds import warn_of_old_seeds
 from .shared_state import shared_state
@@ -74,9 +74,10 @@ def check_same_corrections(
         raise _refusal(folder, CORRECTIONS["control-seats"])
     if has_ignored_entries(manifest):
         raise _refusal(folder, CORRECTIONS["nested-entries"])
-    if "inner-settings" not in manifest.get("corrections", ()) and has_written_inner_objects(plan):
+    lacking = CORRECTIONS.keys() - manifest.get("corrections", ())
+    if "inner-settings" in lacking and has_wrong_inner_settings(folder, layout, plan, overwrite=overwrite):
         raise _refusal(folder, CORRECTIONS["inner-settings"])
-    needed = shared_state(folder, layout, plan, CORRECTIONS.keys() - manifest.get("corrections", ()))
+    needed = shared_state(folder, layout, plan, lacking)
     if needed:
         raise _refusal(folder, CORRECTIONS[min(needed)])
     warn_of_old_seeds(folder, layout, plan)

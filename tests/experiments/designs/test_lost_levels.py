@@ -74,6 +74,7 @@ def test_levels_that_build_equal_settings_have_a_caution(factors, options, subje
         ({"config.people": [20, 20, 30], "model_seed": [1, 2, 3]}, {"design": "paired"}),
         ({"config.people": "1..99", "config.tax": "0.0..1.0"}, SAMPLE),
         ({"params": {"rule": None}, "params.rule": [lambda: 1, lambda: 2, 0, False]}, {}),
+        ({"params": [{"buy": 1, "sell": 2}, {"sell": 2, "buy": 1}]}, {}),
         ({"params": {"a[0]": 1}, "params.a[0]": [5, 6]}, {}),
     ],
 )

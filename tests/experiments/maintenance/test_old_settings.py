@@ -44,6 +44,13 @@ def test_folders_whose_runs_were_right_grow(towns):
     assert towns.list_incomes("sparse", replicates=2) == [6, 6, 15, 15]
 
 
+def test_a_folder_whose_levels_shared_only_a_cache_grows(towns):
+    try:
+        assert import_module("cached_towns").list_areas(replicates=2) == [9, 9, 49, 49]
+    finally:
+        del sys.modules["cached_towns"]
+
+
 def test_another_process_continues_new_folders_and_those_with_its_order_of_sets(towns):
     config = towns.Filled(people=4, tax=2, graph={"nodes": 7, "names": set("abcdefgh")})
     sweep(towns.Town, config=config, max_steps=1, out="new")

@@ -1,6 +1,7 @@
 """Each level of a dotted factor has its own copy of an inner object to which the settings class writes."""
 
 from dataclasses import dataclass, field
+from queue import Queue
 from threading import Lock
 from types import SimpleNamespace
 from typing import Any
@@ -11,6 +12,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord import InputError, sweep
+from accord.core.errors import SettingWarning
 from accord.core.settings_objects import replace_entries
 from pydantic import BaseModel, model_validator
 from scipy import stats
@@ -97,12 +99,90 @@ def test_inner_settings_can_have_a_lock():
     assert changed.graph.extra is config.graph.extra
 
 
-def test_a_write_to_an_object_without_a_copy_is_refused():
+def test_a_level_that_would_be_lost_in_an_object_without_a_copy_is_refused():
+    config = Config(graph=SimpleNamespace(lock=Lock()))
     with pytest.raises(InputError, match=r"config\.graph, which accord cannot copy"):
-        replace_entries("config", Config(graph=SimpleNamespace(lock=Lock())), {"people": 50})
+        replace_entries("config", config, {"people": 50})
+    assert config.graph.nodes == 10
 
 
-def test_an_inner_object_that_changes_whenever_it_is_rebuilt_is_refused():
+@dataclass
+class Acting:
+    inner: Any
+    act: Any
+    people: int = 10
+    graph: Any = field(default_factory=Graph)
+
+    def __post_init__(self):
+        self.act(self.inner, self.people)
+
+
+def test_a_dataclass_without_methods_copies_nothing():
+    class Costly:
+        def __reduce__(self):
+            pytest.fail("the entry was copied")
+
+    assert replace_entries("graph", Graph(extra=Costly()), {"nodes": 5}).nodes == 5
+
+
+def test_a_graph_that_is_only_read_stays_shared():
+    config = Acting(nx.path_graph(3), lambda graph, people: people > 10 and graph.degree)
+    assert replace_entries("config", config, {"people": 50}).inner is config.inner
+
+
+def test_a_log_with_a_lock_stays_shared_with_a_warning():
+    config = Acting(Queue(), Queue.put)
+    with pytest.warns(SettingWarning, match="all levels share it"):
+        assert replace_entries("config", config, {"people": 50}).inner is config.inner
+
+
+def test_a_sentinel_to_which_the_class_does_not_write_keeps_its_identity():
+    class Optional(Config):
+        def __post_init__(self):
+            if self.graph is not STAR:
+                self.graph.nodes = self.people
+
+    assert replace_entries("config", Optional(graph=STAR), {"people": 50}).graph is STAR
+
+
+@pytest.mark.parametrize("levels", [[50], [50, 200]])
+def test_a_class_with_a_log_runs_and_its_result_keeps_the_caution(levels):
+    config = Acting([], lambda log, people: log.append(people))
+    with pytest.warns(SettingWarning, match=r"changes config\.inner a second time"):
+        result = sweep(Town, {"config": config, "config.people": levels}, max_steps=1)
+    assert [caution.subject for caution in result.cautions] == ["config.inner"]
+    assert config.inner == [10]
+
+
+def test_a_graph_in_a_default_is_copied_with_its_views():
+    roads = nx.Graph()
+
+    @dataclass
+    class Region:
+        people: int = 3
+        graph: Graph = field(default_factory=lambda: Graph(extra=roads))
+
+        def __post_init__(self):
+            nx.add_star(self.graph.extra, range(self.people))
+
+    region = Region()
+    assert roads.degree[0] == 2
+    graph = replace_entries("region", region, {"people": 8}).graph
+    assert (graph.extra.degree[0], roads.degree[0]) == (7, 2)
+    assert graph.shape is RING
+
+
+def test_a_write_can_depend_on_the_identity_of_an_entry():
+    def resize_ring(graph, people):
+        if graph.shape is RING:
+            graph.nodes = people
+
+    config = Acting(Graph(), resize_ring)
+    assert replace_entries("config", config, {"people": 50}).inner.nodes == 50
+    assert config.inner.nodes == 10
+
+
+def test_an_inner_object_that_changes_whenever_it_is_rebuilt_has_a_caution():
     class Bank:
         rate = 5
 
@@ -115,6 +195,6 @@ def test_an_inner_object_that_changes_whenever_it_is_rebuilt_is_refused():
             self.bank.rate /= 100
 
     loan = Loan(Bank())
-    with pytest.raises(InputError, match=r"would change loan\.bank"):
+    with pytest.warns(SettingWarning, match=r"changes loan\.bank a second time"):
         replace_entries("loan", loan, {"years": 2})
     assert loan.bank.rate == 0.05
