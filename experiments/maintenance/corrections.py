@@ -515,7 +515,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "inner-settings": Correction(
         OWN_CODE,
         "each level of a dotted factor gets its own copy of an inner object to which your settings class writes",
-        lambda scenario: False,  # it needs the user's objects: see `has_written_inner_objects`
+        lambda scenario: False,  # it needs the user's objects: see `has_wrong_inner_settings`
     ),
     "ledger-indices": Correction(
         OWN_CODE,
