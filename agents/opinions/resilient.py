@@ -20,7 +20,7 @@ class ResilientRule(Rule):
 
     def facing(self, traitors: int) -> Self:
         """Return the rule with `f` set to the number of traitors, unless `f` is given."""
-        return self if self.f is not None else type(self)(f=traitors)
+        return self if self.f is not None else self.but(f=traitors)
 
     @property
     def trimmed_per_side(self) -> int:
