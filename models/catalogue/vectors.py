@@ -159,13 +159,17 @@ class Vectors(AgreementModel[VectorsScenario]):
         setting = candidates[find_worst_placement(self, candidates[0].network, places, Vectors._measure_harm)]
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
+
+        conserves = None if scenario.rule.is_linear else bool(scenario.rule.conserves_average)
+        if self.network.delays is not None and self.network.delays.any():
+            conserves = False
         self._batch = Batch(
             self._coordinates(setting),
             scenario.rule.facing(scenario.traitors),
             scenario.conduct,
             tolerance=scenario.tolerance,
             max_steps=scenario.max_steps,
-            conserves=None if scenario.rule.is_linear else bool(scenario.rule.conserves_average),
+            conserves=conserves,
             record=self.record,
             joined=True,
             may_be_disturbed=has_own_steps(type(self)),

@@ -1,14 +1,14 @@
 """All neighbours: how opinions change if each party hears all its neighbours, and the rule is not linear."""
 
-import warnings
 from collections.abc import Mapping, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Coordinates, Rule
 from .equal_weights import EqualWeights, Weights
+from .isolation import mark_isolated_parties, update_isolated_parties
 from .layout import Layout
 from .neighbourhoods import Crowd, Neighbourhoods
 from .replacements import Replacements
@@ -65,7 +65,9 @@ class AllNeighbours:
         # the rows that hear nobody, but may still move; a convex rule leaves them where they are
         self._isolated = np.zeros(0, dtype=np.intp)
         if isinstance(self._neighbourhoods, Neighbourhoods) and not rule.promises_convexity():
-            self._isolated = np.flatnonzero(np.diff(self._neighbourhoods.indptr) == 0)
+            self._isolated = np.flatnonzero(
+                [mark_isolated_parties(rule, network) for network in layout.networks]
+            )
 
     def step(
         self,
@@ -147,18 +149,10 @@ class AllNeighbours:
             after[bucket.nodes] = self._apply_rule(own, heard, bucket.weights, more)[: len(bucket.nodes)]
 
     def _update_isolated_parties(self, before: Values, extras: Mapping[str, Values]) -> Values:
-        """Return the next opinions of the parties without neighbours, which can still follow their memory or chance."""
-        own = before[self._isolated]
         more = {name: values[self._isolated] for name, values in extras.items()}
-        silence = np.full((1, *own.shape), np.nan)
-
-        # a user's rule may be undefined here, like the mean or the greatest of no numbers
-        try:
-            with warnings.catch_warnings(action="ignore", category=RuntimeWarning):
-                updated = self._apply_rule(own.copy(), silence, np.zeros((1, len(own), 1)), more)
-        except (ArithmeticError, IndexError, ValueError):
-            return own
-        return np.where(np.isfinite(updated), updated, own)
+        return update_isolated_parties(
+            self._rule, partial(self._apply_rule, more=more), before[self._isolated]
+        )
 
     def _apply_rule(self, own: Values, heard: Values, weights: Values, more: Mapping[str, Values]) -> Values:
         if self._adds_axis:

@@ -129,14 +129,8 @@ class Endings:
         share = np.where(has_agreed, share_with_agreement, _AT_REST)
         is_at_rest: Flags = (moves <= share * self._tolerance) & (has_agreed | ~has_new_quotes)
 
-        is_final = np.zeros_like(is_at_rest)
-        if self._finality is not None:
-            still_steps = stretch.first_step - self._last_moving_steps[runs]
-            if engine.is_joined:  # one coordinate can move another
-                still_steps[:] = stretch.first_step - self._last_moving_steps.max()
-            needs_proof = np.where(has_traitors, has_agreed, ~has_agreed)
-            for index in np.flatnonzero(is_at_rest & needs_proof):
-                is_final[index] = self._finality.is_final(columns[index], still_steps[index])
+        needs_proof = is_at_rest & np.where(has_traitors, has_agreed, ~has_agreed)
+        is_final = self._test_finality(stretch, places, needs_proof)
 
         if engine.is_changing:  # the next links can bring new opinions
             is_at_rest &= has_agreed & ~has_traitors
@@ -151,7 +145,29 @@ class Endings:
         if engine.memory:  # an earlier state can still move the parties
             self._count_steps_at_rest(runs[is_at_rest])
             is_at_rest &= self._steps_at_rest[runs] > engine.memories[columns]
+        if engine.longest_delay and self._rule.is_random():
+            for index in np.flatnonzero(is_at_rest & has_agreed & ~has_traitors):
+                is_at_rest[index] = not self._has_jumped_in_unison(columns[index])
         return is_at_rest | is_final
+
+    def _test_finality(self, stretch: Stretch, places: Indices, needs_proof: Flags) -> Flags:
+        """Return for each place whether it needs a proof that its result is certain, and has one."""
+        is_final = np.zeros_like(needs_proof)
+        if self._finality is None:
+            return is_final
+
+        still_steps = stretch.first_step - self._last_moving_steps[stretch.runs[places]]
+        if self._engine.is_joined:  # one coordinate can move another
+            still_steps[:] = stretch.first_step - self._last_moving_steps.max()
+        for index in np.flatnonzero(needs_proof):
+            is_final[index] = self._finality.is_final(stretch.columns[places[index]], still_steps[index])
+        return is_final
+
+    def _has_jumped_in_unison(self, column: int) -> bool:
+        """Return whether parties that agree have all left an earlier common opinion, which can still arrive."""
+        audible = self._engine.list_audible_opinions(column)
+        # between two ranges of agreement that overlap, no party moves by more than twice the tolerance
+        return bool((np.abs(np.diff(audible, axis=0)) > 2 * self._tolerance).any())
 
     def _is_time_to_test_contacts(self, step: int) -> bool:
         """Return True after about as many meetings as there are parties, because the test of all contacts is slow."""

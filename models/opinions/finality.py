@@ -51,7 +51,7 @@ def has_own_steps(model: type) -> bool:
 
 
 def _is_known_to_repeat(rule: Rule) -> bool:
-    """Return whether equal inputs surely give equal opinions. The user's code may have a clock or its own chance."""
+    """Return whether equal inputs surely give equal opinions. The user's code may count steps or draw numbers."""
     return is_of_accord(type(rule)) and not isinstance(rule, Agents) and not rule.is_random()
 
 
@@ -95,9 +95,8 @@ class Finality:
             clusters = self._find_clusters(0)
         network = self._engine.get_setting(column).network
         of_node, low, high = clusters
-        if (
-            high.max() - low.min() <= self._tolerance
-        ):  # a coordinate that agrees can move within its whole range
+        # a coordinate that agrees can move within its whole range
+        if high.max() - low.min() <= self._tolerance:
             return foresee_links(network, low.min(), high.max())
         return foresee_links(network, low[of_node], high[of_node])
 
@@ -152,9 +151,8 @@ class Finality:
             candidates = [of_node - 1, of_node + 1, np.zeros_like(of_node), np.full_like(of_node, last)]
             listeners = np.tile(np.arange(len(of_node)), len(candidates))
             return self._count_outsiders(clusters, listeners, np.concatenate(candidates).clip(0, last)) == 0
-        return (
-            self._count_outsiders(clusters, links.rows, of_node[links.indices]) <= self._rule.trimmed_per_side
-        )
+        outsiders = self._count_outsiders(clusters, links.rows, of_node[links.indices])
+        return outsiders <= self._rule.trimmed_per_side
 
     def _count_outsiders(self, clusters: _Clusters, listeners: NDArray[np.integer], heard: Indices) -> int:
         """Return the greatest number of opinions that a party may heed on one side of its cluster.
@@ -166,9 +164,8 @@ class Finality:
         upper = np.maximum(own, heard)
         shortest = clusters.low[upper] - clusters.high[lower]
         longest = clusters.high[upper] - clusters.low[lower]
-        is_heeded = self._rule.heeds_distance(shortest, listeners) | self._rule.heeds_distance(
-            longest, listeners
-        )
+        heeds_distance = self._rule.heeds_distance
+        is_heeded = heeds_distance(shortest, listeners) | heeds_distance(longest, listeners)
 
         below = np.bincount(listeners[is_heeded & (heard < own)], minlength=1)
         above = np.bincount(listeners[is_heeded & (heard > own)], minlength=1)

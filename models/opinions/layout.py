@@ -55,6 +55,8 @@ class Layout:
     is_shared : bool
         Whether all runs use the same network. Party i of run r then has the number ``i * runs + r``. Otherwise, it has
         the number ``r * n + i``.
+    networks : sequence of Network
+        The common network, or the stacked networks.
     is_unlisted : bool
         Whether all runs use one large complete network, whose links are computed when they are needed.
     """
@@ -62,7 +64,7 @@ class Layout:
     def __init__(self, networks: Sequence[Network]) -> None:
         self.n, self.runs = networks[0].n, len(networks)
         self.is_shared = all(network is networks[0] for network in networks)
-        self._networks = networks[:1] if self.is_shared else networks
+        self.networks = networks[:1] if self.is_shared else networks
         self.is_unlisted = self.is_shared and is_unlisted(networks[0])
 
     # Rows and parties -----------------------------------------------------------------------------
@@ -70,7 +72,7 @@ class Layout:
     @property
     def rows(self) -> int:
         """Number of rows."""
-        return self.n * len(self._networks)
+        return self.n * len(self.networks)
 
     def row(self, node: Indices, run: Indices) -> Indices:
         """Return the row of each node."""
@@ -93,7 +95,7 @@ class Layout:
     @cached_property
     def heard(self) -> tuple[Indices, Indices]:
         """The rows that each row hears, ascending, as the arrays `indptr` and `indices` of a sparse matrix."""
-        networks = self._networks
+        networks = self.networks
         starts = np.cumsum([0, *(len(network.indices) for network in networks)])
         indptr = [network.indptr[:-1] + start for network, start in zip(networks, starts, strict=False)]
         indices = [network.indices + run * self.n for run, network in enumerate(networks)]
@@ -108,7 +110,7 @@ class Layout:
     @cached_property
     def hearers(self) -> Links:
         """The rows that hear each row, ascending, in the same form."""
-        if not any(network.directed for network in self._networks):
+        if not any(network.directed for network in self.networks):
             return self.links
 
         indptr, indices = self.heard
@@ -119,12 +121,12 @@ class Layout:
     @cached_property
     def delays(self) -> Indices | None:
         """The delay of each link in steps, in the order of `heard`; None if no network has delays."""
-        if all(network.delays is None for network in self._networks):
+        if all(network.delays is None for network in self.networks):
             return None
         return np.concatenate(
             [
                 np.zeros(len(network.indices), dtype=np.intp) if network.delays is None else network.delays
-                for network in self._networks
+                for network in self.networks
             ]
         )
 

@@ -70,6 +70,10 @@ class Rule(Parameters, ABC):
         True if a party always stays within the range of its own opinion and those that it hears, unless a weight is
         negative. `trimmed_per_side` and `heeds_distance` can narrow this range. With this promise, a run on changing
         links can end as soon as its result is certain. A subclass must repeat it.
+    handles_isolation
+        True if `__call__` is also right for a party without neighbours, which hears only NaN with the weight 0.
+        Otherwise, a party that has lost all its links makes only a move that it would also make beside a neighbour of
+        its own opinion. This concerns only the contact "all". A subclass with its own `__call__` must repeat it.
     coordinates : Coordinates
         How the rule treats opinions that are vectors.
     uses_weights
@@ -83,6 +87,7 @@ class Rule(Parameters, ABC):
     contact: ClassVar[Contact] = Contact.ALL
     conserves_average: ClassVar[bool | None] = False
     is_convex: ClassVar[bool] = False
+    handles_isolation: ClassVar[bool] = False
     coordinates: ClassVar[Coordinates] = Coordinates.SEPARATELY
     uses_weights: ClassVar[bool] = True
     ranks_opinions: ClassVar[bool] = False
@@ -116,8 +121,7 @@ class Rule(Parameters, ABC):
         Returns
         -------
         (...)
-            The next opinions. With the contact "all", the rule also applies to a party without neighbours, which
-            hears only NaN. If the result is undefined, like the mean of no numbers, this party keeps its opinion.
+            The next opinions.
         """
 
     def facing(self, traitors: int) -> Self:
@@ -131,6 +135,14 @@ class Rule(Parameters, ABC):
     def promises_convexity(cls) -> bool:
         """Return whether this very class sets `is_convex`. A subclass may add noise, for example."""
         return cls.is_convex and "is_convex" in vars(cls)
+
+    @classmethod
+    def promises_to_handle_isolation(cls) -> bool:
+        """Return whether `handles_isolation` is set, and no subclass has replaced `__call__` since."""
+        latest = next(
+            vars(base) for base in cls.__mro__ if {"__call__", "handles_isolation"} & vars(base).keys()
+        )
+        return bool(latest.get("handles_isolation"))
 
     @property
     def trimmed_per_side(self) -> int:

@@ -23,7 +23,7 @@ Examples
 1.125
 """
 
-from typing import Annotated, Any, Self
+from typing import Annotated, Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -42,6 +42,8 @@ Share = Annotated[float, Field(ge=0, le=1)]
 
 class FriedkinJohnsen(Rule):
     """Average, but stay attached to the first opinion."""
+
+    handles_isolation: ClassVar[bool] = True
 
     susceptibility: Share | tuple[Share, ...] | None = Field(
         None,

@@ -5,7 +5,8 @@ first step uses x_i(-1) = x_i(0).
 **Guarantee.** Without traitors, all opinions converge to the same value as with linear averaging, if the weights are
 symmetric and linear averaging converges. With omega = 2 / (1 + sqrt(1 - rho^2)), where rho is the spectral rate of the
 weights, each step multiplies the disagreement by rho / (1 + sqrt(1 - rho^2)) in the long run. This is much faster on
-large sparse networks. Opinions can leave their initial range for a while.
+large sparse networks. Opinions can leave their initial range for a while. All this assumes constant links without
+delays. On changing or delayed links, a large omega can make the opinions diverge.
 **Cost.** One opinion per edge and direction in each step, and one more number in the memory of each party.
 **Names.** Second-order diffusion, heavy-ball averaging, accelerated consensus, shift-register gossip.
 
@@ -37,6 +38,7 @@ class Momentum(Rule):
     """Average, and continue in the direction of the last change."""
 
     conserves_average: ClassVar[bool | None] = None
+    handles_isolation: ClassVar[bool] = True
 
     omega: float = Field(
         1.5,

@@ -3,13 +3,14 @@
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents.opinions.rules import Rule
+from accord.agents.opinions.rules import Rule, rules
 from accord.core.errors import InputError, NoEffectWarning
 from accord.models import Averaging, Vectors
 from accord.models.networks.topologies.delayed import Delayed
 from accord.models.networks.topologies.failing import Failing
 from accord.models.seeds import Seed
 
+LED = nx.path_graph(3, nx.DiGraph)
 WEIGHTED = [("a", "b", 5), ("b", "c", 1)]
 
 
@@ -28,6 +29,26 @@ class GreatestOfOthers(Rule):
         return np.take_along_axis(heard, np.nanargmax(heard, axis=0)[None], axis=0)[0]
 
 
+class WeightedMeanOrZero(rules["momentum"]):
+    def __call__(self, own, heard, weights):
+        return np.nansum(weights * heard, axis=0) / np.maximum(weights.sum(axis=0), 1e-9)
+
+
+class ZeroOnPurpose(WeightedMeanOrZero):
+    handles_isolation = True
+
+
+class Demanding(Rule):
+    def __call__(self, own, heard, weights):
+        assert weights.any()
+        return own + 1
+
+
+class Anchored(Rule):
+    def __call__(self, own, heard, weights, *, first):
+        return 0.8 * (own + np.nansum(weights * (heard - own), axis=0)) + 0.2 * first
+
+
 @pytest.mark.parametrize(
     ("rule", "expected"),
     [
@@ -36,12 +57,40 @@ class GreatestOfOthers(Rule):
         (Fading(), 0.75**2),
         (MeanOfOthers(), 5),
         (GreatestOfOthers(), 5),
+        (WeightedMeanOrZero(), 5),
+        (ZeroOnPurpose(), 0),
+        (Demanding(), 2),
+        (Anchored(), 0.8 * 2.6 + 0.2 * 1),
+        ("friedkin-johnsen", 1),
     ],
 )
 def test_a_party_without_links_applies_its_rule_if_this_is_defined(rule, expected):
     # party 0 hears party 1 in the first step, and nobody in the second
     model = Averaging(network="switching(of=path(n=3))", rule=rule, initial=[1, 5, 9], max_steps=2, rng=1)
     assert model.run().opinions[0] == pytest.approx(expected)
+
+
+@pytest.mark.parametrize("network", [LED, Failing(of=LED, p=0.5)])
+def test_a_leader_who_never_hears_anybody_keeps_its_opinion(network):
+    model = Averaging(network=network, rule=Fading(), initial=[1, 16, 32], max_steps=2, rng=1)
+    assert model.run().opinions.tolist() == [1, 9, 18]
+
+
+@pytest.mark.parametrize("kind", [Averaging, Vectors])
+@pytest.mark.parametrize("rule", ["linear", "pairwise-gossip"])
+def test_no_rule_promises_the_average_under_delays(kind, rule):
+    model = kind(network="delayed(of=ring(n=5))", rule=rule, max_steps=5, rng=1)
+    assert model.run().verdict.average == "inconclusive"
+
+
+def test_voters_who_flip_in_unison_are_not_at_rest():
+    for seed in range(20):
+        model = Averaging(network="delayed(of=ring(n=3), low=2, high=2)", rule="voter", rng=seed)
+        history = []
+        while model.running:
+            model.step()
+            history.append(model.opinions.copy())
+        assert np.ptp(history[-3:]) == 0
 
 
 @pytest.mark.parametrize("kind", [Averaging, Vectors])

@@ -66,6 +66,13 @@ def test_agreement_without_a_proof_is_watched(settings, steps):
     assert ("watched until the limit" in model.judge()[-1].reason) == (steps == 8)
 
 
+def test_a_run_that_ends_before_the_first_lie_has_not_tested_validity():
+    model = Averaging(**{**AGREED, "conduct": "crash(at=5)"}, rule="w-msr", rng=1).run()
+    _, validity, _, _ = model.judge()
+    assert model.clock == 1
+    assert validity.vacuous
+
+
 def test_a_model_with_its_own_steps_can_still_lose_validity():
     assert Shocked(rule="w-msr", **AGREED, rng=1).run().verdict.validity == "violated"
 

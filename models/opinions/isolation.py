@@ -1,0 +1,50 @@
+"""Isolation: how a party that hears nobody in a step still follows its memory, a trend or chance.
+
+A rule need not have been written for an empty neighbourhood. It may fail there, or take the mean of no opinions to be
+zero. Unless it sets `handles_isolation`, a party therefore makes only a move that it would also make beside a neighbour
+of its own opinion, because such a move cannot be an artefact of the missing neighbours.
+"""
+
+import warnings
+from collections.abc import Callable
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.opinions.rules import Rule
+from ..networks.network import Network
+
+__all__ = ["mark_isolated_parties", "update_isolated_parties"]
+
+Values = NDArray[np.float64]
+Update = Callable[[Values, Values, Values], Values]
+
+_ROUNDING = 1e-12  # relative difference up to which two results count as the same
+
+
+def mark_isolated_parties(rule: Rule, network: Network) -> NDArray[np.bool_]:
+    """Mark the parties that hear nobody on the present links, but still apply their rule, (n,)."""
+    is_isolated: NDArray[np.bool_] = network.in_degrees == 0
+    if rule.promises_to_handle_isolation():
+        return is_isolated
+
+    # a party that began without neighbours, such as a leader, stays fixed
+    whole = network.initial or network
+    return is_isolated & (whole.in_degrees > 0)
+
+
+def update_isolated_parties(rule: Rule, update: Update, own: Values) -> Values:
+    """Return the next opinions of isolated parties, (k, columns). `update(own, heard, weights)` applies the rule."""
+    silence = np.full((1, *own.shape), np.nan)
+    no_weights = np.zeros((1, len(own), 1))
+    if rule.promises_to_handle_isolation():
+        return update(own, silence, no_weights)
+
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            alone = update(own.copy(), silence, no_weights)
+            in_company = update(own.copy(), own[None].copy(), np.full_like(no_weights, 0.5))
+            is_same = np.abs(alone - in_company) <= _ROUNDING * (np.abs(own) + np.abs(alone))
+    except Exception:  # the user's code can reject an empty neighbourhood in any way
+        return own
+    return np.where(is_same & np.isfinite(alone), alone, own)
