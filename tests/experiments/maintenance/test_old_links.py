@@ -25,9 +25,24 @@ FOLDERS = {
     "final-vectors": ("vectors", TRIMMED),
     "one-way-pairs": ("averaging", ONE_WAY),
     "one-way-vectors": ("vectors", ONE_WAY),
+    "delayed-average": ("vectors", {"network": "delayed(of=path(n=4), seed=1)", "rule": "linear"}),
+    "unison-flips": (
+        "averaging",
+        {"network": "delayed(of=ring(n=3), low=1, high=1)", "rule": "voter(meetings=30)"},
+    ),
+    "rule-parameters": ("averaging", {"network": "complete(n=4)", "rule": "damped.py:Damped(damping=0.2)"}),
+    "own-rule": ("averaging", {**ISOLATED, "rule": "undamped.py:Undamped"}),
+    "neutral": ("averaging", {**ISOLATED, "network": "failing(of=path(n=3), p=0)"}),
     "uncut": ("averaging", {"network": ARCS, "weights": "uniform"}),
     "watched": ("averaging", {**TRIMMED, "rule": "median"}),
     "many-delays": ("averaging", {"network": "delayed(of=karate)"}),
+}
+CORRECTION_OF_FOLDER = {
+    **{name: name for name in FOLDERS if name in CORRECTIONS},
+    "isolated-vectors": "isolated-parties",
+    "delayed-vector-mass": "delayed-mass",
+    "final-vectors": "final-opinions",
+    "one-way-vectors": "one-way-pairs",
 }
 
 
@@ -47,19 +62,20 @@ def released(tmp_path, monkeypatch):
             Path(member.name).write_bytes(archive.extractfile(member).read())
 
 
-@pytest.mark.parametrize("name", [name for name in FOLDERS if name in CORRECTIONS])
+@pytest.mark.parametrize("name", CORRECTION_OF_FOLDER)
 def test_a_corrected_folder_opens_but_does_not_grow(name, caplog):
-    correction = CORRECTIONS[name]
+    correction = CORRECTIONS[CORRECTION_OF_FOLDER[name]]
     old = Result.open(name).runs
-    assert correction.meaning in caplog.text
+    needs_code = name == "rule-parameters"
+    assert (name if needs_code else correction.meaning) in caplog.text
     with pytest.raises(InputError, match=correction.refusal or correction.meaning):
         sweep_links(name, 4, name)
     if not correction.refusal:
-        results = ["steps", "final_disagreement"]
+        results = ["steps", "final_disagreement", "average"]
         assert not sweep_links(name, 3, None).runs[results].equals(old[results])
 
 
-@pytest.mark.parametrize("name", [name for name in FOLDERS if name not in CORRECTIONS])
+@pytest.mark.parametrize("name", [name for name in FOLDERS if name not in CORRECTION_OF_FOLDER])
 def test_another_folder_grows(name, caplog):
     grown = sweep_links(name, 4, name).runs
     assert grown["messages"].equals(sweep_links(name, 4, None).runs["messages"])
