@@ -14,12 +14,13 @@ from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.random import Random
 from ...agents.conducts.replaying import Replaying
 from ...agents.messages.protocols import Faults, Problem
+from ...agents.opinions.resilient import ResilientRule
 from ...agents.opinions.rules import Contact
 from ...agents.party.parts import Agents
 from ...agents.stores.protocols.raft import Raft
 from ...core.by_party import walk_named_parts
 from ...core.errors import InputError
-from ...core.parameters import get_public_name, has_own_code
+from ...core.parameters import get_public_name, has_own_code, list_changed_parameters
 from ...core.settings_objects import split_path
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
@@ -29,7 +30,7 @@ from ...models.market.valuations.shocks import Shocks
 from ...models.messages.channels.link_delay import LinkDelay
 from ...models.messages.guarantees import unguaranteed
 from ...models.networks.built import build, build_undirected_network, count_nodes_and_edges
-from ...models.networks.changing import ChangingTopology
+from ...models.networks.changing import ChangingTopology, Outlook, foresee_links
 from ...models.networks.laplacian import own_weights
 from ...models.networks.routes import is_complete
 from ...models.networks.schemes.trust import Trust
@@ -60,6 +61,8 @@ __all__ = [
     "has_abandoned_broadcast",
     "has_another_problem",
     "has_cut_opinions",
+    "has_delays",
+    "has_dropped_parameters",
     "has_file_note",
     "has_fixed_steps",
     "has_ignored_entries",
@@ -71,6 +74,7 @@ __all__ = [
     "has_ties",
     "has_untested_attack",
     "has_untested_broadcast",
+    "has_violated_average",
     "has_weights",
     "ignored_links",
     "joined_components",
@@ -80,6 +84,7 @@ __all__ = [
     "may_catch_other_traitors",
     "may_depend_on_batch",
     "may_end_earlier",
+    "may_flip_in_unison",
     "may_have_lying_pairs",
     "may_have_lying_sender",
     "may_have_missed_a_stall",
@@ -95,6 +100,7 @@ __all__ = [
 ]
 
 _DRAWS = 5  # of a random domain, to find ties
+_MAX_PARTIES_IN_UNISON = 9  # more parties hardly ever flip together, unless they have extra meetings
 _NEGLIGIBLE = 1e-9  # probability that a run is affected
 
 
@@ -193,34 +199,51 @@ def ignored_links(scenario: "AveragingScenario") -> bool:
 def may_skip_rule(scenario: "AveragingScenario") -> bool:
     """Return whether a party may have no neighbours in a step, although its rule would move it."""
     rule = scenario.rule
-    if (
-        rule.contact is not Contact.ALL
-        or rule.is_linear
-        or rule.promises_convexity()
-        or isinstance(rule, Agents)
-    ):
+    if rule.contact is not Contact.ALL or rule.is_linear or rule.promises_convexity():
         return False
-    if isinstance(scenario.network, ChangingTopology):
-        return True
+    # without memory or chance, a party rarely moves on its own, and only a repeated run shows whether it does
+    if isinstance(rule, Agents) or not rule.needs() - {"node"}:
+        return False
+    if not isinstance(scenario.network, ChangingTopology):
+        return False
 
-    # the built-in rules do not move a party that never hears anybody
-    if not has_own_code(rule):
+    network = build(scenario.topology, np.random.default_rng(0), changing=True)
+    return foresee_links(network) != Outlook(network, period=1)
+
+
+def has_dropped_parameters(scenario: "AveragingScenario") -> bool:
+    """Return whether a rule lost other parameters when it took `f` from the number of traitors."""
+    rule = scenario.rule
+    if not isinstance(rule, ResilientRule) or type(rule).facing is not ResilientRule.facing:
         return False
-    source = remove_wrappers(scenario.network)
-    if source.is_random:
-        return (
-            getattr(source, "directed", False)
-            or getattr(source, "connected", "") == "any"
-            or has_own_code(source)
-        )
-    network, _ = build_fixed_network_and_weights(scenario.topology, scenario.weights)
-    return not network.in_degrees.all()
+    return rule.f is None and bool(list_changed_parameters(rule))
+
+
+def has_delays(scenario: "AveragingScenario") -> bool:
+    """Return whether links can have delays."""
+    wrappers = list_delay_wrappers(scenario.network)
+    return bool(wrappers) and wrappers[0].high > 0
+
+
+def has_violated_average(runs: Any) -> bool:
+    """Return whether a run violated the property `average`."""
+    return bool(runs["average"].eq("violated").any())
+
+
+def may_flip_in_unison(scenario: "AveragingScenario") -> bool:
+    """Return whether all parties are likely enough to copy a delayed opinion in the same step."""
+    if scenario.traitors or isinstance(scenario.network, ChangingTopology) or not has_delays(scenario):
+        return False
+    if scenario.rule.contact not in (Contact.ONE, Contact.SAMPLE, Contact.CHAIN):
+        return False
+    nodes, _ = count_nodes_and_edges(remove_wrappers(scenario.network))
+    meetings = getattr(scenario.rule, "meetings", None) or nodes
+    return bool(nodes <= _MAX_PARTIES_IN_UNISON or meetings > nodes)
 
 
 def delays_mass(scenario: "AveragingScenario") -> bool:
     """Return whether parties push their mass along links with delays."""
-    wrappers = list_delay_wrappers(scenario.network)
-    return scenario.rule.contact is Contact.PUSH and bool(wrappers) and wrappers[0].high > 0
+    return scenario.rule.contact is Contact.PUSH and has_delays(scenario)
 
 
 def may_depend_on_batch(scenario: "AveragingScenario") -> bool:

@@ -7,7 +7,7 @@ This file is the table. `affected_runs.py` has its longer conditions. `outdated.
 opened, and `mixtures.py` when runs are added.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
 
 import numpy as np
@@ -75,6 +75,7 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     of a scenario can have changed. `frame` is the only frame that has changed, or empty for any frames.
     If a `symptom` is given, a folder is affected only if this function also finds it in the stored frame `runs`.
     If the affected scenarios are no longer valid, `refusal` is a phrase of their error message.
+    `other_models` names further models that had the same fault.
     """
 
     model: str
@@ -83,6 +84,11 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     frame: str = ""
     symptom: Callable[[Any], bool] | None = None
     refusal: str = ""
+    other_models: tuple[str, ...] = ()
+
+    def covers_any(self, models: Collection[str]) -> bool:
+        """Return whether the correction applies to one of these models."""
+        return any(model in models for model in (self.model, *self.other_models))
 
 
 # These names tell the type checker which scenario a lambda receives.
@@ -540,49 +546,53 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
     "isolated-parties": Correction(
-        "averaging", "a party without working links still applies its rule", affected_runs.may_skip_rule
-    ),
-    "isolated-vectors": Correction(
-        "vectors", "a party without working links still applies its rule", affected_runs.may_skip_rule
+        "averaging",
+        "a party without working links still applies its rule",
+        affected_runs.may_skip_rule,
+        other_models=("vectors",),
     ),
     "delayed-mass": Correction(
         "averaging",
         "push-sum keeps the mass that is in transit on links with delays",
         affected_runs.delays_mass,
-    ),
-    "delayed-vector-mass": Correction(
-        "vectors",
-        "push-sum keeps the mass that is in transit on links with delays",
-        affected_runs.delays_mass,
+        other_models=("vectors",),
     ),
     "batched-delays": Correction(
         "averaging",
         "a run with random delays no longer depends on the other runs",
         affected_runs.may_depend_on_batch,
     ),
+    "delayed-average": Correction(
+        "vectors",
+        "the property average is inconclusive on links with delays",
+        affected_runs.has_delays,
+        symptom=affected_runs.has_violated_average,
+    ),
+    "unison-flips": Correction(
+        "averaging",
+        "parties that flip in unison on links with delays are not at rest",
+        affected_runs.may_flip_in_unison,
+        other_models=("vectors",),
+    ),
+    "rule-parameters": Correction(
+        "averaging",
+        "a subclass of a resilient rule keeps its parameters if f is not given",
+        affected_runs.has_dropped_parameters,
+        other_models=("vectors", "dispatch", "optimisation", "settlement"),
+    ),
     "final-opinions": Correction(
         "averaging",
         "a run on changing links ends when its result is certain",
         affected_runs.may_end_earlier,
         symptom=affected_runs.has_cut_opinions,
-    ),
-    "final-vectors": Correction(
-        "vectors",
-        "a run on changing links ends when its result is certain",
-        affected_runs.may_end_earlier,
-        symptom=affected_runs.has_cut_opinions,
+        other_models=("vectors",),
     ),
     "one-way-pairs": Correction(
         "averaging",
         "rules for pairs no longer send opinions against the direction of a link",
         lambda scenario: False,  # such a scenario is now refused: see `refusal`
         refusal=ONE_WAY_LINKS,
-    ),
-    "one-way-vectors": Correction(
-        "vectors",
-        "rules for pairs no longer send opinions against the direction of a link",
-        lambda scenario: False,  # such a scenario is now refused: see `refusal`
-        refusal=ONE_WAY_LINKS,
+        other_models=("vectors",),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -145,7 +145,7 @@ def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction[Any]]:
         correction
         for name, correction in CORRECTIONS.items()
         if name not in manifest.get("corrections", ())
-        and correction.model in models
+        and correction.covers_any(models)
         and correction.frame in ("", *plan.record)
     ]
 

@@ -53,7 +53,7 @@ def _examine_folder(
     kinds = [layout.model]
     if layout.model in models and _has_file(manifest["identity"]["factors"]):
         kinds.append(FILES)
-    own = {name: fix for name, fix in missing.items() if fix.model in kinds and fix.frame in frames}
+    own = {name: fix for name, fix in missing.items() if fix.covers_any(kinds) and fix.frame in frames}
     own = {name: fix for name, fix in own.items() if may_show_symptom(folder, layout, fix)}
     try:
         with warnings.catch_warnings(action="ignore"):  # the sweep has given its advice on these settings

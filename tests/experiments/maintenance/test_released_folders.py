@@ -320,14 +320,13 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
         newer.add(name)
     for name in (
         "isolated-parties",
-        "isolated-vectors",
         "delayed-mass",
-        "delayed-vector-mass",
         "batched-delays",
+        "delayed-average",
+        "unison-flips",
+        "rule-parameters",
         "final-opinions",
-        "final-vectors",
         "one-way-pairs",
-        "one-way-vectors",
     ):  # see test_old_links.py
         assert "0.8.0" in versions[name]
         newer.add(name)
