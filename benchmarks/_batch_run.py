@@ -8,7 +8,7 @@ import mesa
 
 __all__ = ["run_batch"]
 
-# Mesa 3.3 makes one step more than `max_steps`. Later versions pass `rng` even to models that do not take it.
+# Mesa 3.3, whose `batch_run` has no `rng`, makes one step more than `max_steps`.
 _EXTRA_STEPS = 0 if "rng" in inspect.signature(mesa.batch_run).parameters else 1
 
 
@@ -17,7 +17,7 @@ def run_batch(
 ) -> list[dict[str, Any]]:
     """Return the rows of `mesa.batch_run`. `create_model` gets the number of each run."""
     return mesa.batch_run(
-        lambda run, rng=None: create_model(run),
+        lambda run, rng=None: create_model(run),  # Mesa 3.5 passes `rng` even to models that do not take it
         {"run": range(runs)},
         max_steps=steps - _EXTRA_STEPS,
         display_progress=False,

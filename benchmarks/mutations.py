@@ -53,7 +53,16 @@ CORE_SOURCES = (
     "agents/merkle/ledger.py",
     *(
         f"models/mesa_model/{name}.py"
-        for name in ("society*", "*topic*", "talk", "says", "spreading", "calls")
+        for name in (
+            "society*",
+            "*topic*",
+            "talk",
+            "says",
+            "spreading",
+            "calls",
+            "honest_values",
+            "imitation",
+        )
     ),
     "models/placements/*.py",
     "models/price_ledger/judge.py",

@@ -48,7 +48,7 @@ CORE = (
     "analysis/reports/test_summary_texts.py",
     "analysis/statistics",
 )
-"""The same for the subject `core`, which is the code that the README shows."""
+"""The tests that must catch planted faults in the subject `core`, which is the code that the README shows."""
 
 QUICK_THEORY = (
     *("auctions", "false_bids", "reputation", "vcg", "zero_intelligence"),
