@@ -48,6 +48,7 @@ from ...experiments.frames.outcomes import (
 from ...experiments.frames.padding import SHARE, Padding
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.frames.trade_names import add_needed_trade_names
+from ...models.verdict import Kind
 from ..runs.frames import as_floats, require_rows_and_columns
 from ..runs.quantities import Quantity, quantities
 from ..runs.setting_columns import find_model_class
@@ -197,7 +198,21 @@ def mark_ends_without_agreement(runs: pd.DataFrame, name: str) -> Marks:
     if name not in _TIMES_TO_AGREEMENT or name not in runs.columns or not is_property(runs, "agreement"):
         return pd.Series(False, index=runs.index)
     has_disagreed = marks(with_failed_negotiations(runs)["agreement"] == "violated")
-    return has_disagreed & runs[name].notna() & ~is_cut(runs)
+    return (has_disagreed | _mark_stalled_runs(runs, name)) & runs[name].notna() & ~is_cut(runs)
+
+
+def _mark_stalled_runs(runs: pd.DataFrame, name: str) -> Marks:
+    """Mark the runs in which some parties never decided, unless their duration already counts as unfinished.
+
+    As a safety property, agreement only forbids different decisions, so it also holds if nobody decides.
+    """
+    model = find_model_class(runs)
+    kinds = {declared.name: declared.kind for declared in model.properties} if model else {}
+    if kinds.get("agreement") != Kind.SAFETY or "termination" not in runs.columns:
+        return pd.Series(False, index=runs.index)
+    has_stalled = runs["termination"].isin(["violated", "inconclusive"])
+    unfinished = is_unfinished(runs, name)
+    return has_stalled if unfinished is None else has_stalled & ~unfinished
 
 
 def _read_column(runs: pd.DataFrame, name: str) -> Outcome:

@@ -3,6 +3,7 @@
 import accord
 import pandas as pd
 import pytest
+from accord.analysis.reports.short_summary import build_short_summary
 from accord.analysis.statistics.ending_notes import (
     RANGE_NOTE,
     describe_endings,
@@ -80,9 +81,26 @@ def test_all_outputs_of_steps_count_the_runs_without_agreement():
     for output in (
         summary,
         changes,
+        build_short_summary(result)[1],
         result.latex("steps"),
         by_setting(result.runs, "steps", ["network"]).note,
     ):
         assert "3 runs that ended without agreement" in " ".join(str(output).split())
     assert "agreement" not in str(result.select(network=networks[0]).summary("steps"))
     assert "no_agreement" not in result.summary()
+
+
+def test_a_stalled_quorum_is_not_a_fast_agreement():
+    result = accord.sweep(
+        "price-ledger", network=["complete(n=20)", "ring(n=20)"], replicates=3, seed=1, workers=1
+    )
+    assert set(result.runs["agreement"]) == {"held"}
+    assert result.summary("rounds")["no_agreement"].tolist() == [0, 3]
+
+
+def test_a_blocked_protocol_is_counted_once():
+    result = accord.sweep("generals", network="ring(n=7)", traitors=[0, 1], replicates=3, seed=1, workers=1)
+    assert result.summary("steps")["no_agreement"].tolist() == [0, 3]
+    decisions = result.summary("last_decision")
+    assert decisions["last_decision_unfinished"].tolist() == [0, 3]
+    assert "no_agreement" not in decisions
