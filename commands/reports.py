@@ -188,7 +188,7 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     else:
         return False
     if name in result.factors:
-        raise InputError(f"{name} is a factor, and no result; to select its levels, use --set {name}=LEVELS")
+        raise InputError(f"{name} is a factor, not a result; to select its levels, use --set {name}=LEVELS")
     summarise_result(result, [name])  # refuses a column with texts
     return True
 

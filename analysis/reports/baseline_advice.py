@@ -21,12 +21,13 @@ __all__ = ["PAIRED_EFFECTS", "describe_compared_factors", "suggest_paired_comman
 PAIRED_EFFECTS = "For paired effects, use"
 
 
-def suggest_paired_summary(result: Result, name: str) -> list[str]:
-    """Return a line with the call that subtracts the control runs from a result; empty without a control."""
+def suggest_paired_summary(result: Result, *names: str) -> list[str]:
+    """Return a line with the call that subtracts the control runs from some results; empty without a control."""
     control = _find_control(result)
     if not control:
         return []
-    return [f"{PAIRED_EFFECTS} result.summary({_format_literal(name)}, {_format_argument(result, control)})"]
+    arguments = [*map(_format_literal, names), _format_argument(result, control)]
+    return [f"{PAIRED_EFFECTS} result.summary({', '.join(arguments)})"]
 
 
 def suggest_paired_command(result: Result) -> list[str]:

@@ -79,7 +79,7 @@ def catalogue(kind: str | None = None) -> Text:
         lines = _list_all_names()
     elif not is_kind(kind) and _is_entry(kind):
         command = format_shell_command("accord", "show", kind)
-        raise InputError(f"{kind} is an entry, and no kind; use {command}")
+        raise InputError(f"{kind} is an entry, not a kind; use {command}")
     else:
         lines = _summarise_entries(parse_kind(kind))
     return Text("\n".join(lines))

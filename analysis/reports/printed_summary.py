@@ -226,11 +226,14 @@ def build_printed_summary(
     summary = _Summary(table)
     summary.attrs = dict(table.attrs)
     summary.attrs.update(_build_attrs(result, table, summarised_columns).items())
+    if not against:
+        advice = suggest_paired_summary(result, *stored_names)
+        summary.attrs["circumstances"] = [*advice, *summary.attrs["circumstances"]]
 
     names = summary_names(list_varied_factors(result) or ["model"], summarised_columns)
     factors = list(find_factor_columns(result, summarised_columns).values())
     results = [names.results[name] for name in summarised_columns]
-    layout = SummaryLayout(factors, results, is_requested=bool(stored_names))
+    layout = SummaryLayout(factors, results, is_requested=bool(stored_names), has_differences=bool(against))
     summary._original = _Original(layout, list(table.columns), _hash_rows(table))
     return summary
 
@@ -240,8 +243,7 @@ def _build_attrs(result: Result, table: pd.DataFrame, summarised_columns: Sequen
     attrs: dict[str, Any] = {}
     if labels := find_changed_labels(result, table, summarised_columns):
         attrs["labels"] = labels
-    advice = [] if "against" in table.attrs else suggest_paired_summary(result, summarised_columns[0])
-    attrs["circumstances"] = [*advice, *_list_circumstances(result, summarised_columns)]
+    attrs["circumstances"] = _list_circumstances(result, summarised_columns)
     attrs["cautions"] = [format_caution(caution) for caution in result.cautions]
     attrs["settings"] = len(table)
 

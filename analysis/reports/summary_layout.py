@@ -2,7 +2,8 @@
 
 The cells are those of the command line, but the titles are the names that a user can type. If the table is too wide,
 only the first result keeps its interval, and then the last results are only named. Results that the user asked for
-keep their intervals, and continue in further blocks. Levels are never shortened.
+keep their intervals, and continue in further blocks. So do differences, whose sign means little without an interval.
+Levels are never shortened.
 """
 
 from collections.abc import Sequence
@@ -31,13 +32,15 @@ class SummaryLayout:
     factors: Sequence[str]
     results: Sequence[str]
     is_requested: bool
+    has_differences: bool = False
 
     def build_blocks(self, rows: pd.DataFrame, width: float) -> tuple[list[Block], list[str]]:
         """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""
         settings = {factor: [_format_level(level) for level in rows[factor]] for factor in self.factors}
         counts = self._format_counts(rows)
         cells = _format_results(rows, self.results)
-        if not self.is_requested and _measure_width(settings | counts | cells) > width:
+        may_shorten = not (self.is_requested or self.has_differences)
+        if may_shorten and _measure_width(settings | counts | cells) > width:
             cells |= _format_results(rows, self.results[1:], intervals=False)
 
         lead, *others = self.results
@@ -48,7 +51,7 @@ class SummaryLayout:
             if _measure_width(blocks[-1] | {name: cells[name]}) > width:
                 blocks.append(dict(settings))
             blocks[-1][name] = cells[name]
-        if not self.is_requested:
+        if may_shorten:
             blocks = blocks[:1]
 
         titles = {title for block in blocks for title in block}

@@ -154,3 +154,20 @@ def test_the_assumptions_end_with_the_call_that_tests_them(bluffs):
 def test_a_headline_without_values_takes_no_room(bluffs):
     assert "no value" not in str(bluffs.summary(against={"traitors": 0}))
     assert "no value" in str(bluffs.summary("traitor_gain", against={"traitors": 0}))
+
+
+def test_each_difference_keeps_its_interval():
+    result = accord.sweep(
+        "negotiation",
+        traitors=1,
+        conduct="bluff",
+        control={"conduct": "honest"},
+        replicates=4,
+        seed=1,
+        workers=1,
+    )
+    gain = str(result.summary("traitor_gain", against={"conduct": "honest"})).splitlines()[1]
+    text = str(result.summary(against={"conduct": "honest"}))
+    assert " to " in gain
+    assert gain.removeprefix("bluff").strip() in text
+    assert max(map(len, text.splitlines())) <= 100

@@ -54,7 +54,8 @@ def test_a_summary_with_a_control_gives_the_call_for_paired_effects(shops):
     effects = eval(lines[-1].partition("use ")[2], {"result": shops})
     assert effects["price"].tolist() == [3, 3, 12, 12]
     assert str(effects).endswith("\nMeans of 2 runs. Each value is the change from tax = 1.")
-    assert 'summary("Tax", ' in str(shops.summary("Tax", "price"))
+    assert 'summary("Tax", "price", against' in str(shops.summary("Tax", "price"))
+    assert 'result.summary(against={"tax": 1})' in str(shops.summary())
 
 
 def test_a_selection_without_pairs_gets_no_advice(shops):
