@@ -10,10 +10,11 @@ from ...core.errors import escape_control_characters
 from ...core.printing import escape_unprintable_text
 from ..labels import number
 from ..runs.cautions import format_caution
+from ..statistics.endings import mark_ends_without_agreement
 from ..statistics.printed_form import PrintedForm
+from .changes import Variant
 from .original import Original
 from .unvaried import list_unvaried_defaults
-from .variants import Variant
 from .verdicts import Finding, Verdict
 
 __all__ = ["Trial", "build_table"]
@@ -37,8 +38,8 @@ class Trial(NamedTuple):
     variant: Variant
     finding: Finding
     remarks: list[str]
-    cautions: list[str]
-    identical_runs: int
+    cautions: Sequence[str] = ()
+    identical_runs: int = 0
     """The number of the variant's runs if all have the same value as before, and otherwise 0."""
 
 
@@ -135,6 +136,12 @@ def _write_notes(
     most = max(replicates)
     count = str(most) if min(replicates) == most else f"{min(replicates)} to {most}"
     yield f"Values of {column} from {count} replicates, with 95 % intervals."
+    runs = original.result.runs
+    if without_agreement := mark_ends_without_agreement(runs, column).sum():
+        yield f"In your sweep, {without_agreement} of {len(runs)} runs ended without agreement."
+    verdicts_on_means = [trial.finding.verdict for trial in trials if trial.finding.baseline is None]
+    if original.swept and Verdict.SHIFTS in verdicts_on_means:
+        yield "A shifted mean does not show that the differences between settings stay the same."
 
     variants = [trial.variant for trial in trials]
     for lie in {variant.replaced for variant in variants if variant.replaced}:
@@ -142,8 +149,7 @@ def _write_notes(
     for trial in trials:
         if remarks := _list_remarks(original, trial):
             yield f"With {trial.variant.label}, {'; '.join(remarks)}."
-        for caution in trial.cautions:
-            yield format_caution(f"with {trial.variant.label}, {caution}")
+    yield from _describe_cautions(trials)
 
     unvaried = list_unvaried_defaults(original, variants)
     if len(unvaried) > _MAX_UNVARIED:
@@ -154,6 +160,18 @@ def _write_notes(
         more = 4 * most  # halves the intervals
         fix = f"a sweep with {more} seeds" if original.result._layout.listed_seeds else f"replicates={more}"
         yield f"To decide an unclear row, try {fix}."
+
+
+def _describe_cautions(trials: Sequence[Trial]) -> list[str]:
+    """Return each caution once, with the alternatives that cause it."""
+    labels_by_caution: dict[str, list[str]] = {}
+    for trial in trials:
+        for caution in trial.cautions:
+            labels_by_caution.setdefault(caution, []).append(trial.variant.label)
+    return [
+        format_caution(f"with {' or '.join(labels)}, {caution}")
+        for caution, labels in labels_by_caution.items()
+    ]
 
 
 def _list_remarks(original: Original, trial: Trial) -> list[str]:

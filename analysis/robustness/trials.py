@@ -1,7 +1,6 @@
 """Run a sweep with each alternative, after a check that the present code still gives the stored results."""
 
-import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -9,20 +8,21 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.plan import Plan, check_integer
 from ...experiments.executors.running import check_options, run_plan_quietly
-from ...experiments.frames.outcomes import NO_OUTCOMES, is_cut, is_ok
+from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
 from ...experiments.user_code.origins import list_names_without_full_checksum
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.reporters import add_reporter_means
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
+from .changes import Variant
 from .original import Original
+from .remarks import describe_unusual_endings, list_new_cautions
 from .table import Trial, build_table
-from .variants import Variant, build_variants
+from .variants import build_variants
 from .verdicts import MIN_PAIRS, Finding, Verdict, judge_alternative
 
 __all__ = ["can_test_column", "try_alternatives"]
@@ -178,7 +178,7 @@ def _judge_variant(
     new = _read_values(result, column, range(len(changed)), max(counts))
     after = before.ends.copy()
     after[changed] = new.ends
-    remarks = list(_describe_endings(result.runs))
+    remarks = list(describe_unusual_endings(result.runs, column))
 
     parameter = variant.parameter
     declared = original.model.reported_assumptions.alternatives
@@ -203,7 +203,7 @@ def _judge_variant(
     # missing values and unfinished durations are equal too, but their verdict is unclear
     has_same_values = np.array_equal(before.ends[changed], new.ends, equal_nan=True)
     is_identical = has_same_values and finding.verdict == Verdict.HOLDS
-    cautions = _list_new_cautions(original, variant, result)
+    cautions = list_new_cautions(original, variant, result)
     return Trial(variant, finding, remarks, cautions, identical_runs=len(result.runs) if is_identical else 0)
 
 
@@ -257,28 +257,3 @@ def _join_values(before: _Values, after: _Values) -> Outcome:
         possible=(least, greatest),
         padding=before.outcome.padding,
     )
-
-
-def _describe_endings(runs: pd.DataFrame) -> Iterator[str]:
-    if failed := (~is_ok(runs)).sum():
-        yield f"{failed} of {len(runs)} runs failed, the first with {runs['error'].dropna().iloc[0]}"
-    if cut := is_cut(runs).sum():
-        yield f"{cut} of {len(runs)} runs hit a limit of steps or events"
-
-
-def _list_new_cautions(original: Original, variant: Variant, result: Result) -> list[str]:
-    """Return the cautions of a variant's `result` that the sweep lacks, and all about the changed parameter."""
-    known = set(map(_identify_caution, original.result.cautions))
-    cautions: list[str] = []
-    for caution in result.cautions:
-        is_counted = caution.kind in (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)  # in `_describe_endings`
-        is_new = caution.subject == variant.parameter or _identify_caution(caution) not in known
-        if is_new and not is_counted:
-            cautions.append(caution)
-    return cautions
-
-
-def _identify_caution(caution: Caution) -> tuple[str, str]:
-    """Return what stays the same if a caution recurs with other numbers, or in other runs."""
-    text = caution.partition(" (seen in ")[0]
-    return caution.kind, caution.subject or re.sub(r"[\d.,]+", "", text)

@@ -13,8 +13,8 @@ from ...core.settings_objects import is_settings_object, read_entries
 from ...experiments.designs.levels import level_to_label
 from ...experiments.user_code.stored_files import without_folders
 from ...models.shares import RIVALS, SHARE
+from .changes import Variant, change_levels, has_effect
 from .original import Original, Setting
-from .variants import Variant, change_levels, has_effect
 
 __all__ = ["list_unvaried_defaults"]
 

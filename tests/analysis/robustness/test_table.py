@@ -127,3 +127,26 @@ def test_a_notebook_shows_the_printed_cells_and_notes() -> None:
 def test_an_unclear_row_asks_for_four_times_the_runs() -> None:
     table = sweep(Line, seed=[1, 2]).robustness(slope=9)
     assert read_text(table).endswith("To decide an unclear row, try a sweep with 8 seeds.")
+
+
+def test_a_caution_of_two_alternatives_is_printed_once() -> None:
+    text = read_text(sweep("market", periods=1).robustness(replicates=3, conduct=["bluff", "breach"]))
+    assert text.count("Caution") == 1
+    assert 'Caution: with conduct="bluff" or conduct="breach", conduct has no effect' in text
+
+
+def test_steps_without_agreement_are_counted_before_and_after() -> None:
+    result = sweep(
+        "averaging", network=["complete(n=8)", "ring(n=8)"], rule="w-msr(f=1)", replicates=3, seed=1
+    )
+    text = read_text(result.robustness("steps", replicates=3, **{"rule.f": [0, 7]}))
+    assert "In your sweep, 3 of 6 runs ended without agreement." in text
+    assert "With rule.f=7, 6 of 6 runs ended without agreement." in text
+    assert "With rule.f=0" not in text
+
+
+@pytest.mark.parametrize(("x", "has_note"), [([100, 101], True), ([1, 100], False), (100, False)])
+def test_a_shifted_mean_does_not_vouch_for_the_differences(x: Any, has_note: bool) -> None:
+    table = sweep(Line, x=x, seed=1).robustness(replicates=3, slope=3)
+    assert table["verdict"].tolist() == ["shifts"]
+    assert ("A shifted mean does not show" in read_text(table)) == has_note

@@ -1,0 +1,43 @@
+"""What a reader must know about the runs of a variant: how they ended, and which cautions are new."""
+
+import re
+from collections.abc import Iterator
+
+import pandas as pd
+
+from ...core.cautions import Caution, CautionKind
+from ...experiments.frames.outcomes import is_cut, is_ok
+from ...experiments.result import Result
+from ..statistics.endings import mark_ends_without_agreement
+from .changes import Variant
+from .original import Original
+
+__all__ = ["describe_unusual_endings", "list_new_cautions"]
+
+
+def describe_unusual_endings(runs: pd.DataFrame, column: str) -> Iterator[str]:
+    """Yield a clause for each kind of ending that can distort the means of a result."""
+    if failed := (~is_ok(runs)).sum():
+        yield f"{failed} of {len(runs)} runs failed, the first with {runs['error'].dropna().iloc[0]}"
+    if cut := is_cut(runs).sum():
+        yield f"{cut} of {len(runs)} runs hit a limit of steps or events"
+    if without_agreement := mark_ends_without_agreement(runs, column).sum():
+        yield f"{without_agreement} of {len(runs)} runs ended without agreement"
+
+
+def list_new_cautions(original: Original, variant: Variant, result: Result) -> list[str]:
+    """Return the cautions of a variant's `result` that the sweep lacks, and all about the changed parameter."""
+    known = set(map(_identify_caution, original.result.cautions))
+    cautions: list[str] = []
+    for caution in result.cautions:
+        is_counted = caution.kind in (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)  # among the endings
+        is_new = caution.subject == variant.parameter or _identify_caution(caution) not in known
+        if is_new and not is_counted:
+            cautions.append(caution)
+    return cautions
+
+
+def _identify_caution(caution: Caution) -> tuple[str, str]:
+    """Return what stays the same if a caution recurs with other numbers, or in other runs."""
+    text = caution.partition(" (seen in ")[0]
+    return caution.kind, caution.subject or re.sub(r"[\d.,]+", "", text)
