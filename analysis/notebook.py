@@ -18,7 +18,6 @@ from .reports.short_summary import build_short_summary
 from .run_plots.picture import picture
 from .runs.cautions import format_caution
 from .runs.deal_results import build_tiles, describe_tiles
-from .runs.headlines import find_headlines
 from .runs.honest_repeat import repeat_without_lies
 from .runs.replicates import describe_equal_replicates
 from .sweep_plots.factor_labels import factor_labels
@@ -67,7 +66,7 @@ def of_result(result: Result) -> str:
     body = _write_paragraphs(map(format_caution, result.cautions)) + _write_traceback(result)
     if "ok" in result.counts:
         texts, notes = build_short_summary(result)
-        advice = suggest_paired_summary(result, find_headlines(result).names[0])
+        advice = suggest_paired_summary(result)
         setting = _write_paragraphs(
             line.replace("`", "") for line in describe_circumstances(result, brief=True)
         )

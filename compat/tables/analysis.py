@@ -131,6 +131,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "apply_level_names": Keywords({"names": "result_names"}),
         "label_summary": Keywords({"names": "result_names"}),
     },
+    "analysis.robustness.variants": {
+        "list_unvaried_assumptions": Alias("analysis.robustness.unvaried:list_unvaried_defaults"),
+    },
     "analysis.runs.delay_bounds": {"stability": Alias("find_stability")},
     "analysis.runs.level_names": {
         "list_names": Alias("find_level_names"),
