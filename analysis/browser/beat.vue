@@ -10,7 +10,7 @@ module.exports = {
   mounted() {
     this.tell();
     window.addEventListener("keydown", this.pressed);
-    window.addEventListener("click", this.revealComparison, true);
+    window.addEventListener("click", this.reveal, true);
     this.$nextTick(() => {
       this.observer = new ResizeObserver(this.fit);
       document.querySelectorAll(".accord-run, .accord-question, .accord-switches").forEach((each) => this.observer.observe(each));
@@ -18,7 +18,7 @@ module.exports = {
   },
   beforeDestroy() {
     window.removeEventListener("keydown", this.pressed);
-    window.removeEventListener("click", this.revealComparison, true);
+    window.removeEventListener("click", this.reveal, true);
     if (this.observer) this.observer.disconnect();
     clearTimeout(this.later);
   },
@@ -31,7 +31,9 @@ module.exports = {
       const top = chart.getBoundingClientRect().top - run.getBoundingClientRect().top + run.scrollTop;
       requestAnimationFrame(() => run.style.setProperty("--above", `${Math.ceil(top)}px`));
     },
-    revealComparison({ target }) {
+    reveal({ target }) {
+      // A link opens another run at the top of the page, and a comparison opens below the main picture.
+      if (target.closest(".accord-run a")) target.closest(".accord-run").scrollTo(0, 0);
       const panel = target.closest(".accord-many:not([open])");
       if (panel) requestAnimationFrame(() => panel.scrollIntoView());
     },

@@ -192,10 +192,13 @@ module.exports = {
       this.ring = place ? { transform: `translate(${place[0]}px, ${place[1]}px)` } : null;
     },
     update() {
+      const isSameRun = this.run === this.drawnRun;
+      this.drawnRun = this.run;
+      if (!isSameRun) this.selected = null;
       // replaceMerge keeps what the user has changed: the zoom, and the series hidden in the legend
       const replaceMerge = ["series", "dataset", "graphic", "title"];
       // it would remove the series of a chart that has layouts for several widths
-      const isSameKind = Boolean(this.links) === this.hadCrowd && !this.sent.media;
+      const isSameKind = isSameRun && Boolean(this.links) === this.hadCrowd && !this.sent.media;
       this.hadCrowd = Boolean(this.links);
       const sent = this.selected && this.sent.legend ? { ...this.sent, legend: { ...this.sent.legend, selected: this.selected } } : this.sent;
       this.chart.setOption(this.links ? withoutCrowds(sent, this.isPointed) : sent, isSameKind ? { replaceMerge } : true);

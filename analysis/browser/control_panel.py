@@ -19,13 +19,14 @@ from .controls import Control, controls, with_needs
 from .error_messages import message_of
 from .inputs import use_input
 from .playback import Playback
+from .state import use_state_of
 
 __all__ = ["ControlPanel"]
 
 # the fields that decide most; the others are under "More"
 _FIRST = ("traitors", "conduct", "network", "escrow", "reputation")
 _UNSET = "not set"
-_NEEDED: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()  # each new run gets a new panel
+_NEEDED: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()  # the settings that a change has added
 
 
 @solara.component
@@ -35,14 +36,16 @@ def ControlPanel(
     other: Playback | None = None,
     is_open: bool = True,
     telling: tuple[str, ...] = (),
+    get_latest: Callable[[], Playback] | None = None,
 ) -> None:
     """Show the settings. A change opens a new run if all changed settings are valid. Otherwise, an error appears.
 
     Settings that differ from those of the `other` run are highlighted. A closed panel shows only the seed. The
-    parameters of the user's classes come first, and then the `telling` controls of a scene.
+    parameters of the user's classes come first, and then the `telling` controls of a scene. `Opening` explains
+    `get_latest`.
     """
-    edits, set_edits = solara.use_state({})
-    wrong, set_wrong = solara.use_state(("", ""))
+    edits, set_edits = use_state_of(playback, dict[str, str]())
+    wrong, set_wrong = use_state_of(playback, ("", ""))
     address = playback.address
     # the parameters of a domain can contain the rivals' preferences
     offered = controls(playback.scenario) if is_open else []
@@ -56,12 +59,13 @@ def ControlPanel(
     rest = [each for each in every if each not in first]
 
     def edit(path: str, text: str) -> None:
+        latest = get_latest() if get_latest else playback
         pending = {**edits, path: text}
         try:
-            seed = Address.read(f"?seed={pending['seed']}").seed if "seed" in pending else address.seed
+            seed = Address.read(f"?seed={pending['seed']}").seed if "seed" in pending else latest.address.seed
             settings = {key: each for key, each in pending.items() if key != "seed"}
-            scenario, needed = with_needs(playback.scenario, settings)
-            new = Address.of(address.model, scenario, seed, address.replicate)
+            scenario, needed = with_needs(latest.scenario, settings)
+            new = Address.of(address.model, scenario, seed, latest.address.replicate)
             made = Playback(playback.kind, new)  # some errors appear only when the network is built
         except Exception as error:  # invalid input, or a bug in the model
             message = message_of(error)
@@ -90,7 +94,7 @@ def ControlPanel(
             note = f"Your change needs {_NEEDED[playback]}, so the page has set this too."
             rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
         typed(first or rest)
-        with solara.Row(classes=["accord-seed"], gap="4px", style="align-items: center"):
+        with solara.Row(classes=["accord-seed"], gap="4px", style="align-items: center").key("seed row"):
             seed = Control("seed", "whole", str(address.seed), "seed of all random numbers (at least 0)")
             old = str(other.address.seed) if other else seed.value
             Typed(seed, edits, wrong, edit, "" if old == seed.value else old)
@@ -106,7 +110,9 @@ def ControlPanel(
             edited = {_field(new) for new in rest if before.get(new.path, new.value) != new.value}
             used = edited if telling else playback.canonical.settings
             is_used = any(_field(control) in used or control.path == wrong[0] for control in rest)
-            with rv.Html(tag="details", class_="accord-more", attributes={"open": True} if is_used else {}):
+            with rv.Html(
+                tag="details", class_="accord-more", attributes={"open": True} if is_used else {}
+            ).key("more settings"):
                 solara.HTML(tag="summary", unsafe_innerHTML="More")
                 typed(rest)
 

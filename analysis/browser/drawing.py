@@ -18,6 +18,7 @@ def _Chart(
     event_step: Callable[[int], None] | None,
     event_go: Callable[[Any], None] | None,
     is_small: bool,
+    run: str,
 ) -> None: ...
 
 
@@ -28,10 +29,12 @@ def Drawing(
     event_step: Callable[[int], None] | None = None,
     event_go: Callable[[Any], None] | None = None,
     is_small: bool = False,
+    run: str = "",
 ) -> solara.Element:
     """Draw the chart that `option` describes in the format of Apache ECharts. A small chart has no buttons.
 
     A click on a data item calls `event_step` with its value `step`, or `event_go` with its value `go`.
+    The chart keeps the user's zoom and hidden series until `run` changes.
 
     ECharts is slow with thousands of marks. The page therefore paints a series of circles itself if it has the entry
     ``"crowd": True``. Such a chart needs a continuous colour scale, and its first series must be a flat list of links.
@@ -49,6 +52,7 @@ def Drawing(
         event_step=event_step,
         event_go=event_go,
         is_small=is_small,
+        run=run,
     )
 
 

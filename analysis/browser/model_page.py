@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from html import escape
 from sys import maxsize
 from threading import Event
+from uuid import uuid4
 
 import solara
 from solara.alias import rv
@@ -32,6 +33,7 @@ from .scenes import Scene, side_of
 from .settings import Habits, Settings
 from .site import SITE, purpose
 from .small_sweep import SmallSweep
+from .state import use_state_of
 from .story import Answer, Changed, Cost, Happened, Question, Rule, Treachery, state_rule
 from .switches import Switches, find_switched_scene, list_switches
 from .transcript import Transcript
@@ -57,7 +59,7 @@ class _Bench:
 
     `sweep` has the runs of the heat map. `scene` is the scene from which the user has come by changing settings, or the
     scene of the run itself. `habits` are the user's choices that a change of the run keeps. `load_edits` starts the run
-    again with the present code of the user's files.
+    again with the present code of the user's files. `Opening` explains `get_latest`.
     """
 
     earlier: Playback | None
@@ -68,6 +70,7 @@ class _Bench:
     scene: Scene | None
     habits: Habits
     load_edits: Callable[[], None] = lambda: None
+    get_latest: Callable[[], Playback] | None = None
 
 
 @solara.component
@@ -91,8 +94,18 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
         solara.Warning(
             "Your code has changed, so this run can differ from those in the results folder.", dense=True
         )
-    bench = _Bench(opening.earlier, pinned, pin, sweep, set_sweep, opening.scene, habits, opening.load_edits)
-    Run(opened, bench, opening.show, router.push, visible).key(opening.key)
+    bench = _Bench(
+        opening.earlier,
+        pinned,
+        pin,
+        sweep,
+        set_sweep,
+        opening.scene,
+        habits,
+        opening.load_edits,
+        opening.get_latest,
+    )
+    Run(opened, bench, opening.show, router.push, visible)
 
 
 @solara.component
@@ -106,16 +119,21 @@ def Run(
     """Show a run, the controls that play it, its settings, and a menu of all models.
 
     The settings are half of all widgets. A new page therefore adds them after it is `visible` with its charts.
+
+    The controls keep their widgets from run to run, because a click is lost if its widget has been replaced before it
+    reaches the server. Their fixed keys identify them even if a text above them comes or goes.
     """
     has_settings, set_has_settings = solara.use_state(visible.is_set())
     scene, habits = bench.scene, bench.habits
-    told = solara.use_memo(lambda: side_of(playback.canonical), [])
+    told = solara.use_memo(lambda: side_of(playback.canonical), [playback])
     can_turn = can_turn_nodes(playback)
-    has_words = solara.use_memo(lambda: bool(find_language_model_parts(playback.scenario)), [])
+    has_words = solara.use_memo(lambda: bool(find_language_model_parts(playback.scenario)), [playback])
     # in a game, these sentences could reveal the secret preferences
-    warned = solara.use_memo(lambda: [] if playback.is_secret else playback.scenario.list_all_cautions(), [])
+    warned = solara.use_memo(
+        lambda: [] if playback.is_secret else playback.scenario.list_all_cautions(), [playback]
+    )
     # a link to a switched run opens with the same picture
-    pictured = solara.use_memo(lambda: scene or find_switched_scene(playback), [])
+    pictured = solara.use_memo(lambda: scene or find_switched_scene(playback), [playback])
     seen = use_views(told[0] if told else pictured, playback)
     pinned = None if bench.pinned is playback or playback.is_secret else bench.pinned
     player = use_player(playback, pinned, scene, habits, bench.load_edits)
@@ -123,11 +141,13 @@ def Run(
     to = player.go_to
 
     compared = [playback, *filter(None, [pinned])] if has_settings else []
-    last = solara.use_thread(
-        lambda cancelled: max((last_step(run, cancelled) for run in compared), default=0),
-        dependencies=[has_settings, pinned, playback.last],
+    last, set_last = use_state_of(playback, 0)
+    solara.use_thread(
+        lambda cancelled: set_last(max((last_step(run, cancelled) for run in compared), default=0)),
+        dependencies=[has_settings, playback, pinned, playback.last],
         intrusive_cancel=False,
     )
+    run_key = solara.use_memo(uuid4, [playback])  # for the parts that start afresh with each run
 
     def play_other(other: Playback) -> None:
         habits.plays = True
@@ -135,7 +155,7 @@ def Run(
 
     def turn(node: int) -> None:
         try:
-            turned = turn_node(playback, node)
+            turned = turn_node(bench.get_latest() if bench.get_latest else playback, node)
         except Exception as error:  # invalid input, or a bug in the model
             player.set_trouble(f"This node cannot change sides: {message_of(error)}")
         else:
@@ -170,7 +190,7 @@ def Run(
                 if not (scene or has_switches) and (about := purpose(playback.kind)):
                     solara.HTML(tag="p", unsafe_innerHTML=escape(about))
             if has_switches:  # above all texts whose height a click can change
-                Switches(playback, play_other, habits.own_parts)
+                Switches(playback, play_other, habits.own_parts, bench.get_latest)
             rule = state_rule(playback.model)
             if told:
                 Question(told, rule)
@@ -199,15 +219,15 @@ def Run(
                 player.speed,
                 player.choose_speed,
                 to,
-                last.value or 0,
-            )
+                last,
+            ).key("transport")
             if has_words:
                 with solara.Div(classes=["accord-views"]):
                     if is_game:
-                        MovePanel(playback, frame, lambda: to(maxsize))
+                        MovePanel(playback, frame, lambda: to(maxsize)).key(f"moves {run_key}")
                     transcripts()
             if not playback.is_secret:
-                with solara.Div(classes=["accord-first", *paired]):
+                with solara.Div(classes=["accord-first", *paired]).key("first"):
                     with solara.Div(classes=["accord-views", *paired, *([] if has_words else ["is-main"])]):
                         charts(seen[:1])
                         if not seen:
@@ -220,24 +240,26 @@ def Run(
                         Cost(playback, frame)
                         Happened(playback, frame, is_playing=player.is_playing, is_told=is_told)
                         if scene and scene.puzzle:
-                            PuzzlePanel(scene, playback, has_ended=not playback.running)
+                            PuzzlePanel(scene, playback, has_ended=not playback.running).key(
+                                f"puzzle {run_key}"
+                            )
                         if can_turn:
-                            NodePicker(playback, turn)
+                            NodePicker(playback, turn).key("picker")
                         if told:
                             Answer(told, playback.seen >= told[0].step or not playback.running)
                         elif scene:
                             Answer((scene, scene.side), False, is_changed=True)
                         VerdictPanel(playback, frame, to)
             is_pinned = bench.pinned is not None
-            Tools(playback, frame, is_pinned, lambda: bench.pin(None if is_pinned else playback))
-            with solara.Div():  # the charts below keep their widgets when the comparison appears
+            Tools(playback, frame, is_pinned, lambda: bench.pin(None if is_pinned else playback)).key("tools")
+            with solara.Div().key("comparison"):
                 if has_settings and not has_words:
                     ManyRuns(playback, bench.sweep, bench.set_sweep)
-            with solara.Div(classes=["accord-views", *paired]):
+            with solara.Div(classes=["accord-views", *paired]).key("further views"):
                 charts(seen[1:])
                 if not has_words:
                     transcripts()
-            Beat(frame=frame, address=str(playback.here), event_drawn=on_drawn)
+            Beat(frame=frame, address=str(playback.here), event_drawn=on_drawn).key(f"beat {run_key}")
         other = pinned or bench.earlier
         Settings(
             playback,
@@ -248,4 +270,5 @@ def Run(
             not (scene or is_game),
             has_settings,
             scene.settings if scene else (),
+            bench.get_latest,
         ).key(f"secret {playback.is_secret}")

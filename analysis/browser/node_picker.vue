@@ -1,9 +1,9 @@
 <template>
-  <form class="accord-picker" @submit.prevent="submitNode" @focusin="mark(node)" @focusout="mark(null)">
-    <select ref="menu" v-model="node" aria-label="Node that changes sides" @change="mark(node)">
+  <form class="accord-picker" @submit.prevent="event_turn(node)" @focusin="mark(node)" @focusout="mark(null)">
+    <select v-model="node" aria-label="Node that changes sides" @change="mark(node)">
       <option v-for="(name, at) in names" :value="at">{{ name }}{{ traitors.includes(at) ? " (traitor)" : "" }}</option>
     </select>
-    <button ref="button" type="submit" :disabled="!!refusal" :title="refusal" :style="{ opacity: refusal ? 0.45 : 1 }">{{ traitors.includes(node) ? "Make honest" : "Make a traitor" }}</button>
+    <button type="submit" :disabled="!!refusal" :title="refusal" :style="{ opacity: refusal ? 0.45 : 1 }">{{ traitors.includes(node) ? "Make honest" : "Make a traitor" }}</button>
   </form>
 </template>
 
@@ -13,21 +13,12 @@ module.exports = {
   computed: {
     refusal() { return this.traitors.includes(this.node) ? "" : this.limit; },
   },
-  mounted() {
-    // Each run has a new picker, which takes over the choice and the focus of the previous one.
-    if (window.accordTurnedNode < this.names.length) {
-      this.node = window.accordTurnedNode;
-      this.$nextTick(() => this.$refs.button.focus({ preventScroll: true }));
-    }
-    delete window.accordTurnedNode;
+  watch: {
+    names() { if (this.node >= this.names.length) this.node = 0; },
   },
   methods: {
     mark(node) {
       window.dispatchEvent(new CustomEvent("accord-node", { detail: node }));
-    },
-    submitNode() {
-      window.accordTurnedNode = this.node;
-      this.event_turn(this.node);
     },
   },
 };

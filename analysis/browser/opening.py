@@ -21,50 +21,57 @@ __all__ = ["Opening", "use_opening"]
 class Opening:
     """The run of a page, or the reason why it cannot start.
 
-    `earlier` is the run before the last change, and `scene` is the scene from which the user has come. `key` changes
-    whenever a run starts. `show` goes to another run, and `load_edits` restarts this one with the user's present code.
+    `earlier` is the run before the last change, and `scene` is the scene from which the user has come.
+    `show` goes to another run, and `load_edits` restarts this one with the user's present code.
+
+    `get_latest` returns the run that the user has asked for last. A click must change this run, because it can arrive
+    while another thread still draws the page for the previous click.
     """
 
     playback: Playback | str
     earlier: Playback | None
     scene: Scene | None
-    key: str
     show: Callable[[Playback], None]
     load_edits: Callable[[], None]
+    get_latest: Callable[[], Playback]
 
 
 def use_opening(kind: type[AgreementModel], address: Address, habits: Habits, *, plays: bool) -> Opening:
     """Open the run of an address in a component. `plays` says whether a run from a link starts at once."""
     router = solara.use_router()
-    made = solara.use_ref(None)  # the run that the control panel created to check new settings
+    # the runs that the controls have created to check new settings, by address
+    made: dict[str, Playback] = solara.use_memo(dict, [])
     latest = solara.use_ref(None)
+    shown = solara.use_ref(None)
     scene = solara.use_ref(None)
     # the scene of each visited run, for going back
     origins: dict[str, Scene | None] = solara.use_memo(dict, [])
     edits, set_edits = solara.use_state(0)
 
     def load_edits() -> None:
-        made.current = _start_playback(kind, address.at(None))
+        latest.current = _start_playback(kind, address.at(None))
+        made[str(address)] = latest.current
         set_edits(edits + 1)
 
     def show(playback: Playback) -> None:
-        made.current = playback
-        is_bare = playback.address == Address(playback.address.model)  # this address would open a scene
-        router.push(str(playback.address.at(0) if is_bare else playback.address))
+        latest.current = playback
+        made[playback.address.link] = playback
+        router.push(playback.address.link)
 
     def open_run() -> tuple[Playback | str, Playback | None]:
-        playback = made.current
-        made.current = None
-        is_from_link = playback is None or playback.is_outdated or playback.address != address.at(None)
-        if is_from_link:
+        prepared = made.pop(str(address), None)
+        playback = prepared
+        if playback is None or playback.is_outdated:
             try:
                 playback = _start_playback(kind, address)
             except Exception as error:  # invalid input, or a bug in the model
                 return message_of(error), None
             habits.plays = plays
+            latest.current = playback
+        is_from_link = playback is not prepared
 
-        earlier = None if latest.current and latest.current.is_secret else latest.current
-        latest.current = playback
+        earlier = None if shown.current and shown.current.is_secret else shown.current
+        shown.current = playback
 
         if own_scene := _find_scene(playback):
             scene.current = own_scene
@@ -75,10 +82,14 @@ def use_opening(kind: type[AgreementModel], address: Address, habits: Habits, *,
         origins[str(playback.canonical)] = scene.current
         return playback, earlier
 
-    key = f"{address} {edits}"
-    opened, earlier = solara.use_memo(open_run, [key])
+    opened, earlier = solara.use_memo(open_run, [str(address), edits])
     return Opening(
-        playback=opened, earlier=earlier, scene=scene.current, key=key, show=show, load_edits=load_edits
+        playback=opened,
+        earlier=earlier,
+        scene=scene.current,
+        show=show,
+        load_edits=load_edits,
+        get_latest=lambda: latest.current,
     )
 
 

@@ -16,6 +16,7 @@ from .error_messages import message_of
 from .playback import Playback, Together
 from .scenes import Scene
 from .settings import Habits
+from .state import use_state_of
 from .transport import SPEEDS
 
 __all__ = ["Player", "use_player"]
@@ -69,16 +70,16 @@ def use_player(
 ) -> Player:
     """Play a run in a component, together with a pinned run. Going to step 0 after an edit calls `load_edits`."""
     frame, set_frame = solara.use_state(0)
-    goal, set_goal = solara.use_state(_Goal(maxsize) if habits.plays else _HERE)
-    speed, set_speed = solara.use_state(
-        habits.speed or (_choose_scene_speed(scene, playback.model) if scene else 5)
+    goal, set_goal = use_state_of(playback, _Goal(maxsize) if habits.plays else _HERE)
+    speed, set_speed = use_state_of(
+        playback, habits.speed or (_choose_scene_speed(scene, playback.model) if scene else 5)
     )
-    trouble, set_trouble = solara.use_state("")
-    drawn = solara.use_memo(Event, [])
+    trouble, set_trouble = use_state_of(playback, "")
+    drawn = solara.use_memo(Event, [playback])
     pace = solara.use_ref(speed)
     pace.current = speed
     halt = solara.use_ref(Event())
-    runs: Together = solara.use_memo(lambda: _join_runs(playback, pinned), [pinned])
+    runs: Together = solara.use_memo(lambda: _join_runs(playback, pinned), [playback, pinned])
 
     def show() -> None:
         set_frame(lambda frame: frame + 1)
@@ -148,7 +149,7 @@ def use_player(
             next_frame = began + 1 / min(pace.current, _FRAMES)
             drawn.clear()
             with playback.lock:
-                if halted.is_set():  # the user has gone to another step
+                if halted.is_set() or cancelled.is_set():  # the user has gone to another step or run
                     return
                 arrived = move(partial(compute_frame, max(1, int(steps_due))))
             show()
@@ -159,7 +160,13 @@ def use_player(
         if arrived and goal is not _HERE:
             set_goal(_HERE)
 
-    solara.use_thread(travel, dependencies=[goal], intrusive_cancel=False)
+    def leave_run() -> None:
+        """Wake the thread of this run, because that of the next run waits for its end."""
+        halt.current.set()
+        drawn.set()
+
+    solara.use_effect(lambda: leave_run, [playback])
+    solara.use_thread(travel, dependencies=[playback, goal], intrusive_cancel=False)
     return Player(
         runs=runs,
         frame=frame,

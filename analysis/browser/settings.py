@@ -36,6 +36,7 @@ def Settings(
     begins_open: bool,
     has_panel: bool,
     telling: tuple[str, ...] = (),
+    get_latest: Callable[[], Playback] | None = None,
 ) -> None:
     """Show the settings of a run. Unless they begin open, they and their descriptions appear on demand."""
     if habits.is_open is None:  # if a later run opened or closed the settings, all buttons would move
@@ -75,4 +76,4 @@ def Settings(
             label = f"{'Hide' if is_described else 'Show'} descriptions"
             solara.Button(label, on_click=describe, text=True, small=True, color="primary")
         if has_panel:
-            ControlPanel(playback, show, other, is_open, telling).key("panel")
+            ControlPanel(playback, show, other, is_open, telling, get_latest).key("panel")

@@ -23,6 +23,7 @@ from .error_messages import message_of
 from .game import has_person
 from .playback import Playback
 from .scenes import Scene, scenes_of
+from .state import use_state_of
 from .traitor_settings import explain_idle_conduct
 
 __all__ = ["SWITCHES", "Switch", "Switches", "find_switched_scene", "list_switches"]
@@ -167,14 +168,18 @@ def find_switched_scene(playback: Playback) -> Scene | None:
 
 @solara.component
 def Switches(
-    playback: Playback, show: Callable[[Playback], None], own_parts: dict[str, str] | None = None
+    playback: Playback,
+    show: Callable[[Playback], None],
+    own_parts: dict[str, str] | None = None,
+    get_latest: Callable[[], Playback] | None = None,
 ) -> None:
     """Show the switches of a run's model. A value that does not fit the other settings is disabled, with its reason.
 
     A class of the user has the first button. `own_parts` remembers it by field, so that the user can return to it.
+    `Opening` explains `get_latest`.
     """
-    wrong, set_wrong = solara.use_state("")
-    reason, set_reason = solara.use_state("")
+    wrong, set_wrong = use_state_of(playback, "")
+    reason, set_reason = use_state_of(playback, "")
     address, scenario = playback.address, playback.scenario
     own = {} if own_parts is None else own_parts
     own.update({field: str(part) for field, part in scenario if has_own_code(part)})
@@ -182,10 +187,12 @@ def Switches(
     explain = solara.use_memo(lambda: cache(partial(_explain_refusal, scenario)), [playback])
 
     def choose(field: str, value: str) -> None:
+        latest = get_latest() if get_latest else playback
+        if latest is playback and is_chosen(field, value):
+            return
         try:
-            new = Address.of(
-                address.model, changed(scenario, {field: value}), address.seed, address.replicate
-            )
+            switched = changed(latest.scenario, {field: value})
+            new = Address.of(address.model, switched, latest.address.seed, latest.address.replicate)
             made = Playback(playback.kind, new)
         except Exception as error:  # invalid input, or a bug in the model
             set_wrong(message_of(error))
@@ -193,14 +200,15 @@ def Switches(
             show(made)
 
     def is_chosen(field: str, value: str) -> bool:
-        return _canonical(address.model, field, value) == str(getattr(scenario, field))
+        text = value if value == own.get(field) else _canonical(address.model, field, value)
+        return text == str(getattr(scenario, field))
 
     with solara.Div(classes=["accord-switches"]):
         for label, field, values in switches:
             with rv.Html(tag="div", attributes={"role": "group", "aria-label": label}):
                 rv.Html(tag="span", children=[label])
                 if field in own:
-                    is_own = own[field] == str(getattr(scenario, field))
+                    is_own = is_chosen(field, own[field])
                     _Button(_name_classes(own[field]), is_own, partial(choose, field, own[field]))
                 for text, value in values.items():
                     refusal = explain(field, value)
@@ -246,4 +254,4 @@ def _Button(text: str, is_chosen: bool, choose: Callable[[], None], refusal: str
         attributes |= {"aria-disabled": "true", "title": refusal}
     style = "opacity: 0.45; cursor: not-allowed" if refusal else ""
     button = rv.Html(tag="button", attributes=attributes, style_=style, children=[text])
-    rv.use_event(button, "click", lambda *_: None if is_chosen else choose())
+    rv.use_event(button, "click", lambda *_: choose())

@@ -63,7 +63,7 @@ def Transport(
             hide_details=True,
             style_="min-width: 90px",
             attributes={"aria-label": "step"},
-        )
+        ).key(f"slider {id(playback)}")  # a late move on the slider of another run means nothing
         ended = "" if running else f"<span class='ended'>, {'your move' if playback.turn else 'ended'}</span>"
         solara.HTML(tag="div", classes=["accord-step"], unsafe_innerHTML=f"step {step}{ended}")
         speeds = {f"{rate:,} {'steps' if rate > 1 else 'step'}/s": rate for rate in SPEEDS}

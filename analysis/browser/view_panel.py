@@ -28,7 +28,7 @@ def Seen(
     turn: Callable[[int], None] | None = None,
 ) -> None:
     """Show a view of the present step, and behind it the lines of an earlier run. A click on a node calls `turn`."""
-    before = solara.use_memo(lambda: _line_chart(view, earlier), [earlier])
+    before = solara.use_memo(lambda: _line_chart(view, earlier), [view, earlier])
     title = view.heading(playback.model)
     try:
         option: Any = view(playback)
@@ -50,19 +50,22 @@ def Seen(
             height=view.height,
             event_step=to,
             event_go=turn,
+            run=str(playback.address),
         )
 
 
 def use_views(scene: Scene | None, playback: Playback) -> list[View]:
     """Return the views of a run. A Mesa model gets a view when it first has data for it, and then keeps this view."""
-    known: dict[View, None] = solara.use_memo(dict, [])
+    known: dict[View, None] = solara.use_memo(dict, [playback])
 
     def fitting() -> list[View]:
         with playback.lock:
             known.update(dict.fromkeys(views_in(scene, playback.model)))
         return [*known]  # new views come last, so that the others do not move
 
-    views: list[View] = solara.use_memo(fitting, [issubclass(playback.kind, MesaModel) and playback.seen])
+    views: list[View] = solara.use_memo(
+        fitting, [playback, issubclass(playback.kind, MesaModel) and playback.seen]
+    )
     return views
 
 

@@ -45,7 +45,19 @@ def test_a_visitor_types_while_a_scene_plays_and_the_new_run_plays_too(visitor: 
     visitor.wait_until_past(2)
     assert "seed=42" in visitor.page.url
     assert visitor.page.get_by_role("link", name="Change one thing").count() == 0
-    visitor.page.locator(".accord-more summary").click()  # the scene offers three other settings first
+    assert visitor.page.locator(".accord-more[open]").count()  # it stays open for the new run
     assert "number of traitors" not in visitor.text
     visitor.button("Show descriptions").click()
     visitor.page.get_by_text("number of traitors").wait_for()
+
+
+def test_no_click_is_lost_while_the_page_changes(visitor: Visitor) -> None:
+    visitor.switch_to("/?scene=true-and-false-price&step=0")
+    names = ("9", "Scale-free", "Make a traitor", "New")
+    buttons = [visitor.button(name).element_handle() for name in names]
+    # one script makes all clicks, so that no answer of the server comes between them on any machine
+    visitor.page.evaluate("buttons => buttons.forEach(button => button.click())", buttons)
+    visitor.wait("() => /barabasi.*traitors=10|traitors=10.*barabasi/.test(location.search)")
+    visitor.page.get_by_role("button", name="Scale-free", pressed=True).wait_for()
+    first_seed = named("true-and-false-price").side.address.seed
+    visitor.wait("first => new URLSearchParams(location.search).get('seed') != first", first_seed)

@@ -60,3 +60,11 @@ def test_a_number_of_traitors_replaces_the_clicked_nodes(rendered: Callable[...,
     shown = list[Playback]()
     buttons(rendered(Switches(Playback(PriceLedger, address), shown.append)))["9"].fire_event("click", {})
     assert len(shown[0].model.traitors) == 9
+
+
+def test_a_click_changes_the_latest_run_even_before_the_page_shows_it(rendered: Callable[..., Any]) -> None:
+    runs = [Playback(PriceLedger, named(FIRST[0]).side.address)]
+    offered = buttons(rendered(Switches(runs[0], runs.append, get_latest=lambda: runs[-1])))
+    for text in ("9", "Scale-free", "6"):
+        offered[text].fire_event("click", {})
+    assert [(run.scenario.traitors, run.model.network.m) for run in runs[1:]] == [(9, 60), (9, 68), (6, 68)]

@@ -1,0 +1,34 @@
+"""State that belongs to one run or one sweep, in a component that outlives it."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+import solara
+
+__all__ = ["use_state_of"]
+
+_Value = TypeVar("_Value")
+
+
+@dataclass(
+    eq=False
+)  # Solara keeps an old callback if the variables of its closure equal those of the new one
+class _State(Generic[_Value]):
+    value: _Value
+
+
+def use_state_of(owner: object, initial: _Value) -> tuple[_Value, Callable[[_Value], None]]:
+    """Return a value and its setter, like `solara.use_state`, but start again from `initial` for each new owner.
+
+    A thread that still works for an earlier owner cannot change the value of the present one.
+    """
+    state = solara.use_memo(lambda: _State(initial), [owner])
+    _, set_changes = solara.use_state(0)
+
+    def set_value(value: _Value) -> None:
+        if value != state.value:
+            state.value = value
+            set_changes(lambda changes: changes + 1)
+
+    return state.value, set_value
