@@ -88,6 +88,8 @@ class Trail:
         `width`.
     opening : tuple of float, or None
         The smallest and largest initial value of the honest parties. None if both are equal or there are no values.
+    opening_mean : float
+        The mean initial value of the honest parties; NaN if one of them has none.
     hull : tuple of float, or None
         The smallest and largest value of any party so far. A traitor has the value that `values` shows.
     kinds : list of str
@@ -115,6 +117,7 @@ class Trail:
         self.counts: list[NDArray[np.int64]] = []
         self.low, self.width = 0.0, 0.0
         self.opening: tuple[float, float] | None = None
+        self.opening_mean = np.nan
         self.hull: tuple[float, float] | None = None
         self.kinds: list[str] = []
         self.palette = Palette()
@@ -128,7 +131,10 @@ class Trail:
         if values is None:
             return
         if not self.steps:
-            ends = hull(np.delete(values, traitors_of(model)))
+            honest = np.delete(values, traitors_of(model))
+            if len(honest) and np.isfinite(honest).all():
+                self.opening_mean = float(honest.mean())
+            ends = hull(honest)
             self.opening = ends if ends and ends[0] < ends[1] else None
         shown = shown_opinions(model, values)
         ends = hull(shown)

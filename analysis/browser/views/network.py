@@ -29,6 +29,7 @@ from ..diagram import (
     size,
     symbols,
 )
+from ..honest_mean import add_honest_mean
 from ..node_colours import HELD, colour_holdings, explain_colours, get_ledger, name_scale
 from ..playback import Playback
 from . import Chart, view
@@ -130,6 +131,8 @@ def network(playback: Playback) -> Chart:
             ),
         ],
     }
+    if is_model(model, "averaging"):
+        chart = add_honest_mean(chart, playback)
     if len(everybody) > _NAMED:
         return chart
     radii = np.full(len(everybody), size(len(everybody)) / 2 + 1)
