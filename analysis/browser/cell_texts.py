@@ -10,7 +10,15 @@ from ..questions.tally import describe_tally
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
 
-__all__ = ["AT_LEAST", "NO_VALUE", "cell_label", "describe_tally_of_cells", "is_share", "run_texts"]
+__all__ = [
+    "AT_LEAST",
+    "NO_VALUE",
+    "cell_label",
+    "describe_tally_of_cells",
+    "format_mean",
+    "is_share",
+    "run_texts",
+]
 
 AT_LEAST = "≥ "
 """The sign before a lower bound."""
@@ -42,6 +50,17 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     if valued < total:
         value += f"\nn = {valued:,} of {total:,}"
     return value
+
+
+def format_mean(value: float) -> str:
+    """Return the mean in a cell with two decimals. Large means have none, and tiny ones do not become 0.
+
+    >>> [format_mean(value) for value in (0.9722, 1, 0, -0.00312, 1234.5678)]
+    ['0.97', '1.00', '0.00', '-0.003', '1,235']
+    """
+    if abs(value) >= 100:
+        return number(value, short=True)
+    return f"{value:.1g}" if 0 < abs(value) < 0.005 else f"{value:.2f}"
 
 
 def describe_tally_of_cells(counts: Mapping[str, int], *, advice: bool = True) -> str:

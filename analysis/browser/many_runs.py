@@ -17,8 +17,10 @@ from .drawing import Drawing
 from .error_messages import message_of
 from .inputs import use_input
 from .playback import Playback
-from .small_sweep import SmallSweep, results_of
+from .small_sweep import SmallSweep
+from .state import use_state_of
 from .suggested_levels import suggest_levels
+from .sweep_results import results_of
 from .traitor_settings import explain_idle_comparison
 
 __all__ = ["ManyRuns"]
@@ -36,23 +38,34 @@ def ManyRuns(
 ) -> None:
     """Let the user vary one or two settings, and show a share or a mean of the runs. The first is a headline result.
 
-    The page keeps the `sweep` when the user opens one of its runs.
+    The chart of the `sweep` is shown only beside a run that it fits. The form stays as the user has left it.
     """
+    if not solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback]):
+        sweep = None
     every = {each.path: each for each in controls(playback.scenario) if each.path != "max_steps"}
-    first = solara.use_memo(lambda: _first(every, playback.scenario), [])
+    first = solara.use_memo(lambda: _first(every, playback.scenario), [[*every]])
     columns, set_columns = solara.use_state(first)
     rows, set_rows = solara.use_state(_NONE)
+    # another mechanism or network has other parameters
+    columns = columns if columns in every else first
+    rows = rows if rows in every and rows != columns else _NONE
     levels, set_levels = solara.use_state({})
-    proposed: dict[tuple[str, bool], str] = solara.use_memo(dict, [])  # the page is drawn again at every step
+    # proposals follow the run, until a comparison has used them
+    used: dict[tuple[str, bool], str] = solara.use_memo(dict, [])
+    proposed: dict[tuple[str, bool], str] = solara.use_memo(used.copy, [playback])
     number, set_number = solara.use_state("10")
     judged, set_judged = solara.use_state("")  # empty for the first result
-    wrong, set_wrong = solara.use_state("")
-    finished, set_finished = solara.use_state(0)
+    wrong, set_wrong = use_state_of(playback, "")
+    failure, set_failure = use_state_of(sweep, "")
+    finished, set_finished = use_state_of(sweep, 0)
     has_started, set_has_started = solara.use_state(False)
     cell, set_cell = solara.use_state(None)
 
+    def varies_parameter_of(path: str) -> bool:
+        return any(setting.startswith(f"{path}.") for setting in (columns, rows))
+
     def text_of(path: str) -> str:
-        only_names = any(setting.startswith(f"{path}.") for setting in (columns, rows))
+        only_names = varies_parameter_of(path)
         if (path, only_names) not in proposed:
             proposed[path, only_names] = suggest_levels(every[path], playback.scenario, only_names=only_names)
         return str(levels.get(path, proposed[path, only_names]))
@@ -62,10 +75,10 @@ def ManyRuns(
 
     def start() -> None:
         varied = {path: text_of(path) for path in (columns, rows) if path != _NONE}
+        used.update({(path, varies_parameter_of(path)): text for path, text in varied.items()})
         set_has_started(True)
         set_wrong("")
         set_cell(None)
-        set_finished(0)
         try:
             if not number.isdigit():
                 raise InputError(f"runs={number!r} must be a whole number, such as 10")
@@ -84,12 +97,12 @@ def ManyRuns(
                     if monotonic() - shown > _PAUSE:
                         set_finished(count)
                         shown = monotonic()
-            set_finished(-1)
+                set_finished(sweep.total)
         except Exception as error:  # a bug in the model
-            set_wrong(message_of(error))
+            set_failure(message_of(error))
 
     results = solara.use_memo(lambda: sweep.results if sweep else [], [sweep, finished])
-    warnings = solara.use_memo(lambda: sweep.warnings if sweep else [], [sweep, finished, wrong])
+    warnings = solara.use_memo(lambda: sweep.warnings if sweep else [], [sweep, finished, failure])
     solara.use_thread(fill, dependencies=[sweep], intrusive_cancel=False)
     if not (every and results_of(playback.kind)):
         return
@@ -118,13 +131,13 @@ def ManyRuns(
             )
         if refusal:
             solara.Info(refusal, dense=True)
-        if wrong:
-            solara.Error(wrong, dense=True)
+        if wrong or failure:
+            solara.Error(wrong or failure, dense=True)
         for sentence in warnings:
             solara.Warning(f"{sentence}.", dense=True)
         if sweep is not None:
             judged = judged if judged in results else results[0]
-            _Map(sweep, results, judged, set_judged, finished, set_cell)
+            _Map(sweep, results, judged, set_judged, finished, set_cell).key("map")
             if cell is not None:
                 _Runs(sweep, cell, judged)
 
@@ -158,14 +171,17 @@ def _Map(
     )
     with solara.Row(gap="12px", style="align-items: center"):
         Choice("result", judged, results, set_judged)
-        solara.Text("All runs are finished." if finished < 0 else f"{plural(finished, 'run')} finished")
+        progress = f"{finished:,} of {plural(sweep.total, 'run')}"
+        solara.Text("All runs are finished." if finished == sweep.total else progress)
     name = sweep.title(judged)
     solara.HTML(tag="h3", unsafe_innerHTML=escape(name))
     if endings:
         solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
     _, *rows = sweep.levels.values()
     height = 128 + 34 * len(rows[0]) if rows else 300
-    Drawing(option=option, name=name, height=height, event_go=lambda cell: choose(tuple(cell)))
+    Drawing(
+        option=option, name=name, height=height, event_go=lambda cell: choose(tuple(cell)), run=sweep.command
+    )
     hint = "Click a cell to list its runs." if rows else f"{_INTERVALS} Click a point to list its runs."
     solara.HTML(tag="p", unsafe_innerHTML=f"{hint} This command computes the same runs:")
     solara.HTML(tag="code", unsafe_innerHTML=escape(sweep.command))

@@ -4,7 +4,6 @@ They are the same runs as those of the command ``accord sweep``, which the page 
 """
 
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from html import escape
 from typing import Any, NamedTuple
 
@@ -13,7 +12,6 @@ import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
-from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.attack_levels import expand_attacks
@@ -23,15 +21,13 @@ from ...experiments.designs.plan_cautions import list_plan_cautions
 from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
-from ...experiments.frames.bounds import declare_shares
+from ...experiments.frames.bounds import declare_shares, has_declared_share
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts
 from ...experiments.user_code.stored_files import renamed
-from ...models.agreement import AgreementModel
 from ...models.mesa_model.model import MesaModel
-from ...models.shares import RIVALS, SHARE, has_traitor_share
 from ...models.verdict import Status
 from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
@@ -42,18 +38,25 @@ from ..statistics.result_titles import find_result_title
 from ..statistics.summary import summarise
 from .address import Address
 from .allowance import without_answers
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, describe_tally_of_cells, is_share, run_texts
-from .controls import find_implied_edits
+from .cell_texts import (
+    AT_LEAST,
+    NO_VALUE,
+    cell_label,
+    describe_tally_of_cells,
+    format_mean,
+    is_share,
+    run_texts,
+)
+from .held_settings import list_held_settings
 from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
 from .sweep_charts import draw_curve, draw_heat_map
-from .traitor_settings import drop_named_nodes
+from .sweep_results import NUMBER_TYPES, list_final_results, results_of
+from .switch_values import name_networks
 
 __all__ = ["SmallSweep", "Watched", "results_of"]
 
-_NUMBERS = {"bool": "boolean", "int64": "float64", "float64": "float64"}  # types that allow missing values
-_NO_RESULTS = ("steps", "max_steps")
 _MOST = 2_000  # largest number of runs in a page
 
 
@@ -64,41 +67,9 @@ class Watched(NamedTuple):
     verdict: Mapping[str, Status]
 
 
-def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> list[str]:
-    """Return the results that the map of a model offers: its headlines, or else its numbers; and then its properties.
-
-    The headlines can depend on the finished `runs`. Only these show which reporters a Mesa model has.
-
-    >>> from accord.models import Averaging
-    >>> results_of(Averaging)[:3]
-    ['tolerated', 'steps', 'final_error']
-    """
-    runs = pd.DataFrame() if runs is None else runs
-    properties = [each.name for each in kind.properties]
-    numbers = [name for name, column in kind.outcomes.items() if column.dtype in _NUMBERS]
-    if issubclass(kind, MesaModel):
-        numbers = _order_mesa_results(numbers, runs)
-
-    columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_").columns}
-    headlines = [*kind.headlines_of(runs), *kind.headlines] if len(runs) else [*kind.headlines]
-    first = [name for name in headlines if _can_compute(name, columns)]
-    return list(dict.fromkeys([*(first or numbers), *properties]))
-
-
-def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
-    """Return the declared `numbers` of a Mesa model with its reporters. Gains come first unless they are all 0."""
-    reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
-    reporters = [name for name in reported if name not in (*numbers, *_NO_RESULTS)]
-    gains = [name for name in numbers if name in ("honest_gain", "traitor_gain")]  # those of a society
-    others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
-
-    has_gains = runs.filter(gains).fillna(0).to_numpy().any()
-    leading = [*gains, *reporters] if has_gains else [*reporters, *gains]
-    return [*leading, *others, "steps"]
-
-
-def _can_compute(result: str, columns: set[str]) -> bool:
-    return result in columns or (result in quantities and columns.issuperset(quantities[result].needs))
+def _label_level(level: object) -> str:
+    """Return a level as an axis shows it, without quotes."""
+    return level if isinstance(level, str) else written(level)
 
 
 class SmallSweep:
@@ -131,7 +102,7 @@ class SmallSweep:
             SITE.load_edits()
         self.code_version = SITE.code.version
 
-        held = _held(playback, varied)
+        held = list_held_settings(playback, varied)
         typed = {name: list(read_levels(text, name)) for name, text in varied.items()}
         levels = expand_attacks(playback.kind.Scenario, typed)
         runs = int(np.prod([len(each) for each in levels.values()])) * replicates
@@ -146,6 +117,10 @@ class SmallSweep:
             "accord", "sweep", model, *settings, "--replicates", replicates, "--seed", address.seed
         )
         self.levels = {name: [written(each) for each in given] for name, given in levels.items()}
+        self._labels = {name: [*map(_label_level, given)] for name, given in levels.items()}
+        if "network" in varied and not any(path.startswith("network.") for path in varied):
+            self._labels["network"] = name_networks(playback.scenario, self._labels["network"])
+        self.total = runs
         self.properties = [each.name for each in playback.kind.properties]
         factors: dict[str, Any] = {
             **{name: [*read_levels(text, name)] for name, text in held.items()},
@@ -156,20 +131,36 @@ class SmallSweep:
             self._plan_warnings = [*list_plan_cautions(self._plan), *list_scenario_notes(self._plan)]
         self._cautions: dict[int, tuple[str, ...]] = {}  # of all finished runs, in the order of `_rows`
         self._name = address.model
+        self._seed = address.seed
+        self._varied = dict(varied)
         self._held = held
         self._runs: dict[tuple[int, ...], list[Watched]] = {}
         self._finished = 0
         self._rows: list[tuple[tuple[int, ...], dict[str, Any]]] = []  # the cell and the results of each run
         self._columns = playback.kind.outcomes
         self._types = {
-            name: _NUMBERS.get(column.dtype, "object") for name, column in playback.kind.outcomes.items()
+            name: NUMBER_TYPES.get(column.dtype, "object") for name, column in playback.kind.outcomes.items()
         }
         self._latest: tuple[pd.DataFrame, dict[tuple[int, ...], list[int]]] = pd.DataFrame(), {}
 
+    def fits(self, playback: Playback) -> bool:
+        """Return whether a run is one of this sweep, or differs from its runs only in the varied settings."""
+        address = playback.canonical
+        if address.seed != self._seed:
+            return False
+        cells = [*self._runs.values()]  # another thread adds runs
+        if any(run.address.settings == address.settings for cell in cells for run in cell[:1]):
+            return True
+        # the held settings can name a default, which an address leaves out
+        present = {name: written(value) for name, value in playback.scenario if name in self._held}
+        return present | list_held_settings(playback, self._varied) == self._held
+
     @property
     def results(self) -> list[str]:
-        """The results that the map can show, the most important one first."""
+        """The results that the map can show, the most important one first. The lead needs all runs."""
         runs = self._build_frame_with_settings()
+        if len(runs) == self.total:
+            return list_final_results(self._plan.model, runs, self.levels)
         results = results_of(self._plan.model, runs)
         if not issubclass(self._plan.model, MesaModel):
             return results
@@ -246,7 +237,7 @@ class SmallSweep:
     def where(self, cell: tuple[int, ...]) -> str:
         """Return the levels of a cell in words, such as "traitors 2, rule w-msr"."""
         return ", ".join(
-            f"{name} {each[at]}" for (name, each), at in zip(self.levels.items(), cell, strict=True)
+            f"{name} {each[at]}" for (name, each), at in zip(self._labels.items(), cell, strict=True)
         )
 
     def title(self, shown: str) -> str:
@@ -284,9 +275,10 @@ class SmallSweep:
         items = self._items(judged) if len(runs) else []
         are_shares = bool(len(runs)) and is_share(runs, judged)
         if len(self.levels) > 1:
-            return draw_heat_map(self.levels, items, are_shares=are_shares)
+            are_fractions = bool(len(runs)) and has_declared_share(runs, judged)
+            return draw_heat_map(self._labels, items, are_shares=are_shares, are_fractions=are_fractions)
 
-        ((factor, levels),) = self.levels.items()
+        ((factor, levels),) = self._labels.items()
         intervals = self._intervals(judged) if len(runs) else {}
         return draw_curve(factor, levels, items, intervals, are_shares=are_shares)
 
@@ -295,7 +287,6 @@ class SmallSweep:
         runs, places = self._frame()
         levels = pd.Series({row: cell[0] for cell, rows in places.items() for row in rows})
         runs = runs.assign(_level=levels, replicate=levels.groupby(levels).cumcount())
-        declare_shares(runs, self._columns)
         table = summarise(runs, ["_level"], outcomes={"_result": read_outcome(runs, shown)})
         ends = table[["_level", "_result_low", "_result_high"]].itertuples(index=False)
         return {int(level): (float(low), float(high)) for level, low, high in ends if np.isfinite(high - low)}
@@ -313,6 +304,8 @@ class SmallSweep:
                 *(share(end).replace(" ", "") if is_share(runs, shown) else number(end) for end in ends)
             )
             whole = f"{AT_LEAST * bool(counts['unfinished'])}{text} of {plural(len(known), 'run')}"
+            if len(cell) > 1 and not is_share(runs, shown):  # the tooltip of a map keeps more digits
+                text = span(*map(format_mean, ends))
             lines = [
                 f"{self.where(cell)}: {whole if len(known) else 'no result'}",
                 *filter(None, [describe_tally_of_cells(counts, advice=False)]),
@@ -347,33 +340,7 @@ class SmallSweep:
             for place, (cell, _) in enumerate(finished):
                 places.setdefault(cell, []).append(place)
             runs = convert_truth_columns(pd.DataFrame([row for _, row in finished]))
-            self._latest = runs.astype(self._types), places
+            runs = runs.astype(self._types)
+            declare_shares(runs, self._columns)
+            self._latest = runs, places
         return self._latest
-
-
-def _held(playback: Playback, varied: Mapping[str, str]) -> dict[str, str]:
-    """Return the settings that all runs share, as text.
-
-    A sweep sets each parameter in one place. If a parameter of a part varies, such as `network.n`, the part is
-    written without this parameter. The number and the share of traitors replace each other.
-    """
-    held = dict(playback.canonical.settings) | drop_named_nodes(playback.scenario, varied)
-    varies_conduct = any(path.partition(".")[0] == "conduct" for path in varied)
-    if "conduct" not in held and not varies_conduct and not RIVALS.keys().isdisjoint(varied):
-        with suppress(InputError):  # the plan reports invalid levels
-            implied = find_implied_edits(playback.scenario, {"traitors": "1"})
-            if "conduct" in implied:
-                held["conduct"] = implied["conduct"]
-
-    if has_traitor_share(type(playback.scenario)):
-        if not RIVALS.keys().isdisjoint(varied):
-            held = {name: text for name, text in held.items() if name not in RIVALS}
-        elif getattr(playback.scenario, SHARE) is not None:
-            held.pop("traitors", None)  # it follows from the share and the size of each network
-
-    for field in sorted({path.partition(".")[0] for path in varied} - set(varied)):
-        part = getattr(playback.scenario, field)
-        kept = [name for name in sorted(part.model_fields_set) if f"{field}.{name}" not in varied]
-        inside = ", ".join(f"{name}={written(vars(part)[name])}" for name in kept)
-        held[field] = get_public_name(type(part)) + (f"({inside})" if inside else "")
-    return {name: text for name, text in held.items() if name not in varied}

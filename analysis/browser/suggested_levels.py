@@ -13,6 +13,7 @@ from ...models.networks.topologies import Topology, topologies
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .controls import Control, changed
+from .switch_values import list_button_networks
 from .traitor_settings import explain_idle_conduct
 
 __all__ = ["suggest_levels"]
@@ -25,8 +26,8 @@ _MAX_NODES_OF_TWINS = 6  # with more nodes, these networks all differ
 def suggest_levels(control: Control, scenario: Scenario, *, only_names: bool = False) -> str:
     """Return levels that a user could want to compare, as text. Each fits the other settings of the scenario.
 
-    The present part keeps its parameters, and other networks get its size. With `only_names`, parts have no
-    parameters, so that a second setting can vary one of them.
+    The present part keeps its parameters, and other networks get its size. These are the networks of the page's
+    buttons, if it has any. With `only_names`, parts have no parameters, so that a second setting can vary one.
 
     >>> from accord.analysis.browser.controls import controls
     >>> from accord.models import Averaging
@@ -36,11 +37,26 @@ def suggest_levels(control: Control, scenario: Scenario, *, only_names: bool = F
     ['3,4,5,6', '0,1,2']
     """
     has_parameters = control.kind == "part" and not control.owner and not only_names
+    if has_parameters and control.path == "network" and (networks := _propose_button_networks(scenario)):
+        return ",".join(networks)
+
     levels = _propose_parts(control, scenario) if has_parameters else _list_nearby_levels(control)
     valid = (level for level in levels if _fits(scenario, control.path, level))
     if control.kind == "choice":  # without quotes, a sweep reads the word as None
         valid = (repr(level) if level == "none" else level for level in valid)
     return ",".join(islice(valid, 3 if control.choices else None)) or control.value
+
+
+def _propose_button_networks(scenario: Scenario) -> list[str]:
+    """Return the present network and those of the buttons that fit the scenario; nothing if no button fits."""
+    present = getattr(scenario, "network", None)
+    if not isinstance(present, Topology):
+        return []
+    offered = list_button_networks(scenario, _count_nodes(present)).values()
+    networks = [network for network in offered if _fits(scenario, "network", written(network))]
+    if networks and present not in networks:
+        networks.insert(0, present)
+    return [written(network) for network in networks]
 
 
 def _propose_parts(control: Control, scenario: Scenario) -> Iterator[str]:

@@ -9,28 +9,37 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+from matplotlib import colormaps
 
 from ..labels import heading, number, share
-from ..styles.style import BLUE
+from ..styles.style import BLUE, VALUES, ink
+from .cell_texts import NO_VALUE
 from .curves import named_axis
 from .curves import span as axis_around
 from .scale import gradient
 
 __all__ = ["draw_curve", "draw_heat_map"]
 
-_LEGIBLE = {"color": "#222", "textBorderColor": "#fff", "textBorderWidth": 3}  # on every colour of the map
-
 
 def draw_heat_map(
-    levels: Mapping[str, list[str]], items: list[dict[str, Any]], *, are_shares: bool
+    levels: Mapping[str, list[str]],
+    items: list[dict[str, Any]],
+    *,
+    are_shares: bool,
+    are_fractions: bool = False,
 ) -> dict[str, Any]:
-    """Return a result against two settings. `levels` has those of the columns, and then those of the rows."""
+    """Return a result against two settings. `levels` has those of the columns, and then those of the rows.
+
+    The scale goes from 0 to 1 if the values `are_shares` of runs, or `are_fractions` of something within each run.
+    """
     columns, rows = levels
     values = [item["value"][2] for item in items if "visualMap" not in item]
     least, most = min(values, default=0.0), max(values, default=0.0)
-    scale = gradient(least, most, dimension=2, ends=(number(least), number(most)))
-    if are_shares:
-        scale = gradient(0, 1, dimension=2, ends=("0%", "100%"))
+    if are_shares or are_fractions:
+        least = min(least, 0)
+        most = max(most, 1)
+    ends = ("0%", "100%") if are_shares else (number(least, short=True), number(most, short=True))
+    scale = gradient(least, most, dimension=2, ends=ends)
 
     axis = {"type": "category", "nameLocation": "middle", "axisLabel": {"interval": 0}}
     return {
@@ -43,11 +52,18 @@ def draw_heat_map(
         "series": [
             {
                 "type": "heatmap",
-                "label": {"show": True, "lineHeight": 14, **_LEGIBLE},
-                "data": items,
+                "label": {"show": True, "lineHeight": 14, "fontSize": 14},
+                "data": [_colour_label(item, scale) for item in items],
             }
         ],
     }
+
+
+def _colour_label(item: dict[str, Any], scale: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a cell with a black or a white label, whichever is easier to read on its colour."""
+    position = np.interp(item["value"][2], (scale["min"], scale["max"]), (0.0, 1.0))
+    background = NO_VALUE if "visualMap" in item else colormaps[VALUES](float(position))
+    return {**item, "label": {**item["label"], "color": ink(background)}}
 
 
 def draw_curve(

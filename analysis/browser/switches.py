@@ -1,11 +1,9 @@
 """Switches: rows of buttons above a run, which change its main settings with one click."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from contextlib import suppress
 from functools import cache, partial
-from types import MappingProxyType
-from typing import NamedTuple
 
 import solara
 from solara.alias import rv
@@ -24,113 +22,11 @@ from .game import has_person
 from .playback import Playback
 from .scenes import Scene, scenes_of
 from .state import use_state_of
+from .switch_values import MIN_NODES, SWITCHES, Switch
 from .traitor_settings import explain_idle_conduct
 
 __all__ = ["SWITCHES", "Switch", "Switches", "find_switched_scene", "list_switches"]
 
-
-class Switch(NamedTuple):
-    """A row of buttons for one field of a scenario. `values` has the value of each button, by its text.
-
-    Without `values`, the row has a button for each entry of the field's catalogue.
-    """
-
-    label: str
-    field: str
-    values: Mapping[str, str] = MappingProxyType({})
-
-
-_TOPOLOGIES = {
-    "Complete": "complete(n={n})",
-    "Regular": "random-regular(n={n}, d=6)",
-    "Small world": "watts-strogatz(n={n}, k=4, p=0.2)",
-    "Wheel": "wheel(n={n})",
-    "Star": "star(n={n})",
-    "Ring": "ring(n={n})",
-}
-_MIN_NODES = 7  # on fewer nodes, the topologies hardly differ
-
-
-def _offer_topologies(*names: str) -> Switch:
-    return Switch("Topology", "network", {name: _TOPOLOGIES[name] for name in names})
-
-
-def _offer_traitors(*counts: int) -> Switch:
-    return Switch("Traitors", "traitors", {str(count): str(count) for count in counts})
-
-
-SWITCHES = {
-    "price-ledger": (
-        Switch("Mechanism", "mechanism"),
-        Switch(
-            "Topology",
-            "network",
-            {
-                "Ring lattice": "circulant(n=36, offsets=[1, 2])",
-                "Grid": "grid(rows=6, columns=6)",
-                "Torus": "torus(rows=6, columns=6)",
-                "Small world": "watts-strogatz(n=36, k=4, p=0.2)",
-                "Scale-free": "barabasi-albert(n=36, m=2)",
-            },
-        ),
-        _offer_traitors(0, 1, 3, 6, 9, 12, 18),
-    ),
-    "negotiation": (
-        Switch(
-            "Mechanism",
-            "procedure",
-            {
-                "Alternating offers": "alternating-offers",
-                "Monotonic concession": "monotonic-concession",
-                "Single text": "single-text",
-            },
-        ),
-        _offer_topologies("Small world", "Wheel", "Star", "Ring"),
-        _offer_traitors(0, 1, 2, 3, 6),
-    ),
-    "market": (
-        Switch(
-            "Mechanism",
-            "institution",
-            {
-                "Double auction": "continuous-double-auction",
-                "Call auction": "call-auction(price_rule=pairs)",
-                "Posted prices": "posted-prices",
-            },
-        ),
-        _offer_topologies("Complete", "Small world", "Star", "Ring"),
-        _offer_traitors(0, 1, 2, 4, 8),
-    ),
-    "averaging": (
-        Switch(
-            "Mechanism",
-            "rule",
-            {"Mean": "linear", "Median": "median", "Trimmed mean": "trimmed-mean", "W-MSR": "w-msr"},
-        ),
-        _offer_topologies("Complete", "Regular", "Star", "Ring"),
-        _offer_traitors(0, 1, 2, 4),
-    ),
-    "generals": (
-        Switch(
-            "Mechanism",
-            "protocol",
-            {
-                "Bracha": "bracha",
-                "Phase king": "phase-king",
-                "Dolev-Strong": "dolev-strong",
-                "Flood set": "flood-set",
-            },
-        ),
-        _offer_topologies("Complete", "Wheel", "Star", "Ring"),
-        _offer_traitors(0, 1, 2, 3),
-    ),
-    "servers": (
-        Switch("Mechanism", "protocol", {"Raft": "raft", "PBFT": "pbft", "HotStuff": "hotstuff"}),
-        _offer_topologies("Complete", "Wheel", "Star", "Ring"),
-        _offer_traitors(0, 1, 2, 3),
-    ),
-}
-"""The switches of the core models. Topologies keep the run's size `{n}`; those of `price-ledger` have 36 servers."""
 
 _LABELS = {"merkle": "Merkle (trusted root)"}  # the name alone would hide the decisive assumption
 
@@ -141,7 +37,7 @@ def list_switches(playback: Playback) -> list[Switch]:
     name = playback.address.model
     if name not in SWITCHES or playback.kind is not models[name] or has_person(scenario):
         return []
-    if getattr(scenario, "network", None) is None or not has_network(model) or model.network.n < _MIN_NODES:
+    if getattr(scenario, "network", None) is None or not has_network(model) or model.network.n < MIN_NODES:
         return []
 
     switches = []

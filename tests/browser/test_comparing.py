@@ -47,3 +47,24 @@ def test_a_heat_map_of_many_runs_opens_a_run(visitor: Visitor) -> None:
     visitor.page.wait_for_url("**replicate=1**")
     assert "traitors=" not in visitor.page.url
     visitor.page.get_by_text("All runs are finished.").wait_for()  # the map stays
+
+
+def test_another_mechanism_drops_the_chart_and_keeps_the_form(visitor: Visitor) -> None:
+    visitor.switch_to("/?scene=true-and-false-price&step=0")
+    page = visitor.page
+    page.get_by_text("Compare many runs").click()
+    form = {"levels of traitors": "3,9", "runs for each cell": "2"}
+    for label, text in form.items():
+        page.get_by_label(label).fill(text)
+        page.get_by_label(label).press("Enter")
+    visitor.button("Run").click()
+    page.get_by_text("All runs are finished.").wait_for()
+    chart = page.locator(".accord-many .accord-chart")
+
+    visitor.button("Merkle (trusted root)").click()
+    chart.wait_for(state="detached")
+    assert {label: page.get_by_label(label).input_value() for label in form} == form
+
+    visitor.button("Run").click()
+    page.locator(".accord-many code", has_text="mechanism=merkle").wait_for()
+    assert "traitors=3,9 --replicates 2" in visitor.text

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable
+from threading import Event
 from typing import Any
 
 import ipyvuetify as vw
@@ -14,6 +15,7 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import scenes_of
 from accord.analysis.browser.small_sweep import SmallSweep
 from accord.analysis.browser.suggested_levels import suggest_levels
+from accord.experiments.designs.levels import read_levels
 from accord.models.catalogue import models
 
 from ...waiting import wait_until
@@ -50,13 +52,42 @@ def test_the_levels_of_traitors_start_at_zero(traitors: int, levels: str) -> Non
     assert suggest_levels(control, scenario) == levels
 
 
+def suggest_networks(model: str, network: str) -> str:
+    scenario = models[model].Scenario(network=network)
+    (control,) = (control for control in controls(scenario) if control.path == "network")
+    return suggest_levels(control, scenario)
+
+
 @pytest.mark.parametrize(("network", "nodes"), [("grid(rows=5, columns=7)", 35), ("karate", 34)])
 def test_suggested_networks_have_the_present_size(network: str, nodes: int) -> None:
-    scenario = models["price-ledger"].Scenario(network=network)
-    (control,) = (control for control in controls(scenario) if control.path == "network")
-    assert (
-        suggest_levels(control, scenario) == f"{network},watts-strogatz(n={nodes}),barabasi-albert(n={nodes})"
-    )
+    without_buttons = f"{network},watts-strogatz(n={nodes}),barabasi-albert(n={nodes})"
+    assert suggest_networks("vectors", network) == without_buttons
+    levels = read_levels(suggest_networks("price-ledger", network))
+    assert [models["price-ledger"](network=level, rng=1).network.n for level in levels] == [nodes] * 4
+
+
+def test_a_map_has_the_networks_of_the_buttons_with_their_names() -> None:
+    kind = models["price-ledger"]
+    varied = {"traitors": "6", "network": suggest_networks("price-ledger", "grid(rows=6, columns=6)")}
+    sweep = SmallSweep(Playback(kind, scenes_of("price-ledger")[0].side.address), varied, 1)
+    list(sweep.compute())
+    links = [Playback(kind, sweep.runs((0, row))[0].address).model.network.m for row in range(5)]
+    assert links == [72, 60, 72, 72, 68]
+
+    chart = sweep.option("true_share")
+    assert chart["yAxis"]["data"] == ["Ring lattice", "Grid", "Torus", "Small world", "Scale-free"]
+    assert (chart["visualMap"]["min"], chart["visualMap"]["max"]) == (0, 1)
+    assert chart["series"][0]["data"][1]["label"] == {"formatter": "0.65", "color": "#000000"}
+
+
+def test_the_progress_names_the_number_of_all_runs(rendered: Callable[..., Any]) -> None:
+    playback = Playback(models["averaging"], Address("averaging"))
+    sweep = SmallSweep(playback, {"traitors": "0,1,2"}, 50)
+    was_read = Event()
+    sweep.compute = lambda: iter(was_read.wait, True)
+    texts = [getattr(widget, "children", ()) for widget in rendered(ManyRuns(playback, sweep, print))()]
+    was_read.set()
+    assert ["0 of 150 runs"] in texts
 
 
 def test_the_panel_stays_open_over_an_error(rendered: Callable[..., Any]) -> None:

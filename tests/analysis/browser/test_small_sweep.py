@@ -10,6 +10,7 @@ import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.small_sweep import SmallSweep, results_of
+from accord.analysis.runs.headlines import find_headlines
 from accord.core.errors import InputError
 from accord.experiments.designs.levels import read_levels
 from accord.experiments.user_code.loading import load_model
@@ -211,10 +212,10 @@ class Lottery(accord.Society):
         self.datacollector.collect(self)
 
 
-def test_a_late_gain_does_not_replace_the_chart() -> None:
+def test_a_late_gain_replaces_the_chart_only_at_the_end() -> None:
     playback = Playback(load_model(Lottery), Address("lottery", {"network": "ring(n=4)"}))
     sweep = SmallSweep(playback, {"max_steps": "1"}, 8)
-    assert {sweep.results[0] for _ in sweep.compute()} == {"trust"}
+    assert [sweep.results[0] for _ in sweep.compute()] == ["trust"] * 7 + ["honest_gain"]
     assert "1.75" in sweep.texts((0,), "honest_gain")
 
 
@@ -223,3 +224,31 @@ def test_a_warning_names_the_setting_that_fixes_the_seed() -> None:
     sweep = SmallSweep(playback, {"max_steps": "1"}, 2)
     list(sweep.compute())
     assert sweep.warnings[-1].endswith("set model_seed to None")
+
+
+@pytest.mark.parametrize(
+    ("varied", "changes", "seed", "fits"),
+    [
+        ({"traitors": "0,2"}, {"traitors": "5"}, 3, True),
+        ({"traitors": "0,2"}, {"mechanism": "merkle"}, 3, False),
+        ({"traitors": "0,2"}, {"pairs": "2"}, 3, False),
+        ({"traitors": "0,2"}, {}, 4, False),
+        ({"mechanism.size": "1,2"}, {"mechanism": "quorum(size=3)"}, 3, True),
+        ({"mechanism.size": "1,2"}, {"mechanism": "merkle"}, 3, False),
+        ({"mechanism.size": "1,2"}, {"traitors": "0"}, 3, False),
+    ],
+)
+def test_a_sweep_fits_the_runs_that_differ_only_in_its_factors(varied, changes, seed, fits) -> None:
+    kind = models["price-ledger"]
+    sweep = SmallSweep(Playback(kind, Address("price-ledger", {"traitors": "6"}, 3)), varied, 2)
+    list(sweep.compute())
+    assert sweep.fits(Playback(kind, Address("price-ledger", {"traitors": "6", **changes}, seed))) is fits
+    assert sweep.fits(Playback(kind, sweep.runs((0,))[1].address))
+
+
+def test_a_sweep_ends_on_the_lead_of_its_plot() -> None:
+    playback = Playback(models["averaging"], Address("averaging", {"network": "ring(n=5)"}))
+    sweep = SmallSweep(playback, {"network.n": "4,7"}, 1)
+    list(sweep.compute())
+    result = accord.sweep("averaging", network=["ring(n=4)", "ring(n=7)"], seed=0)
+    assert sweep.results[0] == find_headlines(result).names[0] == "steps"

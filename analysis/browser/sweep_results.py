@@ -1,0 +1,66 @@
+"""The results that a comparison offers, and the one that it shows first."""
+
+from collections.abc import Collection
+
+import pandas as pd
+
+from ...models.agreement import AgreementModel
+from ...models.mesa_model.model import MesaModel
+from ..runs.headlines import find_declared_lead, find_varying_reporter
+from ..runs.quantities import quantities
+
+__all__ = ["NUMBER_TYPES", "list_final_results", "results_of"]
+
+NUMBER_TYPES = {"bool": "boolean", "int64": "float64", "float64": "float64"}
+"""For each type of a column with numbers, a type that allows missing values."""
+_NO_RESULTS = ("steps", "max_steps")
+
+
+def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> list[str]:
+    """Return the results that the map of a model offers: its headlines, or else its numbers; and then its properties.
+
+    The headlines can depend on the finished `runs`. Only these show which reporters a Mesa model has.
+
+    >>> from accord.models import Averaging
+    >>> results_of(Averaging)[:3]
+    ['tolerated', 'steps', 'final_error']
+    """
+    runs = pd.DataFrame() if runs is None else runs
+    properties = [each.name for each in kind.properties]
+    numbers = [name for name, column in kind.outcomes.items() if column.dtype in NUMBER_TYPES]
+    if issubclass(kind, MesaModel):
+        numbers = _order_mesa_results(numbers, runs)
+
+    columns = {"steps", *kind.outcomes, *numbers, *properties, *runs.filter(regex="^issue_").columns}
+    headlines = [*kind.headlines_of(runs), *kind.headlines] if len(runs) else [*kind.headlines]
+    first = [name for name in headlines if _can_compute(name, columns)]
+    return list(dict.fromkeys([*(first or numbers), *properties]))
+
+
+def list_final_results(kind: type[AgreementModel], runs: pd.DataFrame, factors: Collection[str]) -> list[str]:
+    """Return the results of a finished sweep, beginning with the one that `Result.plot` draws."""
+    results = results_of(kind, runs)
+    candidates = [name for name in results if name not in runs.columns or runs[name].notna().any()]
+    if issubclass(kind, MesaModel):
+        if "traitor_nodes" in kind.outcomes:  # in a society, this column only describes the network
+            candidates.remove("edges")
+        lead = find_varying_reporter(runs, factors, candidates)
+    else:
+        lead = find_declared_lead(kind, runs)
+    return sorted(results, key=lambda name: (name not in candidates, name != lead))
+
+
+def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
+    """Return the declared `numbers` of a Mesa model with its reporters. Gains come first unless they are all 0."""
+    reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
+    reporters = [name for name in reported if name not in (*numbers, *_NO_RESULTS)]
+    gains = [name for name in numbers if name in ("honest_gain", "traitor_gain")]  # those of a society
+    others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
+
+    has_gains = runs.filter(gains).fillna(0).to_numpy().any()
+    leading = [*gains, *reporters] if has_gains else [*reporters, *gains]
+    return [*leading, *others, "steps"]
+
+
+def _can_compute(result: str, columns: set[str]) -> bool:
+    return result in columns or (result in quantities and columns.issuperset(quantities[result].needs))
