@@ -9,6 +9,7 @@ from typing import Any
 from ..core.parameters import get_public_name
 from ..experiments.result import Result
 from ..models.agreement import AgreementModel
+from ..models.mesa_model.society import Society
 from ..models.verdict import Status, Verdict
 from .browser.address import Address
 from .labels import heading
@@ -24,18 +25,22 @@ from .sweep_plots.factor_labels import factor_labels
 
 __all__ = ["html", "of_model", "of_result", "of_verdict"]
 
-_DPI = 70
+_DPI = 130  # the texts of a picture then have about the size of a notebook's own
+_OTHER_FORMATS = ("mimebundle", "markdown", "latex", "svg", "png", "jpeg", "pretty")
 
 
-def html(shown: Any) -> str:
-    """Return the display of a model, a result or a verdict in a notebook."""
+def html(shown: Any) -> str | None:
+    """Return the display of a model, a result or a verdict in a notebook; None leaves it to other formats."""
+    if isinstance(shown, Society):
+        has_own_display = any(hasattr(type(shown), f"_repr_{name}_") for name in _OTHER_FORMATS)
+        return None if has_own_display else _image(shown) or None
     if isinstance(shown, Result):
         return of_result(shown)
     return of_model(shown) if isinstance(shown, AgreementModel) else of_verdict(shown)
 
 
 def of_model(model: AgreementModel) -> str:
-    """Return the name, the settings, the step and the verdict of a run, and a small picture."""
+    """Return the name, the settings, the step and the verdict of a run, and its picture."""
     kind = getattr(model, "mesa_class", type(model))
     settings = Address.of(get_public_name(kind), model.scenario).settings
     told = ", ".join(f"{name}={value}" for name, value in settings.items()) or "default settings"
@@ -103,8 +108,8 @@ def of_verdict(verdict: Verdict) -> str:
     return f"<table><tbody>{rows}</tbody></table>"
 
 
-def _image(model: AgreementModel) -> str:
-    """Return a small picture of a run. Message charts are vector graphics. A notebook works without the picture."""
+def _image(model: AgreementModel | Society) -> str:
+    """Return the picture of a run. Message charts are vector graphics. A notebook works without the picture."""
     content = BytesIO()
     try:
         drawn = picture(model)
@@ -112,4 +117,6 @@ def _image(model: AgreementModel) -> str:
     except Exception:  # the texts are more important
         return ""
     kind = "svg+xml" if drawn.is_drawing else "png"
-    return f'<img alt="picture of the run" src="data:image/{kind};base64,{b64encode(content.getvalue()).decode()}">'
+    source = f"data:image/{kind};base64,{b64encode(content.getvalue()).decode()}"
+    width = int(_DPI * drawn.get_figwidth())  # a vector graphic would otherwise have its size on paper
+    return f'<img alt="picture of the run" width="{width}" src="{source}">'

@@ -59,6 +59,9 @@ def plot(
 ) -> Any:
     """Draw a run or the result of a sweep, using the fonts, sizes and colours that you have set in matplotlib.
 
+    The figure of a run stays outside pyplot, so that your own plots do not land in it. Use ``figure.savefig(...)``,
+    ``display(figure)`` or ``ax=`` in place of ``plt.savefig`` and ``plt.show``.
+
     Parameters
     ----------
     drawn

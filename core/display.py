@@ -90,6 +90,12 @@ class Displayed:
         """Draw this run at its present step. Fonts, sizes and colours that you have set in matplotlib are used.
 
         Many models have a main picture. Other runs have up to two panels: the parties, and values over time.
+        A `Society` shows its own space and model reporters, or else its present network with classes and traitors.
+
+        The figure stays outside pyplot, because your own later plots would otherwise land in it. ``plt.savefig`` and
+        ``plt.show`` therefore do not see it. After ``figure = model.plot()``, save it with
+        ``figure.savefig("run.png")``, and show it from a loop in a notebook with ``display(figure)``. To draw in a
+        figure of pyplot, use ``model.plot(ax=plt.gca(), panel=0)``.
 
         Parameters
         ----------
@@ -117,9 +123,9 @@ class Displayed:
         )
         return picture
 
-    def _repr_html_(self) -> str:
+    def _repr_html_(self) -> str | None:
         """Return the display in a notebook."""
-        html: str = _analysis("notebook").html(self)
+        html: str | None = _analysis("notebook").html(self)
         return html
 
 

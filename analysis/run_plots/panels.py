@@ -25,8 +25,18 @@ if TYPE_CHECKING:
 
     from ...models.agreement import AgreementModel
 
-__all__ = ["draw_columns", "draw_network", "draw_reporters", "draw_space", "draw_values", "held_so_far"]
+__all__ = [
+    "MAX_NODES",
+    "draw_columns",
+    "draw_network",
+    "draw_reporters",
+    "draw_space",
+    "draw_values",
+    "held_so_far",
+    "read_reporters",
+]
 
+MAX_NODES = 500  # largest network that is drawn
 _KINDS = 7  # number of different colours
 _ROWS = 40  # largest number of parties that have a row each
 
@@ -176,10 +186,15 @@ def draw_columns(ax: Axes, model: "AgreementModel") -> None:
 
 def draw_reporters(ax: Axes, model: "mesa.Model") -> None:
     """Draw the model reporters of a Mesa model."""
+    _curves(ax, None, read_reporters(model))
+
+
+def read_reporters(model: "mesa.Model") -> dict[str, Any]:
+    """Return the values of the model reporters that have collected numbers."""
     recorded = getattr(getattr(model, "datacollector", None), "model_vars", {})
     # lists have no curve, and those of different lengths form no array
     single = {name: values for name, values in recorded.items() if all(map(_is_number, values))}
-    _curves(ax, None, {name: np.array(values) for name, values in single.items()})
+    return {name: np.array(values) for name, values in single.items() if len(values)}
 
 
 def _is_number(value: Any) -> bool:

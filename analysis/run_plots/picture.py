@@ -14,6 +14,7 @@ from ...core.side_effects import SideEffectError
 from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
+from ...models.mesa_model.society import Society
 from ...models.networks.network import Network
 from ..labels import plural, shortened
 from ..styles.fitting import fit, keep_width
@@ -23,10 +24,20 @@ from ..subjects.held_values import Trail
 from ..subjects.mesa_model import agents_in, space_of
 from .diagrams import main_diagrams
 from .diagrams.plots import Plot
-from .panels import draw_columns, draw_network, draw_reporters, draw_space, draw_values, held_so_far
+from .panels import (
+    MAX_NODES,
+    draw_columns,
+    draw_network,
+    draw_reporters,
+    draw_space,
+    draw_values,
+    held_so_far,
+    read_reporters,
+)
 from .rendering import draw_plot
 from .sequences.chart import SequenceChart
 from .sequences.sheet import Sheet
+from .society import draw_society
 
 if TYPE_CHECKING:
     import mesa
@@ -40,7 +51,6 @@ Paint = Callable[[Axes, Any], None]
 _FEW = 10  # largest number of parties that fit a panel of the usual size
 _MAX_CONDUCT_LENGTH = 120
 _LETTERS_PER_INCH = 15
-_NODES = 500  # largest network that is drawn
 _SIDE_BY_SIDE = 5  # smallest width in inches at which two panels stand side by side
 
 
@@ -197,7 +207,7 @@ def _draw_chart(chart: SequenceChart, ax: Axes, model: "mesa.Model") -> None:
 def _panels(model: AgreementModel) -> list[Paint]:
     """Return the panels for a model of accord."""
     trail, network = held_so_far(model), getattr(model, "network", None)
-    if isinstance(network, Network) and network.n <= _NODES and not _is_complete(network):
+    if isinstance(network, Network) and network.n <= MAX_NODES and not _is_complete(network):
         return [partial(draw_network, trail), _history(trail)]
     return [_history(trail)]
 
@@ -218,4 +228,6 @@ def _mesa_panels(model: "mesa.Model") -> list[Paint]:
     """Return the panels for a model that was written for Mesa."""
     has_data = bool(getattr(getattr(model, "datacollector", None), "model_vars", {}))
     panels: list[Paint] = [draw_space] if space_of(model) is not None and len(agents_in(model)) else []
+    if isinstance(model, Society) and not (panels or read_reporters(model)):
+        return [draw_society]
     return [*panels, *([draw_reporters] if has_data or not panels else [])]
