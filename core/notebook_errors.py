@@ -1,19 +1,46 @@
-"""Refusals in notebooks: the user's lines and the message, without the frames of accord and other libraries."""
+"""Errors in notebooks: the user's lines and the message, without the frames of accord and other libraries."""
 
 import linecache
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from traceback import walk_tb
 
 from .code_owners import is_user_code
 
-__all__ = ["mark_as_refusal", "render_refusal"]
+__all__ = ["mark_as_refusal", "render_refusal", "shorten_traceback", "shorten_tracebacks"]
 
 
 def mark_as_refusal(error: Exception) -> Exception:
     """Let notebooks show an error as briefly as an InputError, where Python requires a type such as AttributeError."""
     vars(error)["_render_traceback_"] = partial(render_refusal, error)
     return error
+
+
+def shorten_traceback(error: object) -> None:
+    """Let notebooks show a caught error briefly, if it is an interruption or comes from code that the user wrote.
+
+    The traceback itself does not change, so ``%debug`` has all frames. An error of accord's own code keeps its long
+    form for a bug report, and so does a recursion, whose repeated frames IPython folds.
+    """
+    if "IPython" not in sys.modules or not isinstance(error, Exception | KeyboardInterrupt):
+        return
+    if isinstance(error, RecursionError) or hasattr(type(error), "_render_traceback_"):
+        return
+    # the traceback of a caught error begins at the handler, so it lacks the user's call of accord
+    if isinstance(error, KeyboardInterrupt) or _format_user_frames(error):
+        vars(error)["_render_traceback_"] = partial(render_refusal, error)
+
+
+@contextmanager
+def shorten_tracebacks() -> Iterator[None]:
+    """Apply `shorten_traceback` to the error that ends a block or a decorated function."""
+    try:
+        yield
+    except BaseException as error:
+        shorten_traceback(error)
+        raise
 
 
 def render_refusal(error: BaseException) -> list[str]:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext, suppress
 from html import escape
 from importlib import import_module
+from math import ceil
 from threading import Event, Thread
 from time import monotonic
 from typing import Any
@@ -73,17 +74,24 @@ def _is_notebook() -> bool:
 def _in_notebook(name: str, total: int, found: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
     ipython: Any = import_module("IPython.display")
 
-    def drawn(done: int, trouble: str = "") -> Any:
+    def drawn(done: int, remark: str = "") -> Any:
         bar = f'<progress value="{done}" max="{total}"></progress>'
-        return ipython.HTML(f"{escape(name)} {bar} {done:,}/{total:,} {escape(trouble)}")
+        return ipython.HTML(f"{escape(name)} {bar} {done:,}/{total:,} {escape(remark)}")
 
-    shown, latest = ipython.display(drawn(found), display_id=True), monotonic()
+    shown = ipython.display(drawn(found), display_id=True)
+    start = monotonic()
+    latest = start
 
     def show(counts: Mapping[str, int]) -> None:
         nonlocal latest
         if monotonic() - latest > _BLINK:
             latest = monotonic()
-            shown.update(drawn(sum(counts.values()), _trouble(counts)))
+            done = sum(counts.values())
+            remarks = [_trouble(counts)]
+            if found < done < total:
+                seconds = _estimate_seconds_left(total, found, done, latest - start)
+                remarks.append(_describe_time_left(seconds))
+            shown.update(drawn(done, ", ".join(filter(None, remarks))))
 
     try:
         yield show
@@ -149,9 +157,19 @@ def line(name: str, total: int, found: int, counts: Mapping[str, int], seconds: 
     trouble = f", {_trouble(counts)}" if _trouble(counts) else ""
     left = "no run has finished since the start"
     if done > found:
-        hours, minutes = divmod(max(round(seconds / (done - found) * (total - done) / 60), 1), 60)
-        left = f"about {f'{hours:,} h ' if hours else ''}{minutes} min left"
+        left = _describe_time_left(max(_estimate_seconds_left(total, found, done, seconds), 60))
     return f"{name}: {done:,} of {total:,} runs finished{trouble}; {left}"
+
+
+def _estimate_seconds_left(total: int, found: int, done: int, elapsed: float) -> float:
+    return elapsed / (done - found) * (total - done)
+
+
+def _describe_time_left(seconds: float) -> str:
+    if seconds < 60:
+        return f"about {ceil(seconds)} s left"
+    hours, minutes = divmod(round(seconds / 60), 60)
+    return f"about {hours:,} h {minutes} min left" if hours else f"about {minutes} min left"
 
 
 def _trouble(counts: Mapping[str, int]) -> str:

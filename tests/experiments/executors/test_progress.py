@@ -1,6 +1,7 @@
 """The progress of a sweep: a bar in a terminal or on request, and otherwise a line each minute."""
 
 from time import sleep
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -59,3 +60,15 @@ def test_all_rounds_of_a_sweep_have_one_clock(walk: Any, capfd: Any, monkeypatch
     assert len(clocks) > 1
     assert len(set(map(id, clocks))) == 1
     assert capfd.readouterr().err == ""
+
+
+def test_a_notebook_shows_the_remaining_time(monkeypatch: pytest.MonkeyPatch) -> None:
+    display = pytest.importorskip("IPython.display")
+    bars = []
+    monkeypatch.setattr(display, "display", lambda *_, **__: SimpleNamespace(update=bars.append))
+    monkeypatch.setattr(progress, "_is_notebook", lambda: True)
+    monkeypatch.setattr(progress, "monotonic", lambda: 100.0)
+    with open_progress_bar("walk", 20, 3, None) as show:
+        monkeypatch.setattr(progress, "monotonic", lambda: 108.0)
+        show({"ok": 6, "failed": 1})
+    assert bars[0].data.endswith("7/20 1 failed, about 26 s left")

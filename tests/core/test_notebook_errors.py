@@ -1,0 +1,50 @@
+"""A notebook shows the user's own lines of a traceback, and the debugger keeps all of them."""
+
+from traceback import extract_tb
+
+import accord
+import pytest
+from accord.models import PriceLedger
+
+pytest.importorskip("IPython")
+
+
+class Misspelt(accord.Server):
+    def step(self):
+        self.decide(self.opnion)
+
+
+class Town(accord.Society):
+    def step(self):
+        self.at[0].gain += self.opnion
+
+
+class Interrupted(accord.Server):
+    def step(self):
+        raise KeyboardInterrupt
+
+
+@pytest.mark.parametrize("run", [lambda: PriceLedger(mechanism=Misspelt, rng=1).run(), lambda: Town().step()])
+def test_a_typo_shows_the_own_lines_and_the_message(run) -> None:
+    with pytest.raises(AttributeError) as caught:
+        run()
+    *frames, message = caught.value._render_traceback_()[0].splitlines()
+    assert [place.partition(", line")[0] for place in frames[::2]] == [f"File {__file__}"] * 3
+    assert "self.opnion" in frames[-1]
+    assert message == f"AttributeError: {caught.value}"
+    assert len(extract_tb(caught.tb)) > 3
+
+
+def test_an_interrupted_sweep_shows_its_call_and_its_advice() -> None:
+    with pytest.raises(KeyboardInterrupt) as caught:
+        accord.sweep("price-ledger", mechanism=Interrupted)
+    _, call, message = caught.value._render_traceback_()[0].splitlines()
+    assert "accord.sweep(" in call
+    assert message.startswith("KeyboardInterrupt: stopped; no results are kept")
+
+
+def test_an_error_of_accord_keeps_its_traceback(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(PriceLedger, "advance", None)
+    with pytest.raises(TypeError) as caught:
+        PriceLedger(mechanism=Misspelt, rng=1).step()
+    assert not hasattr(caught.value, "_render_traceback_")
