@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 import pandas as pd
 
+from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import find_quantity
 from ..labels import number
 from ..questions.tally import describe_tally
@@ -16,6 +17,7 @@ __all__ = [
     "cell_label",
     "describe_tally_of_cells",
     "format_mean",
+    "is_fraction",
     "is_share",
     "run_texts",
 ]
@@ -66,6 +68,11 @@ def format_mean(value: float) -> str:
 def describe_tally_of_cells(counts: Mapping[str, int], *, advice: bool = True) -> str:
     """Return how many runs did not end normally. Unlike a question, a map has upper ends, which the text explains."""
     return describe_tally({**counts, "value_upper": 0}, advice=advice)
+
+
+def is_fraction(runs: pd.DataFrame, name: str) -> bool:
+    """Return whether a result is a share of something within each run, such as the true entries of its ledgers."""
+    return has_declared_share(runs, name) if name in runs.columns else quantities[name].is_fraction
 
 
 def is_share(runs: pd.DataFrame, name: str) -> bool:

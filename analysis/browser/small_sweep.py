@@ -21,7 +21,7 @@ from ...experiments.designs.plan_cautions import list_plan_cautions
 from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
-from ...experiments.frames.bounds import declare_shares, has_declared_share
+from ...experiments.frames.bounds import declare_shares
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
@@ -44,6 +44,7 @@ from .cell_texts import (
     cell_label,
     describe_tally_of_cells,
     format_mean,
+    is_fraction,
     is_share,
     run_texts,
 )
@@ -275,7 +276,7 @@ class SmallSweep:
         items = self._items(judged) if len(runs) else []
         are_shares = bool(len(runs)) and is_share(runs, judged)
         if len(self.levels) > 1:
-            are_fractions = bool(len(runs)) and has_declared_share(runs, judged)
+            are_fractions = bool(len(runs)) and is_fraction(runs, judged)
             return draw_heat_map(self._labels, items, are_shares=are_shares, are_fractions=are_fractions)
 
         ((factor, levels),) = self._labels.items()

@@ -13,6 +13,7 @@ __all__ = ["NUMBER_TYPES", "list_final_results", "results_of"]
 
 NUMBER_TYPES = {"bool": "boolean", "int64": "float64", "float64": "float64"}
 """For each type of a column with numbers, a type that allows missing values."""
+_GAINS = ("honest_gain", "traitor_gain")  # those of a society
 _NO_RESULTS = ("steps", "max_steps")
 
 
@@ -42,8 +43,9 @@ def list_final_results(kind: type[AgreementModel], runs: pd.DataFrame, factors: 
     results = results_of(kind, runs)
     candidates = [name for name in results if name not in runs.columns or runs[name].notna().any()]
     if issubclass(kind, MesaModel):
-        if "traitor_nodes" in kind.outcomes:  # in a society, this column only describes the network
-            candidates.remove("edges")
+        if "traitor_nodes" in kind.outcomes:  # the size of a society never leads, nor do gains that are all 0
+            skipped = ("edges",) if _has_gains(runs) else ("edges", *_GAINS)
+            candidates = [name for name in candidates if name not in skipped]
         lead = find_varying_reporter(runs, factors, candidates)
     else:
         lead = find_declared_lead(kind, runs)
@@ -54,12 +56,15 @@ def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
     """Return the declared `numbers` of a Mesa model with its reporters. Gains come first unless they are all 0."""
     reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
     reporters = [name for name in reported if name not in (*numbers, *_NO_RESULTS)]
-    gains = [name for name in numbers if name in ("honest_gain", "traitor_gain")]  # those of a society
+    gains = [name for name in numbers if name in _GAINS]
     others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
 
-    has_gains = runs.filter(gains).fillna(0).to_numpy().any()
-    leading = [*gains, *reporters] if has_gains else [*reporters, *gains]
+    leading = [*gains, *reporters] if _has_gains(runs) else [*reporters, *gains]
     return [*leading, *others, "steps"]
+
+
+def _has_gains(runs: pd.DataFrame) -> bool:
+    return bool(runs.filter(_GAINS).fillna(0).to_numpy().any())
 
 
 def _can_compute(result: str, columns: set[str]) -> bool:
