@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from html import escape
 from sys import maxsize
 from threading import Event
-from uuid import uuid4
 
 import solara
 from solara.alias import rv
@@ -59,7 +58,7 @@ class _Bench:
 
     `sweep` has the runs of the heat map. `scene` is the scene from which the user has come by changing settings, or the
     scene of the run itself. `habits` are the user's choices that a change of the run keeps. `load_edits` starts the run
-    again with the present code of the user's files. `Opening` explains `get_latest`.
+    again with the present code of the user's files. `Opening` explains `get_latest` and `key`.
     """
 
     earlier: Playback | None
@@ -71,6 +70,7 @@ class _Bench:
     habits: Habits
     load_edits: Callable[[], None] = lambda: None
     get_latest: Callable[[], Playback] | None = None
+    key: str = ""
 
 
 @solara.component
@@ -104,6 +104,7 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
         habits,
         opening.load_edits,
         opening.get_latest,
+        opening.key,
     )
     Run(opened, bench, opening.show, router.push, visible)
 
@@ -147,7 +148,6 @@ def Run(
         dependencies=[has_settings, playback, pinned, playback.last],
         intrusive_cancel=False,
     )
-    run_key = solara.use_memo(uuid4, [playback])  # for the parts that start afresh with each run
 
     def play_other(other: Playback) -> None:
         habits.plays = True
@@ -224,7 +224,7 @@ def Run(
             if has_words:
                 with solara.Div(classes=["accord-views"]):
                     if is_game:
-                        MovePanel(playback, frame, lambda: to(maxsize)).key(f"moves {run_key}")
+                        MovePanel(playback, frame, lambda: to(maxsize)).key(f"moves {bench.key}")
                     transcripts()
             if not playback.is_secret:
                 with solara.Div(classes=["accord-first", *paired]).key("first"):
@@ -241,7 +241,7 @@ def Run(
                         Happened(playback, frame, is_playing=player.is_playing, is_told=is_told)
                         if scene and scene.puzzle:
                             PuzzlePanel(scene, playback, has_ended=not playback.running).key(
-                                f"puzzle {run_key}"
+                                f"puzzle {bench.key}"
                             )
                         if can_turn:
                             NodePicker(playback, turn).key("picker")
@@ -259,7 +259,7 @@ def Run(
                 charts(seen[1:])
                 if not has_words:
                     transcripts()
-            Beat(frame=frame, address=str(playback.here), event_drawn=on_drawn).key(f"beat {run_key}")
+            Beat(frame=frame, address=str(playback.here), event_drawn=on_drawn).key(f"beat {bench.key}")
         other = pinned or bench.earlier
         Settings(
             playback,

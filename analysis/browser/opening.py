@@ -21,8 +21,8 @@ __all__ = ["Opening", "use_opening"]
 class Opening:
     """The run of a page, or the reason why it cannot start.
 
-    `earlier` is the run before the last change, and `scene` is the scene from which the user has come.
-    `show` goes to another run, and `load_edits` restarts this one with the user's present code.
+    `earlier` is the run before the last change, and `scene` is the scene from which the user has come. `key` changes
+    whenever a run starts. `show` goes to another run, and `load_edits` restarts this one with the user's present code.
 
     `get_latest` returns the run that the user has asked for last. A click must change this run, because it can arrive
     while another thread still draws the page for the previous click.
@@ -31,6 +31,7 @@ class Opening:
     playback: Playback | str
     earlier: Playback | None
     scene: Scene | None
+    key: str
     show: Callable[[Playback], None]
     load_edits: Callable[[], None]
     get_latest: Callable[[], Playback]
@@ -82,11 +83,13 @@ def use_opening(kind: type[AgreementModel], address: Address, habits: Habits, *,
         origins[str(playback.canonical)] = scene.current
         return playback, earlier
 
-    opened, earlier = solara.use_memo(open_run, [str(address), edits])
+    key = f"{address} {edits}"
+    opened, earlier = solara.use_memo(open_run, [key])
     return Opening(
         playback=opened,
         earlier=earlier,
         scene=scene.current,
+        key=key,
         show=show,
         load_edits=load_edits,
         get_latest=lambda: latest.current,

@@ -41,7 +41,8 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
 def list_final_results(kind: type[AgreementModel], runs: pd.DataFrame, factors: Collection[str]) -> list[str]:
     """Return the results of a finished sweep, beginning with the one that `Result.plot` draws."""
     results = results_of(kind, runs)
-    candidates = [name for name in results if name not in runs.columns or runs[name].notna().any()]
+    empty = runs.columns[runs.isna().all()]
+    candidates = [name for name in results if name not in empty]
     if issubclass(kind, MesaModel):
         if "traitor_nodes" in kind.outcomes:  # the size of a society never leads, nor do gains that are all 0
             skipped = ("edges",) if _has_gains(runs) else ("edges", *_GAINS)

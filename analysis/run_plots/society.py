@@ -37,7 +37,8 @@ def draw_society(ax: Axes, society: Society) -> None:
         colour = _COLOURS[place % len(_COLOURS)]
         ax.scatter(x, y, s=size, color=colour, marker=marker_of(place), label=kind.__name__, zorder=2)
 
-    if traitors := [agent.node for agent in society.at if agent.is_traitor]:
+    traitors = [agent.node for agent in society.at if agent.is_traitor]
+    if traitors:
         x, y = where[traitors].T
         ax.scatter(x, y, s=_RING * size, color="none", edgecolors=VERMILION, label="Traitor", zorder=3)
 
