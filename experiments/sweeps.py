@@ -10,6 +10,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, ParamSpec
 
 from ..core.errors import InputError, UnknownNameError, quote_value
+from ..core.notebook_errors import shorten_tracebacks
 from ..models.mesa_model import MesaModel, add_open_parameters
 from ..models.records import Detail
 from .designs.design import Design
@@ -79,6 +80,7 @@ def _explain_mesa_arguments(function: "Callable[Given, Result]") -> "Callable[Gi
     return call
 
 
+@shorten_tracebacks()
 @_explain_mesa_arguments
 def sweep(
     model: object,

@@ -603,9 +603,9 @@ class _AnswerCountingNumbers(GlobalNumbers):
         self._usage.__enter__()
         return self
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, *details: object) -> None:
         self._usage.__exit__()
-        self._numbers.__exit__()
+        self._numbers.__exit__(*details)
 
     @property
     def used(self) -> bool:

@@ -26,6 +26,7 @@ from numpy.typing import NDArray
 from ..core.errors import InputError, quote_value
 from ..core.generator_states import hash_reseeded_states
 from ..core.named_objects import remembering
+from ..core.notebook_errors import shorten_traceback
 from ..core.parameters import has_own_code
 
 __all__ = [
@@ -236,8 +237,10 @@ class GlobalNumbers:
         self._continue()
         return self
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, kind: object = None, error: object = None, *_: object) -> None:
         _leave_block()
+        if error is not None:  # all code of the user runs inside these blocks
+            shorten_traceback(error)
 
     @property
     def used(self) -> bool:

@@ -24,6 +24,7 @@ from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
 from ...core.errors import InputError
+from ...core.notebook_errors import shorten_tracebacks
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
 from ...experiments.frames.interval_choice import watch_padding
@@ -43,6 +44,7 @@ from .tally import count_undecided, marks_of, tally_of
 __all__ = ["Attack", "attack"]
 
 
+@shorten_tracebacks()
 @overwritable
 def attack(
     model: object,

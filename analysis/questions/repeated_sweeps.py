@@ -13,6 +13,7 @@ import numpy as np
 
 from ...core.cautions import CautionKind
 from ...core.errors import SettingWarning
+from ...core.notebook_errors import shorten_tracebacks
 from ...experiments.designs.plan_notes import SWEEP_LOG
 from ...experiments.executors.running import check_options
 from ...experiments.folders.identities import common, difference
@@ -103,7 +104,8 @@ def resumable(what: str, folder: Path | None) -> Iterator[None]:
         way_out = (
             "give a folder to keep the runs" if folder is None else f"the same call continues in {folder}"
         )
-        raise KeyboardInterrupt(f"the {what} was stopped; {way_out}") from None
+        with shorten_tracebacks():
+            raise KeyboardInterrupt(f"the {what} was stopped; {way_out}") from None
 
 
 def round_seed(seed: int, number: int) -> int:

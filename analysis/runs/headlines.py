@@ -9,7 +9,10 @@ The *lead* is the headline that answers the question of a particular sweep, such
 see it first, but it keeps its place among the columns of a DataFrame.
 """
 
+from collections.abc import Iterable
 from typing import NamedTuple
+
+import pandas as pd
 
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
@@ -20,7 +23,13 @@ from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
 from .reporter_names import is_user_column
 
-__all__ = ["Headlines", "find_frame_headlines", "find_headlines"]
+__all__ = [
+    "Headlines",
+    "find_declared_lead",
+    "find_frame_headlines",
+    "find_headlines",
+    "find_varying_reporter",
+]
 
 
 class Headlines(NamedTuple):
@@ -53,19 +62,20 @@ def find_headlines(result: Result) -> Headlines:
 def _find_lead(result: Result, names: tuple[str, ...]) -> str | None:
     is_mesa_model = "model_seed" in result.runs.columns
     if is_mesa_model and not result.manifest["plan"].get("headlines"):
-        return _find_varying_reporter(result, names)
+        return find_varying_reporter(result.runs, result.factors, names)
 
     model_class = find_known_model(result.model)
-    if model_class is None or _has_replaced_headlines(model_class):
-        return None
-    runs = select_finished_runs(result.runs)
-    return None if runs.empty else model_class.choose_lead(runs)
+    return None if model_class is None else find_declared_lead(model_class, select_finished_runs(result.runs))
 
 
-def _find_varying_reporter(result: Result, names: tuple[str, ...]) -> str | None:
+def find_declared_lead(model_class: type[AgreementModel], runs: pd.DataFrame) -> str | None:
+    """Return the lead that a model chooses for its finished runs; None for its first headline."""
+    return None if runs.empty or _has_replaced_headlines(model_class) else model_class.choose_lead(runs)
+
+
+def find_varying_reporter(runs: pd.DataFrame, factors: Iterable[str], names: Iterable[str]) -> str | None:
     """Skip the reporters that end at the same value in all compared settings, as the number of infected can."""
-    runs = result.runs
-    compares_settings = any(runs[factor].nunique(dropna=False) > 1 for factor in result.factors)
+    compares_settings = any(runs[factor].nunique(dropna=False) > 1 for factor in factors)
     if not compares_settings:
         return None
     reporters = [name for name in names if name in runs.columns and name != "steps"]

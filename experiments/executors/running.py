@@ -23,6 +23,7 @@ from ...agents.language.records import Answer
 from ...agents.language.server import HaltError, read_parallel_request_limit
 from ...core.cautions import collect_cautions
 from ...core.errors import InputError
+from ...core.notebook_errors import shorten_tracebacks
 from ...core.parameters import get_public_name
 from ...models.mesa_model import MesaModel
 from ...models.networks.stored import is_network_file_intact, serialise_networks
@@ -95,6 +96,7 @@ class _Round:
     failures_before: int
 
 
+@shorten_tracebacks()
 def run_plan(
     plan: Plan,
     *,
@@ -174,6 +176,7 @@ def run_plan(
     return continue_or_restart_folder(attempt_sweep, folder, overwrite, asked.inputs.hash_files)
 
 
+@shorten_tracebacks()
 def run_plan_quietly(plan: Plan, *, workers: int, progress: bool | None) -> Result:
     """Run a plan in a temporary folder, without the notes and cautions of a sweep."""
     options = _Options(

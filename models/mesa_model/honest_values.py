@@ -19,6 +19,7 @@ from typing import Any
 import numpy as np
 
 from ...core.cautions import issue_caution
+from ...core.notebook_errors import shorten_traceback
 from ..deals.quotes import Values
 
 __all__ = ["Assignments", "HonestValues"]
@@ -50,6 +51,9 @@ class Assignments:
             yield
             for watcher in self._watchers:
                 watcher.check_step()
+        except BaseException as error:  # the block is the user's step
+            shorten_traceback(error)
+            raise
         finally:
             self.step = None
             self._watchers.clear()

@@ -16,6 +16,7 @@ from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
+from ...core.notebook_errors import shorten_tracebacks
 from ..dissemination.cautions import DROPPED_LIES, SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
 from ..dissemination.history import History
 from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
@@ -48,6 +49,7 @@ _IGNORED_VALUES = (
 )
 
 
+@shorten_tracebacks()
 def spread_price(
     society: SocietyState[_Member],
     price: float,
