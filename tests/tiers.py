@@ -31,9 +31,9 @@ ECONOMIC = (
 
 SOCIETY = (
     *("society", "society_kinds", "society_reporters", "neighbours", "calls"),
-    *("talk", "says", "honest_values", "own_traitors", "spreading"),
+    *("talk", "says", "honest_values", "own_traitors", "spreading", "observations"),
 )
-PRICE_LEDGER = ("array_rounds", "arrays", "faults", "guarantees", "lies", "own_agents", "theory")
+PRICE_LEDGER = ("array_rounds", "arrays", "faults", "guarantees", "judge", "lies", "own_agents", "theory")
 
 CORE = (
     "agents/merkle",

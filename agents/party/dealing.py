@@ -166,14 +166,13 @@ def call(agent: object, hook: str, *values: Any, otherwise: Any = None) -> Any:
     return answer
 
 
-@lru_cache(maxsize=256)
-def unnamed_methods(kind: type, *callers: type) -> frozenset[str]:
+def unnamed_methods(kind: type, *callers: type) -> set[str]:
     """Return the methods that the user has written, and that no other method of this class or the callers names."""
     named: set[str] = set()
     for caller in (kind, *callers):
         for name, code in _find_own_methods(caller).items():
             named |= set(_names(code)) - {name}
-    return frozenset(_find_own_methods(kind)) - named
+    return _find_own_methods(kind).keys() - named
 
 
 def _find_own_methods(kind: type) -> dict[str, CodeType]:

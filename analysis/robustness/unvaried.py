@@ -7,6 +7,7 @@ from typing import Any, Literal, NamedTuple, get_args, get_origin
 from pydantic import BaseModel
 
 from ...agents.conducts._several import Several
+from ...agents.party.parts import Agents
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import Parameters, get_public_name
 from ...core.settings_objects import is_settings_object, read_entries
@@ -94,6 +95,8 @@ def _is_named_part(value: object) -> bool:
 def _is_technical(field: _Field) -> bool:
     if isinstance(field.owner, Parameters) and "sha256" in vars(field.owner):
         return True  # the field says how a file is read
+    if isinstance(field.owner, Agents) and field.name == "only":
+        return True  # the field divides the nodes among several classes
     if field.path in _OTHER_SPELLINGS:
         return str(field.value) in ("None", "{}")
     return field.name in (*_SEEDS, *_LIMITS)

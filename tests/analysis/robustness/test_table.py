@@ -150,3 +150,10 @@ def test_a_shifted_mean_does_not_vouch_for_the_differences(x: Any, has_note: boo
     table = sweep(Line, x=x, seed=1).robustness(replicates=3, slope=3)
     assert table["verdict"].tolist() == ["shifts"]
     assert ("A shifted mean does not show" in read_text(table)) == has_note
+
+
+def test_a_note_says_that_other_lies_replace_the_chosen_one() -> None:
+    result = sweep(
+        "generals", network="complete(n=4)", traitors=1, conduct="equivocating", replicates=2, seed=1
+    )
+    assert "Other lies replace your conduct=equivocating" in read_text(result.robustness())

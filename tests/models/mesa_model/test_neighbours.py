@@ -42,3 +42,10 @@ def test_printing_an_agent_does_not_walk_through_the_network():
     town = accord.Society(network="ring(n=5)", rng=1)
     assert repr(town.at[0].neighbours) == "[<Agent id=1>, <Agent id=4>]"
     assert "id=2" not in repr(town.at[0])
+
+
+def test_meetings_reach_every_neighbour():
+    # each of the six pairs has a chance of at least 1/12, so 300 draws miss one with a probability below 1e-10
+    town = accord.Society(network="star(n=4)", rng=1)
+    pairs = {(one.node, other.node) for one, other in town.meetings(300)}
+    assert pairs == {(0, 1), (0, 2), (0, 3), (1, 0), (2, 0), (3, 0)}

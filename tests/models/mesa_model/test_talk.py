@@ -259,3 +259,27 @@ def test_a_sweep_can_vary_the_switch():
     factors = {"lies_in_talk": [False, True], "traitors": 1, "placement": "given([1])", "conduct.factor": 2}
     runs = accord.sweep(Gossip, factors, max_steps=1, seed=1, workers=1).runs
     assert runs["traitor_gain"].tolist() == [3 + 9, 6 + 9]
+
+
+@pytest.mark.parametrize(("size", "lies"), [(2, [10, 50]), (5, [10, 20, 30, 40, 50])])
+def test_an_equivocator_without_links_spreads_its_lies_over_all_nodes(size, lies):
+    town = accord.Society(
+        network=f"path(n={size})", traitors=1, placement="first", conduct="equivocating", rng=1
+    )
+    town.says = accord.Says(price=(10.0, 50.0))
+    liar = town.at[0]
+    town.rewire(liar, town.at[1], None)
+    for agent in town.at:
+        agent.price = 25.0
+    assert [town.hear(agent, liar, "price") for agent in town.at] == lies
+
+
+def test_a_picture_counts_entries_as_true_within_a_thousandth_of_the_range():
+    town = accord.Society(network="path(n=3)", rng=1)
+    town.spread(50, witnesses=town.at[:1], mechanism="merkle", prices=(20, 90))
+    assert town._ledger_of_accord.limit == pytest.approx(0.07)
+
+
+def test_too_many_traitors_for_a_random_network_are_refused_before_any_run():
+    with pytest.raises(accord.InputError, match="traitors=7"):
+        accord.sweep(accord.Society, network="random-regular(n=6, d=3)", traitors=[1, 7], max_steps=1)
