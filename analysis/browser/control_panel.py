@@ -74,6 +74,7 @@ def ControlPanel(
         else:
             _NEEDED[made] = " and ".join(f"{name}={_readable(to) or 'none'}" for name, to in needed.items())
             show(made)
+            discard()  # no new run opens if the user has restored the present value
 
     def discard() -> None:
         set_edits({})

@@ -70,6 +70,8 @@ def use_opening(kind: type[AgreementModel], address: Address, habits: Habits, *,
             habits.plays = plays
             latest.current = playback
         is_from_link = playback is not prepared
+        if playback is latest.current:  # forget the runs that quick clicks have skipped
+            made.clear()
 
         earlier = None if shown.current and shown.current.is_secret else shown.current
         shown.current = playback

@@ -11,9 +11,8 @@ __all__ = ["use_state_of"]
 _Value = TypeVar("_Value")
 
 
-@dataclass(
-    eq=False
-)  # Solara keeps an old callback if the variables of its closure equal those of the new one
+# States are compared by identity, because Solara keeps an old callback whose closure equals that of the new one.
+@dataclass(eq=False)
 class _State(Generic[_Value]):
     value: _Value
 
