@@ -1,6 +1,6 @@
 """The settings of a run that a comparison holds fixed."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
 from ...core.errors import InputError
@@ -11,7 +11,12 @@ from .controls import find_implied_edits
 from .playback import Playback
 from .traitor_settings import drop_named_nodes
 
-__all__ = ["list_held_settings"]
+__all__ = ["list_held_settings", "varies_parameter_of"]
+
+
+def varies_parameter_of(part: str, varied: Iterable[str]) -> bool:
+    """Return whether a varied setting belongs to a part, as `network.n` belongs to `network`."""
+    return any(path.startswith(f"{part}.") for path in varied)
 
 
 def list_held_settings(playback: Playback, varied: Mapping[str, str]) -> dict[str, str]:

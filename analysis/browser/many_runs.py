@@ -15,6 +15,7 @@ from .choice import Choice
 from .controls import Control, controls
 from .drawing import Drawing
 from .error_messages import message_of
+from .held_settings import varies_parameter_of
 from .inputs import use_input
 from .playback import Playback
 from .small_sweep import SmallSweep
@@ -40,6 +41,7 @@ def ManyRuns(
 
     The chart of the `sweep` is shown only beside a run that it fits. The form stays as the user has left it.
     """
+    proposed = solara.use_memo(lambda: _recall_levels(sweep, playback), [sweep, playback])
     if not solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback]):
         sweep = None
     every = {each.path: each for each in controls(playback.scenario) if each.path != "max_steps"}
@@ -50,9 +52,6 @@ def ManyRuns(
     columns = columns if columns in every else first
     rows = rows if rows in every and rows != columns else _NONE
     levels, set_levels = solara.use_state({})
-    # proposals follow the run, until a comparison has used them
-    used: dict[tuple[str, bool], str] = solara.use_memo(dict, [])
-    proposed: dict[tuple[str, bool], str] = solara.use_memo(used.copy, [playback])
     number, set_number = solara.use_state("10")
     judged, set_judged = solara.use_state("")  # empty for the first result
     wrong, set_wrong = use_state_of(playback, "")
@@ -61,11 +60,8 @@ def ManyRuns(
     has_started, set_has_started = solara.use_state(False)
     cell, set_cell = solara.use_state(None)
 
-    def varies_parameter_of(path: str) -> bool:
-        return any(setting.startswith(f"{path}.") for setting in (columns, rows))
-
     def text_of(path: str) -> str:
-        only_names = varies_parameter_of(path)
+        only_names = varies_parameter_of(path, (columns, rows))
         if (path, only_names) not in proposed:
             proposed[path, only_names] = suggest_levels(every[path], playback.scenario, only_names=only_names)
         return str(levels.get(path, proposed[path, only_names]))
@@ -75,7 +71,6 @@ def ManyRuns(
 
     def start() -> None:
         varied = {path: text_of(path) for path in (columns, rows) if path != _NONE}
-        used.update({(path, varies_parameter_of(path)): text for path, text in varied.items()})
         set_has_started(True)
         set_wrong("")
         set_cell(None)
@@ -140,6 +135,12 @@ def ManyRuns(
             _Map(sweep, results, judged, set_judged, finished, set_cell).key("map")
             if cell is not None:
                 _Runs(sweep, cell, judged)
+
+
+def _recall_levels(sweep: SmallSweep | None, playback: Playback) -> dict[tuple[str, bool], str]:
+    """Return the levels that the form keeps from the last comparison, by setting and by whether they are only names."""
+    levels = sweep.select_fitting_levels(playback) if sweep else {}
+    return {(path, varies_parameter_of(path, levels)): text for path, text in levels.items()}
 
 
 def _first(every: Mapping[str, Control], scenario: Scenario) -> str:

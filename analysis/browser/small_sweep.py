@@ -12,6 +12,7 @@ import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
+from ...core.parameters import Parameters
 from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.attack_levels import expand_attacks
@@ -28,6 +29,7 @@ from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts
 from ...experiments.user_code.stored_files import renamed
 from ...models.mesa_model.model import MesaModel
+from ...models.scenario import Scenario
 from ...models.verdict import Status
 from ..labels import heading, number, plural, share, span
 from ..questions.tally import has_gaps, marks_of, tally_of
@@ -48,7 +50,7 @@ from .cell_texts import (
     is_share,
     run_texts,
 )
-from .held_settings import list_held_settings
+from .held_settings import list_held_settings, varies_parameter_of
 from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
@@ -119,7 +121,7 @@ class SmallSweep:
         )
         self.levels = {name: [written(each) for each in given] for name, given in levels.items()}
         self._labels = {name: [*map(_label_level, given)] for name, given in levels.items()}
-        if "network" in varied and not any(path.startswith("network.") for path in varied):
+        if "network" in varied and not varies_parameter_of("network", varied):
             self._labels["network"] = name_networks(playback.scenario, self._labels["network"])
         self.total = runs
         self.properties = [each.name for each in playback.kind.properties]
@@ -135,6 +137,7 @@ class SmallSweep:
         self._seed = address.seed
         self._varied = dict(varied)
         self._held = held
+        self._origin = playback.scenario
         self._runs: dict[tuple[int, ...], list[Watched]] = {}
         self._finished = 0
         self._rows: list[tuple[tuple[int, ...], dict[str, Any]]] = []  # the cell and the results of each run
@@ -152,13 +155,36 @@ class SmallSweep:
         cells = [*self._runs.values()]  # another thread adds runs
         if any(run.address.settings == address.settings for cell in cells for run in cell[:1]):
             return True
+        if self.select_fitting_levels(playback) != self._varied:
+            return False
         # the held settings can name a default, which an address leaves out
         present = {name: written(value) for name, value in playback.scenario if name in self._held}
         return present | list_held_settings(playback, self._varied) == self._held
 
+    def select_fitting_levels(self, playback: Playback) -> dict[str, str]:
+        """Return the levels of the varied settings as text, without the parts whose parameters the user has changed.
+
+        A comparison of networks with 20 nodes does not vary their size, so it says nothing about a ring of 100.
+        """
+        return {
+            path: text for path, text in self._varied.items() if not self._has_new_parameters(playback, path)
+        }
+
+    def _has_new_parameters(self, playback: Playback, path: str) -> bool:
+        part = getattr(playback.scenario, path, None)
+        if not isinstance(part, Parameters) or varies_parameter_of(path, self._varied):
+            return False
+        scenarios = [self._origin, *map(self._get_scenario, range(len(self._plan.design)))]
+        compared = [getattr(scenario, path) for scenario in scenarios]
+        variants = {str(other) for other in compared if type(other) is type(part)}
+        return bool(variants) and str(part) not in variants
+
+    def _get_scenario(self, point: int) -> Scenario:
+        return self._plan.points.scenarios.get(point) or self._plan.scenario(point)
+
     @property
     def results(self) -> list[str]:
-        """The results that the map can show, the most important one first. The lead needs all runs."""
+        """The results that the map can show, the most important one first. The order is final after the last run."""
         runs = self._build_frame_with_settings()
         if len(runs) == self.total:
             return list_final_results(self._plan.model, runs, self.levels)
@@ -210,10 +236,10 @@ class SmallSweep:
         plan = self._plan
         points = len(plan.design)
         places = plan.design.find_level_indices(np.arange(points))
-        while self._finished < points * plan.replicates:
+        while self._finished < self.total:
             replicate, point = divmod(self._finished, points)
             run = point * plan.replicates + replicate
-            scenario = plan.points.scenarios.get(point) or plan.scenario(point)
+            scenario = self._get_scenario(point)
             with without_answers(), reserve_generators(plan.model, scenario):
                 model = plan.start(run).run()
                 verdict = model.verdict

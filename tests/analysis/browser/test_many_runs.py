@@ -80,6 +80,17 @@ def test_a_map_has_the_networks_of_the_buttons_with_their_names() -> None:
     assert chart["series"][0]["data"][1]["label"] == {"formatter": "0.65", "color": "#000000"}
 
 
+def test_a_new_size_drops_the_compared_networks_but_keeps_other_levels() -> None:
+    small, large = (
+        Playback(models["averaging"], Address("averaging", {"network": f"ring(n={n})"})) for n in (8, 30)
+    )
+    varied = {"traitors": "0,3", "network": suggest_networks("averaging", "ring(n=8)")}
+    sweep = SmallSweep(small, varied, 1)
+    assert sweep.select_fitting_levels(small) == varied
+    assert sweep.select_fitting_levels(large) == {"traitors": "0,3"}
+    assert not sweep.fits(large)
+
+
 def test_the_progress_names_the_number_of_all_runs(rendered: Callable[..., Any]) -> None:
     playback = Playback(models["averaging"], Address("averaging"))
     sweep = SmallSweep(playback, {"traitors": "0,1,2"}, 50)

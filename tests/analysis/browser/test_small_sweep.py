@@ -235,6 +235,9 @@ def test_a_warning_names_the_setting_that_fixes_the_seed() -> None:
         ({"traitors": "0,2"}, {}, 4, False),
         ({"mechanism.size": "1,2"}, {"mechanism": "quorum(size=3)"}, 3, True),
         ({"mechanism.size": "1,2"}, {"mechanism": "merkle"}, 3, False),
+        ({"mechanism": "quorum,merkle"}, {"mechanism": "quorum(size=3)"}, 3, False),
+        ({"mechanism": "quorum(size=1),quorum(size=3)"}, {}, 3, True),
+        ({"mechanism": "quorum(size=1),quorum(size=3)"}, {"mechanism": "merkle"}, 3, True),
         ({"mechanism.size": "1,2"}, {"traitors": "0"}, 3, False),
     ],
 )
