@@ -32,11 +32,16 @@ _OTHER_FORMATS = ("mimebundle", "markdown", "latex", "svg", "png", "jpeg", "pret
 def html(shown: Any) -> str | None:
     """Return the display of a model, a result or a verdict in a notebook; None leaves it to other formats."""
     if isinstance(shown, Society):
-        has_own_display = any(hasattr(type(shown), f"_repr_{name}_") for name in _OTHER_FORMATS)
-        return None if has_own_display else _image(shown) or None
+        return None if _has_own_display(type(shown)) else _image(shown) or None
     if isinstance(shown, Result):
         return of_result(shown)
     return of_model(shown) if isinstance(shown, AgreementModel) else of_verdict(shown)
+
+
+def _has_own_display(kind: type) -> bool:
+    """Return whether a class says how notebooks should show it. They would prefer HTML to all these formats."""
+    has_own_text = any("__repr__" in vars(base) for base in kind.__mro__ if base is not object)
+    return has_own_text or any(hasattr(kind, f"_repr_{name}_") for name in _OTHER_FORMATS)
 
 
 def of_model(model: AgreementModel) -> str:

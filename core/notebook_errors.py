@@ -49,9 +49,9 @@ def render_refusal(error: BaseException) -> list[str]:
 
 
 def _format_refusal(error: BaseException) -> list[str]:
-    """Return the lines that IPython shows for an error. An error of the user's code that caused it comes first."""
+    """Return the lines that IPython shows for an error. An error of the user's code that led to it comes first."""
     lines = []
-    cause = error.__cause__
+    cause = error.__cause__ if error.__suppress_context__ else error.__context__
     if cause is not None and (places := _format_user_frames(cause)):
         lines = [*places, f"{type(cause).__name__}: {cause}", ""]
 

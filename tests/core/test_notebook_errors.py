@@ -35,6 +35,19 @@ def test_a_typo_shows_the_own_lines_and_the_message(run) -> None:
     assert len(extract_tb(caught.tb)) > 3
 
 
+def test_an_error_in_a_handler_also_shows_the_first_error() -> None:
+    class Careful(accord.Society):
+        def step(self):
+            try:
+                self.at[0].gain += self.opnion
+            except AttributeError:
+                self.at[0].gain /= 0
+
+    with pytest.raises(ZeroDivisionError) as caught:
+        Careful().step()
+    assert "no attribute 'opnion'" in caught.value._render_traceback_()[0]
+
+
 def test_an_interrupted_sweep_shows_its_call_and_its_advice() -> None:
     with pytest.raises(KeyboardInterrupt) as caught:
         accord.sweep("price-ledger", mechanism=Interrupted)

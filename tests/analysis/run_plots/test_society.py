@@ -43,10 +43,10 @@ def test_a_large_society_says_why_it_has_no_picture() -> None:
     assert "501 nodes, but a picture shows at most 500" in text.get_text()
 
 
-@pytest.mark.parametrize("name", ["plot", "_repr_html_", "_repr_svg_"])
+@pytest.mark.parametrize("name", ["plot", "_repr_html_", "_repr_svg_", "__repr__"])
 def test_a_mixin_keeps_its_own_display(name: str) -> None:
     mixin = type("Mixin", (), {name: lambda self: "mine"})
     town = type("Town", (accord.Society, mixin), {})()
     assert getattr(town, name)() == "mine"
-    if name == "_repr_svg_":  # a notebook would prefer HTML
+    if name in ("_repr_svg_", "__repr__"):  # a notebook would prefer HTML
         assert town._repr_html_() is None
