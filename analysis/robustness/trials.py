@@ -127,13 +127,17 @@ def _repeat_original(
     can_reuse_runs = is_stored.sum() == sum(counts) and _has_same_code(result, plan)
     if not can_reuse_runs:
         plan = original.build_plan(points, counts)
-    repeated = _read_values(run(plan), column, range(len(points)), size)
+    repetition = run(plan)
+    repeated = _read_values(repetition, column, range(len(points)), size)
 
     is_equal = np.isclose(stored.ends, repeated.ends, rtol=1e-6, atol=1e-12, equal_nan=True).all(axis=2)
     differing = np.argwhere((is_stored & ~is_equal)[:, : plan.replicates])
     if len(differing):
         position, replicate = differing[0]
         number = settings[position].point * result.replicates + replicate
+        errors = repetition.failed.set_index("run")["error"]
+        if error := errors.get(position * repetition.replicates + replicate):
+            raise InputError(f"run {number} now fails ({error}); remove the cause, and call robustness again")
         raise InputError(
             f"run {number} now gives another value of {column}, which would look like the effect of an assumption; "
             "if the code has changed, repeat the sweep, and otherwise take all random numbers from the model's rng"

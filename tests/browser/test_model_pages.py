@@ -92,8 +92,8 @@ def test_settings_can_be_changed(visitor: Visitor) -> None:
     visitor.press("Step")
     visitor.button("New").click()
     visitor.wait_for_step(0)
+    visitor.wait_for(lambda: visitor.control("seed").input_value() != "123")
     seed = visitor.control("seed").input_value()
-    assert seed != "123"
     visitor.page.wait_for_url(f"**&seed={seed}&**")
     visitor.wait_until_drawn()
     assert set(visitor.charts) == set(first)

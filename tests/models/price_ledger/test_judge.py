@@ -42,7 +42,7 @@ def test_a_price_may_be_off_by_one_per_cent_and_two_ledgers_by_two(factors, verd
 def test_the_server_with_the_false_price_is_named():
     verdict = judge_script({1: [1], 2: [1.3]}).verdict
     for name in ("agreement", "validity"):  # the witness speaks in round 2, and is heard in round 3
-        assert (verdict[name].step, verdict[name].parties) == (3, (2,))
+        assert (verdict[name].step, verdict[name].witnesses) == (3, (2,))
 
 
 def test_a_false_decision_cannot_be_taken_back():
