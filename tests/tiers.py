@@ -83,6 +83,9 @@ EXCEPTIONS = (
     "agents/language/test_real_server.py",
     # it tries many generated cases
     "models/bargaining/test_checks.py",
+    # they repeat the checks of a related protocol
+    "agents/messages/protocols/test_ben_or_byzantine.py",
+    "agents/messages/protocols/test_berman_garay_perry.py",
     # they run many sweeps
     "analysis/statistics/test_by_factor.py",
     "analysis/statistics/test_endings.py",

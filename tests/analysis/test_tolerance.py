@@ -51,12 +51,13 @@ def test_the_named_runs_show_the_failures(quorums):
     ("model", "factors", "expected"),
     [
         # connectivity must exceed 2f (Dolev 1982)
-        (
+        pytest.param(
             "generals",
             {"network": ["complete(n=7)", "wheel(n=7)", "ring(n=7)"]},
             [[2, 1, 0], [None] * 3, [2, 1, 0]],
+            marks=pytest.mark.slow,
         ),
-        (
+        pytest.param(
             "servers",
             {
                 "protocol": ["raft", "pbft"],
@@ -66,11 +67,13 @@ def test_the_named_runs_show_the_failures(quorums):
                 "replicates": 3,
             },
             [[0, 2]] * 3,
+            marks=pytest.mark.slow,
         ),
-        (
+        pytest.param(
             "averaging",
             {"rule": ["linear", "w-msr(f=2)", "w-msr"], "max_steps": 200},
             [[0, 2, 2], [0, 2, None], [None] * 3],
+            marks=pytest.mark.slow,
         ),
         (
             "price-ledger",
@@ -122,7 +125,10 @@ def test_a_lying_sender_does_not_make_a_ring_look_perfect():
     assert "20 replicates" not in read_text(table)
 
 
-@pytest.mark.parametrize(("model", "protocol"), [("treaty", "ratification"), ("generals", "dolev-strong")])
+@pytest.mark.parametrize(
+    ("model", "protocol"),
+    [pytest.param("treaty", "ratification", marks=pytest.mark.slow), ("generals", "dolev-strong")],
+)
 def test_the_note_says_if_the_sender_was_always_a_traitor(model, protocol):
     settings = {"protocol": protocol, "network": "ring(n=7)", "f": 1, "traitors": [0, 2]}
     assert 'also try placement="spare-witnesses"' in read_text(

@@ -136,6 +136,7 @@ def test_many_runs_are_single_runs_to_the_last_bit(model: type[AgreementModel]) 
 _LISTS = ("traitor_nodes", "biased_nodes", "odd_cycle")
 
 
+@pytest.mark.slow
 def test_parties_with_names_are_listed_by_their_names(model: type[AgreementModel]) -> None:
     fields = model.Scenario.model_fields
     lists = [model.witness_column, *(each for each in _LISTS if each in model.outcomes)]

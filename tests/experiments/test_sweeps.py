@@ -129,6 +129,7 @@ def test_pairs_run_side_by_side(walk: Any) -> None:
 
 
 @pytest.mark.usefixtures("copied_workers")
+@pytest.mark.slow
 def test_points_that_are_left_out_have_no_runs(walk: Any, tmp_path: Path) -> None:
     factors = {"drift": [0, 1, 2], "length": [2, 3]}
     whole = sweep(walk, factors, replicates=2).runs

@@ -136,6 +136,7 @@ def test_removed_outcomes_are_dominated(parties: int, conflict: float) -> None:
 
 @settings(deadline=None, max_examples=60)
 @given(tables(), st.integers(0, 4))
+@pytest.mark.slow
 def test_all_at_once_is_each_by_itself(table: Table, floor: int) -> None:
     point = np.full(table.shape[1], float(floor))
     whole = solve(table, point)

@@ -38,6 +38,7 @@ def test_everybody_can_lie(name: str, conduct: str) -> None:
 
 @pytest.mark.parametrize("conduct", ["bluff(share=0.4)", "extreme", "silent", "breach"])
 @pytest.mark.parametrize("name", MODELS)
+@pytest.mark.slow
 def test_each_traitor_follows_only_its_own_conduct(name: str, conduct: str) -> None:
     """A traitor that claims the truth changes nothing, whatever the other one does."""
     kind, settings = models[name], SIX[name] | ({"faulty_servers": 0} if name == "settlement" else {})
@@ -75,6 +76,7 @@ def test_two_hagglers_bluff_in_their_own_ways() -> None:
     assert price(buyer=large, seller=small) != price(buyer=small, seller=large)
 
 
+@pytest.mark.slow
 def test_names_survive_the_text_form_and_a_folder(tmp_path: Any) -> None:
     named = conducts.choose({"buyer": "bluff(share=0.2)", "seller": "breach"})
     assert conducts.choose(str(named)) == conducts.choose(named.canonical()) == named

@@ -71,6 +71,7 @@ def test_a_stale_server_votes_for_every_candidate() -> None:
 
 
 @pytest.mark.parametrize("protocol", ["pbft", "hotstuff"])
+@pytest.mark.slow
 def test_protocols_that_tolerate_liars_tolerate_it(protocol: str) -> None:
     for at in (0, 5, 12):
         model = Servers(

@@ -96,6 +96,7 @@ ROWS = st.lists(
     st.lists(st.integers(0, 20), min_size=8, max_size=8),
     st.lists(st.booleans(), min_size=30, max_size=30),
 )
+@pytest.mark.slow
 def test_no_transfers_change_the_totals_or_make_debts(
     rows: Any, balances: list[int], linked: list[bool]
 ) -> None:

@@ -55,6 +55,7 @@ def test_an_alternative_that_a_dotted_factor_overrules_is_refused(rates: Any) ->
 
 
 @pytest.mark.parametrize(("rates", "entry"), [(7, {"rate": 7}), (7, {}), ([7, 8], {"rate": 2})])
+@pytest.mark.slow
 def test_an_alternative_that_asks_for_no_other_entry_runs(rates: Any, entry: dict[str, int]) -> None:
     result = sweep(Bank, {"params.bank.rate": rates})
     table = result.robustness(replicates=3, **{"params.bank": {"fee": 10, **entry}})

@@ -222,7 +222,7 @@ def test_a_reopened_selection_with_graphs_and_a_class_stays_as_it_is(tmp_path: P
 
 
 def test_a_run_that_now_fails_is_refused_with_its_error(monkeypatch: pytest.MonkeyPatch) -> None:
-    result = sweep(Line, seed=[8, 9])
+    result = sweep(Line, seed=[8, 9, 7])
     monkeypatch.setattr(sys.modules[__name__], "RARE_BONUS", None)
     with pytest.raises(InputError, match=r"run 1 now fails \(TypeError"):
         result.robustness(slope=3, replicates=3)

@@ -36,6 +36,7 @@ def test_a_setting_can_have_the_name_cut() -> None:
     assert describe_endings(summarise(runs[:1], ["cut"])) == ""
 
 
+@pytest.mark.slow
 def test_the_time_of_voters_that_were_cut_is_a_lower_bound() -> None:
     voters = {"rule": "voter", "network": "complete(n=20)", "initial": "bits", "max_steps": 8}
     result = sweep("averaging", voters, replicates=10, seed=1)

@@ -70,6 +70,7 @@ def test_known_r(name):
 
 @pytest.mark.parametrize("name", R)
 @pytest.mark.usefixtures("by_programs")
+@pytest.mark.slow
 def test_known_r_by_programs(name):
     assert r_robustness(build(name)) == R[name]
 

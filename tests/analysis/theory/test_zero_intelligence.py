@@ -69,6 +69,7 @@ def test_the_greatest_surplus_is_that_of_the_assignment_and_prices_are_its_duals
         assert duals.sum() == pytest.approx(found.surplus)
 
 
+@pytest.mark.slow
 def test_markets_report_the_same_alpha() -> None:
     model = Market(valuation="gode-sunder(market=4)", tick=1, rng=1).run()
     outcome = model.outcome()

@@ -34,6 +34,7 @@ MICRO = {"tactic": "micro", "rivals": "micro"}
         ({"domain": "pie", "procedure": "monotonic-concession"}, 0.5),
     ],
 )
+@pytest.mark.slow
 def test_the_printed_fix_gives_the_known_split(factors: dict, share: float) -> None:
     with pytest.warns(SettingWarning):
         result = accord.sweep("negotiation", factors, seed=1)

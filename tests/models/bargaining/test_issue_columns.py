@@ -72,6 +72,7 @@ class Changing(Domain):
 
 
 @pytest.mark.parametrize("network", ["path(n=2)", "path(n=3)"])
+@pytest.mark.slow
 def test_a_random_domain_can_have_other_issues_in_each_session(network):
     factors = {"domain": Changing(), "network": network, "deadline": 2}
     deals = sweep("negotiation", factors, replicates=6, record=["deals"]).deals

@@ -157,6 +157,7 @@ def test_any_conduct_goes_with_any_tactic_and_procedure(conduct: str, play: dict
 
 
 @pytest.mark.parametrize("conduct", [name for name, kind in conducts.items() if kind.works_on("deals")])
+@pytest.mark.slow
 def test_it_makes_a_difference_if_it_lies(conduct: str) -> None:
     def told(traitors: int) -> list[Any]:
         given = {"domain": "random(levels=4, reservation=0.2)", "network": "path(n=4)"}

@@ -120,6 +120,7 @@ def test_a_conduct_changes_the_offers_of_a_tactic_without_bid() -> None:
 
 @pytest.mark.parametrize("seeds", [[0], pytest.param([1, 2, 3, 4], marks=pytest.mark.slow)], ids=str)
 @pytest.mark.parametrize("settings", SETTINGS, ids=str)
+@pytest.mark.slow
 def test_moves_from_outside_give_the_records_of_a_tactic(settings: dict[str, Any], seeds: list[int]) -> None:
     for seed in seeds:
         others = {"tactic": Noisy(), "rivals": Noisy(), "rng": seed, "record": ALL}

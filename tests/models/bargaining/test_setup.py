@@ -65,6 +65,7 @@ def test_parties_have_the_names_of_the_domain(flat: str) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_sweeps_and_replays_accept_the_names(flat: str, tmp_path: Path) -> None:
     factors = {
         "domain": flat,

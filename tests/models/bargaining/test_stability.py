@@ -83,6 +83,7 @@ def test_two_sides_have_no_limit_of_sessions(monkeypatch: pytest.MonkeyPatch) ->
 
 @pytest.mark.parametrize("procedure", ["alternating-offers", "deferred-acceptance"])
 @pytest.mark.parametrize("conduct", ["bluff(share=0.5)", "silent", "breach"])
+@pytest.mark.slow
 def test_blocking_pairs_equal_a_search_of_all_outcomes(procedure: str, conduct: str) -> None:
     roles = Negotiation(domain="job-points").bargains[0].names
     settings = {"roles": "attribute(name=role)", "capacity": "attribute(name=places)", "domain": "job-points"}

@@ -187,6 +187,7 @@ def test_without_a_deadline_it_ends_at_max_steps() -> None:
 )
 @pytest.mark.parametrize("accept", ["next", "constant(level=0.5)", "time(after=0.9)", "combined"])
 @pytest.mark.parametrize("deadline", [1, 2, 9, 40])
+@pytest.mark.slow
 def test_settling_at_once_changes_nothing(tactic: str, accept: str, deadline: int) -> None:
     chosen = f"{tactic[:-1]}, accept={accept})" if tactic.endswith(")") else f"{tactic}(accept={accept})"
     settings = {"domain": "random(levels=4, reservation=0.2)", "tactic": chosen, "rivals": LINEAR}

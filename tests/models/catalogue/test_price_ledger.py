@@ -145,6 +145,7 @@ def test_a_lie_within_the_tolerance_counts_as_true(tolerance, false):
 
 
 @pytest.mark.parametrize("mechanism", mechanisms)
+@pytest.mark.slow
 def test_honest_traitors_change_no_ledger(mechanism):
     control, plain = (
         PriceLedger(mechanism=mechanism, traitors=count, conduct="honest", rng=2) for count in (5, 0)

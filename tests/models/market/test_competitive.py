@@ -37,6 +37,7 @@ def core(bids, asks, reach):
 @pytest.mark.parametrize(
     "seeds", [range(30), pytest.param(range(30, 250), marks=pytest.mark.slow)], ids=["few", "many"]
 )
+@pytest.mark.slow
 def test_trades_and_prices_equal_those_of_linear_programs(seeds):
     for seed in seeds:
         bids, asks, reach = random_orders(seed)

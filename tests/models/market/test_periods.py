@@ -113,6 +113,7 @@ def stretches_of(periods: int, monkeypatch: pytest.MonkeyPatch) -> None:
         },
     ],
 )
+@pytest.mark.slow
 def test_forgetting_changes_no_row(
     market: dict[str, Any], periods: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -113,6 +113,7 @@ def test_worth_of_a_ledger(both_paths, mechanism, conduct, cap, blank, worth, we
 @pytest.mark.parametrize(
     "conduct", ["random", "equivocating + forging", "silent", "crash(stagger=2)", Rising()], ids=str
 )
+@pytest.mark.slow
 def test_both_paths_give_the_same_entries(monkeypatch, mechanism, conduct):
     def spread_twice():
         society = build_society("torus(rows=3, columns=4)", {1: conduct, 4: "random", 7: conduct, 9: "bluff"})

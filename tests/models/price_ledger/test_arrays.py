@@ -102,6 +102,7 @@ def test_both_paths_agree_on_random_graphs(mechanism, random):
     ("traitors", "conduct"), [(20, "equivocating"), (63, "misreport"), (66, "misreport")]
 )
 @needs_numba
+@pytest.mark.slow
 def test_votes_span_several_words(traitors, conduct):
     parameters = {
         "network": "random-regular(n=150, d=4)",

@@ -135,6 +135,7 @@ def test_signed_votes_follow_the_majority_of_the_witnesses(traitors, expected, c
 
 
 @adversaries
+@pytest.mark.slow
 def test_proofs_give_no_false_price_with_any_number_of_traitors(seed, conduct):
     setting = most_traitors(seed, lambda _, witnesses, traitors: len(traitors - witnesses) <= 10)
     assert shares(on(*setting, "merkle", conduct=conduct, rng=seed))[1] == 0

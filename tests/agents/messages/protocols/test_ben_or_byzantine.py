@@ -33,7 +33,6 @@ def test_thresholds() -> None:
         assert not BenOrByzantine().thresholds(5 * f, f)[0] <= 3 * f
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("n", "f"), [(6, 1), (11, 2)])
 @pytest.mark.parametrize("conduct", ["equivocating", "silent", None])
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=9)"])
@@ -77,7 +76,6 @@ def broken(play: Callable[..., Any], draw: Callable[..., Any], n: int, seeds: in
     return False
 
 
-@pytest.mark.slow
 def test_random_lies_break_nothing_at_the_bound(
     in_layers: Callable[..., Any], at_random: Callable[..., Any]
 ) -> None:
@@ -88,7 +86,6 @@ def test_one_party_fewer_is_too_few(in_layers: Callable[..., Any], at_random: Ca
     assert broken(in_layers, at_random, 5, 300)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", [{"propose": 3}, {"propose": 5}, {"adopt": 3}, {"decide": 3}])
 def test_mutants_are_broken(
     mutant: dict[str, int], in_layers: Callable[..., Any], at_random: Callable[..., Any]
@@ -123,7 +120,6 @@ def test_where_f_proposals_are_adopted_no_coin_is_tossed_ever_after(
 
 
 @pytest.mark.parametrize("mutant", ["propose=3", "propose=5", "adopt=3", "decide=2", "decide=5"])
-@pytest.mark.slow
 def test_monitors_catch_mutants(mutant: str, two_faced: Conduct) -> None:
     assert any(
         Generals(

@@ -85,7 +85,6 @@ def runs(n: int, f: int, traitors: list[int], conduct: Conduct) -> list[tuple[st
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("f", [1, 2, 3])
 def test_a_third_of_traitors_is_one_too_many(f: int, two_faced: Conduct) -> None:
     late, early = list(range(1, f + 1)), list(range(f))
@@ -111,13 +110,11 @@ def found(in_rounds: Callable, n: int, traitor: int, seeds: int, **mutation: int
     return False
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("traitor", [0, 1, 3])
 def test_random_lies_break_nothing_at_the_bound(traitor: int, in_rounds: Callable) -> None:  # type: ignore[type-arg]
     assert not found(in_rounds, 4, traitor, 200)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "value"),
     [("support", 2), ("support", 4), ("adopt", 1), ("adopt", 3), ("keep", 2), ("keep", 4), ("phases", 1)],
@@ -129,7 +126,6 @@ def test_mutants_are_broken(name: str, value: int, in_rounds: Callable) -> None:
 @pytest.mark.parametrize(
     ("mutant", "traitor"), [("support=4", 1), ("adopt=1", 0), ("keep=4", 1), ("phases=1", 0)]
 )
-@pytest.mark.slow
 def test_monitors_catch_mutants(mutant: str, traitor: int, two_faced: Conduct) -> None:
     verdicts = [
         Generals(

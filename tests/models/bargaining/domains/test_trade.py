@@ -27,6 +27,7 @@ def test_no_zone_is_a_result() -> None:
     assert nash(bargain.utilities, bargain.disagreement) is None
 
 
+@pytest.mark.slow
 def test_drawn_values_are_uniform_and_independent_and_follow_the_seed() -> None:
     domain = Trade(low=0, high=1, steps=1)
     assert domain.is_random
@@ -151,6 +152,7 @@ def test_the_fix_of_a_warning_works() -> None:
             Negotiation.Scenario(**given)
 
 
+@pytest.mark.slow
 def test_a_given_range_is_another_level_than_a_derived_one(tmp_path) -> None:
     levels = ["trade", Trade(low=0, high=100, steps=100, value=None, cost=None, discount=1)]
     limits = {"domain.value": 8000, "domain.cost": 3000}
