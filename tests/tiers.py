@@ -30,7 +30,7 @@ ECONOMIC = (
 """The tests that must catch the faults that `make mutations` plants in the subject `economics`."""
 
 SOCIETY = (
-    *("society", "society_kinds", "society_reporters", "neighbours", "calls"),
+    *("society", "society_kinds", "society_reporters", "neighbours", "default_grid", "calls"),
     *("talk", "says", "honest_values", "own_traitors", "spreading", "observations"),
 )
 PRICE_LEDGER = ("array_rounds", "arrays", "faults", "guarantees", "judge", "lies", "own_agents", "theory")

@@ -34,7 +34,7 @@ SINGLE = {
     "incentives": "budget replicates checks seed workers out time-limit",
     "odd": "out model",
     "play": "seed out",
-    "plot": "out workers model interval",
+    "plot": "out workers model interval robustness",
     "replay": "seed from to out model",
     "resume": "workers cluster time-limit model",
     "run": "design points replicates most seed workers cluster out time-limit part",

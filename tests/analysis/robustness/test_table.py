@@ -5,7 +5,7 @@ from typing import Any
 
 import mesa
 import pytest
-from accord import InputError, sweep
+from accord import InputError, Traitor, sweep
 from accord.analysis.robustness.original import Original
 from accord.analysis.robustness.unvaried import list_unvaried_defaults
 from accord.analysis.robustness.variants import build_variants
@@ -105,6 +105,22 @@ def test_unvaried_defaults(model: Any, factors: dict[str, Any], listed: list[str
     texts = list_unvaried_defaults(Original(sweep(model, factors, max_steps=1)), [])
     assert set(listed) <= set(texts)
     assert not {text.partition("=")[0] for text in texts} & set(omitted.split())
+
+
+def test_a_class_of_agents_lists_only_its_own_parameters() -> None:
+    class Greedy(Traitor):
+        def __init__(self, model, markup=0.3, step_size=2):
+            super().__init__(model)
+
+        def quote(self, listener):
+            return 1.0
+
+    result = sweep("averaging", network="complete(n=3)", traitors=1, conduct=Greedy, max_steps=1)
+    texts = list_unvaried_defaults(Original(result), [])
+    assert [text for text in texts if text.startswith("conduct")] == [
+        "conduct.markup=0.3",
+        "conduct.step_size=2",
+    ]
 
 
 def test_a_new_part_also_tests_its_changed_parameters() -> None:

@@ -4,6 +4,8 @@ import numpy as np
 import pytest
 from accord.models import PriceLedger, Settlement
 from accord.models.networks.network import Network
+from accord.models.networks.topologies import topologies
+from accord.models.placements._ties import Same, draw_degrees
 from accord.models.placements.highest_degree import HighestDegree
 
 
@@ -47,6 +49,11 @@ def test_random_ties_are_uniform_and_a_further_traitor_moves_no_other() -> None:
 def test_it_warns_if_the_numbering_decides_most_places(network, traitors, placement, warns) -> None:
     scenario = PriceLedger.Scenario(network=network, traitors=traitors, placement=placement)
     assert ("ties=random" in " ".join(scenario.cautions())) == warns
+
+
+@pytest.mark.parametrize(("size", "draws"), [(20, 9), (5000, 1)])
+def test_ties_are_judged_by_several_draws_unless_the_network_is_large(size, draws) -> None:
+    assert len(draw_degrees(Same(topologies.choose(f"barabasi-albert(n={size}, m=2)")))) == draws
 
 
 def test_the_complete_network_of_a_settlements_servers_gets_no_warning() -> None:

@@ -50,3 +50,18 @@ def test_a_false_decision_cannot_be_taken_back():
     assert model.outcome()["true_share"] == 1
     assert (model.verdict.agreement, model.verdict.validity) == ("violated", "violated")
     assert "later changed it" in str(model.verdict)
+
+
+def test_a_server_that_waits_longer_than_the_patience_may_still_learn():
+    class Waiting(accord.Server):
+        def step(self):
+            if self.is_witness:
+                self.decide(self.opinion)
+                self.say(self.opinion)
+
+    settings = {"mechanism": Waiting, "network": "star(n=3)", "witnesses": [0], "rng": 1}
+    waited = accord.models.PriceLedger(**settings).run().verdict
+    cut = accord.models.PriceLedger(**settings, max_steps=2).run().verdict
+    assert waited.termination == cut.termination == "inconclusive"
+    assert waited["termination"].reason.startswith("2 of the 2 servers")
+    assert ["raise patience" in verdict["termination"].reason for verdict in (waited, cut)] == [True, False]
