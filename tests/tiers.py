@@ -32,6 +32,7 @@ ECONOMIC = (
 SOCIETY = (
     *("society", "society_kinds", "society_reporters", "neighbours", "default_grid", "calls"),
     *("talk", "says", "honest_values", "own_traitors", "spreading", "observations"),
+    *("topics", "watched_values", "imitation", "call_limits", "society_settings"),
 )
 PRICE_LEDGER = ("array_rounds", "arrays", "faults", "guarantees", "judge", "lies", "own_agents", "theory")
 
@@ -41,6 +42,7 @@ CORE = (
     *(f"models/mesa_model/test_{part}.py" for part in SOCIETY),
     "models/placements",
     "models/catalogue/test_price_ledger.py",
+    "models/price_ledger/test_judged_histories.py",
     *(f"models/price_ledger/test_{part}.py" for part in PRICE_LEDGER),
     "analysis/test_tolerance.py",
     "analysis/robustness",
