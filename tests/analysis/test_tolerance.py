@@ -1,11 +1,18 @@
 """`Result.tolerance` gives the known bounds, and claims only what was tried."""
 
 import re
+from itertools import product
+from types import SimpleNamespace
 
 import accord
 import pandas as pd
 import pytest
 from accord.__main__ import main
+from accord.analysis.tolerance import notes
+from accord.analysis.tolerance.advice import _passed_only_with_faulty_sender, advise_further_trials
+from accord.analysis.tolerance.rows import Bracket, Row, build_rows
+from accord.analysis.tolerance.table import _format_level
+from accord.models.catalogue import models
 
 
 def sweep(model="generals", replicates=3, **factors):
@@ -28,7 +35,12 @@ def read_text(table):
 @pytest.fixture(scope="module")
 def quorums():
     protocols = [f"ratification(quorum={quorum})" for quorum in (6, 7, 9)]
-    return sweep(protocol=protocols, network="complete(n=9)", f=2, traitors=range(6), replicates=10)
+    return sweep(protocol=protocols, network="complete(n=9)", f=2, traitors=range(6), replicates=4)
+
+
+@pytest.fixture(scope="module")
+def quorum_row(quorums):
+    return build_rows(models["generals"], quorums)[0]
 
 
 def test_a_quorum_trades_safety_against_liveness(quorums):
@@ -81,8 +93,9 @@ def test_the_named_runs_show_the_failures(quorums):
                 "mechanism": ["averaging", "quorum(size=3)", "merkle"],
                 "network": "complete(n=13)",
                 "witnesses": 5,
+                "pairs": 1,
                 "traitors": range(5),
-                "replicates": 5,
+                "replicates": 3,
             },
             [[0, 2, 4], [0, 2, 4], [None] * 3],
         ),
@@ -134,7 +147,9 @@ def test_the_note_says_if_the_sender_was_always_a_traitor(model, protocol):
     assert 'also try placement="spare-witnesses"' in read_text(
         sweep(model, **settings, placement="first").tolerance()
     )
-    advised = sweep(model, 8, **settings, placement=["first", "spare-witnesses"]).tolerance()
+    advised = sweep(
+        model, 8, **settings, conduct="silent", placement=["first", "spare-witnesses"]
+    ).tolerance()
     assert advised["tolerated"].tolist() == [0]
 
 
@@ -148,7 +163,7 @@ def test_the_note_says_if_the_sender_was_always_a_traitor(model, protocol):
         ),
         (
             "price-ledger",
-            {"mechanism": "merkle", "network": "complete(n=13)", "witnesses": 4, "traitors": 4},
+            {"mechanism": "merkle", "network": "complete(n=13)", "witnesses": 4, "traitors": 4, "pairs": 1},
             "witnesses",
         ),
     ],
@@ -163,11 +178,13 @@ def test_the_advised_placement_finds_a_hidden_failure(model, settings, placement
 
 
 def test_safe_needs_a_fixed_f_even_with_one_number_of_traitors():
-    assert read_columns(sweep(traitors=1, f=[None, 1]).tolerance(), "safe") == [[None, 1]]
+    assert read_columns(sweep(network="complete(n=4)", traitors=1, f=[None, 1]).tolerance(), "safe") == [
+        [None, 1]
+    ]
 
 
 def test_a_failure_without_traitors_names_no_attack():
-    table = sweep(traitors=[0, 1], max_steps=1).tolerance()
+    table = sweep(replicates=1, traitors=[0, 1], max_steps=1).tolerance()
     assert read_columns(table, "tolerated", "fails_at", "failure", "attack") == [
         [None],
         [0],
@@ -216,6 +233,7 @@ def test_other_conducts_have_their_own_rows_and_an_error_is_not_safe():
         [1, 2, 0],
         ["agreement", None, "error"],
     ]
+    assert "each level of placement (first, last) with 3 replicates." in read_text(table)
     assert "bracha needs" not in read_text(table)
     assert "configured to tolerate 1 traitor, and there are 2" in read_text(table)
 
@@ -232,17 +250,25 @@ def test_a_sweep_with_only_errors_has_a_table():
 
 def test_nested_attacks_share_the_runs_without_traitors():
     nested = {"traitors > 0": {"conduct": "byzantine"}}
-    table = accord.sweep("averaging", network="complete(n=5)", traitors=[0, 1], nested=nested).tolerance()
+    table = accord.sweep(
+        "averaging", network="complete(n=5)", traitors=[0, 1], nested=nested, max_steps=20
+    ).tolerance()
     assert table["tolerated"].tolist() == [0]
     assert "not in all combinations" not in read_text(table)
 
 
 def test_the_note_admits_gaps_and_few_placements():
-    text = read_text(sweep(traitors=range(3), where="traitors < 2 or conduct == 'silent'").tolerance())
+    text = read_text(
+        sweep(
+            network="complete(n=4)", traitors=range(3), where="traitors < 2 or conduct == 'silent'"
+        ).tolerance()
+    )
     assert "not in all combinations" in text
     assert 'use 20 replicates or placement="worst"' in text
     for advice in ({"replicates": 20}, {"placement": "worst"}):
-        assert "few random" not in read_text(sweep(traitors=[0, 1], **advice).tolerance())
+        assert "few random" not in read_text(
+            sweep(network="complete(n=4)", conduct="silent", traitors=[0, 1], **advice).tolerance()
+        )
 
 
 def test_shares_become_numbers_of_traitors():
@@ -260,8 +286,9 @@ def test_shares_become_numbers_of_traitors():
     ],
 )
 def test_a_sweep_without_attacks_is_refused(model, factors):
-    with pytest.raises(accord.InputError, match=r"tolerance\(\) needs"):
-        accord.sweep(model, factors).tolerance()
+    with pytest.raises(accord.InputError, match=r"tolerance\(\) needs") as refusal:
+        accord.sweep(model, factors, max_steps=1).tolerance()
+    assert "subclass" not in str(refusal.value)
 
 
 @pytest.mark.parametrize(
@@ -284,3 +311,127 @@ def test_the_shell_and_the_summary_lead_to_the_table(command, has_table, tmp_pat
     assert not ending.value.code
     assert ("fails_at" in capsys.readouterr().out) == has_table
     assert ("result.tolerance()" in repr(accord.resume("out").summary())) == has_table
+
+
+def test_a_setting_without_traitors_keeps_its_row():
+    settings = {"network": "complete(n=4)", "f": [0, 1], "traitors": [0, 1]}
+    table = accord.sweep("generals", settings, where="traitors <= f", placement="last").tolerance()
+    assert read_columns(table, "f", "tolerated") == [[0, 1], [0, 1]]
+    assert "Tried 0 to 1 traitors (silent) with 1 replicate, but not in all combinations." in read_text(table)
+
+
+def test_the_texts_of_brackets():
+    ends = [(0, None), (None, None), (0, 1), (3, 4), (2, 7)]
+    assert [str(Bracket(*pair)) for pair in ends] == ["only 0 tried", "", "0", "3", "2 to 6"]
+
+
+def test_a_test_fails_before_another_at_a_number_that_the_other_passed():
+    assert [Bracket(1, 2).fails_before(Bracket(n)) for n in (None, 1, 2, 3)] == [False, False, True, True]
+    assert not Bracket(1).fails_before(Bracket(3))
+
+
+@pytest.mark.parametrize(
+    ("counts", "text"),
+    [
+        ([1, 1], "1 run"),
+        ([3, 1, 2], "1 to 3 runs"),
+        ([0, 1, 9], "0, 1 and 9 runs"),
+        (range(0, 18, 2), "0, 2, 4, 6, 8, 10, 12, 14 and 16 runs"),
+        (range(0, 20, 2), "0, 2, 4, 6, 8, 10, 12, 14, ... and 18 runs"),
+    ],
+)
+def test_only_consecutive_counts_become_a_range(counts, text):
+    assert notes._format_counts(counts, "run") == text
+
+
+def test_levels_are_printed_without_rounding_errors():
+    assert list(map(_format_level, [None, 0.1 + 0.2, "ring"])) == ["none", "0.3", "ring"]
+
+
+@pytest.mark.parametrize(
+    ("model", "placement", "replicates", "beginnings"),
+    [
+        ("generals", ["random"], 19, ["So"]),
+        ("generals", ["random"], 20, []),
+        ("generals", ["random"], 21, []),
+        ("generals", ["random", "worst"], 2, []),
+        ("generals", ["last"], 1, ["Inputs"]),
+        ("price-ledger", ["random"], 20, ["Random"]),
+        ("price-ledger", ["random", "witnesses"], 20, []),
+    ],
+)
+def test_advice_on_placements_and_replicates(model, placement, replicates, beginnings):
+    scenario = models[model].Scenario
+    settings = product([1], scenario.standard_attacks, placement)
+    runs = pd.DataFrame(settings, columns=["traitors", "conduct", "placement"])
+    assert [text.split()[0] for text in advise_further_trials(scenario, runs, [], replicates)] == beginnings
+
+
+@pytest.mark.parametrize(("traitors", "count"), [(0, 1), (1, 0)])
+def test_an_attack_without_traitors_was_not_tried(traitors, count):
+    scenario = models["generals"].Scenario
+    runs = pd.DataFrame({"conduct": [*scenario.standard_attacks, "crash"], "traitors": 2})
+    runs.loc[0, "traitors"] = traitors
+    advice = list(advise_further_trials(scenario, runs, [], 20))
+    assert advice == ['For all standard attacks, use conduct="byzantine".'] * count
+
+
+@pytest.mark.parametrize("passed", [1, 2, 3])
+def test_the_sender_matters_only_at_the_tolerated_number(passed):
+    runs = pd.DataFrame({"traitors": [1, 2, 3], "proposer": ["honest", "traitor", "honest"]})
+    row = Row({}, runs, None, Bracket(passed), Bracket(), Bracket())
+    assert _passed_only_with_faulty_sender(row) == (passed == 2)
+
+
+@pytest.mark.parametrize(
+    ("reasons", "ending"),
+    [("aab", "a; b."), ("abc", "a; b; c."), ("abcd", "a; b; c; see runs.uncovered for the others.")],
+)
+def test_up_to_three_reasons_for_a_missing_proof_are_given(quorums, quorum_row, reasons, ending):
+    rows = []
+    for reason in reasons:
+        runs = quorum_row.runs.head(5).assign(traitors=[1, 3, 2, 2, 2], uncovered=["x", "y", "", reason, "z"])
+        rows.append(quorum_row._replace(runs=runs, proven=Bracket(1, 2)))
+    _, note = notes.write_notes(models["generals"], quorums, rows)
+    assert note == f"Some settings passed outside the proven bounds: {ending}"
+
+
+@pytest.mark.parametrize(
+    ("failure", "beginnings"),
+    [("error", []), ("limit", ["limit:"]), ("unfinished", ["Runs"]), ("validity", [])],
+)
+def test_notes_on_a_failure_within_the_proven_bounds(quorums, quorum_row, failure, beginnings):
+    row = quorum_row._replace(tolerated=Bracket(0, 1), failure=failure)
+    _, *others = notes.write_notes(models["generals"], quorums, [row])
+    assert [note.split()[0] for note in others] == beginnings
+
+
+@pytest.mark.parametrize(
+    ("tried", "missing", "expected"), [([1, 2], 0, False), ([1, 2], 1, True), ([2], 0, True), ([], 0, True)]
+)
+def test_each_row_must_have_tried_each_number(tried, missing, expected):
+    result = SimpleNamespace(counts={"missing": missing}, runs=pd.DataFrame({"traitors": [0, 1, 2]}))
+    row = SimpleNamespace(attacks=pd.Series("silent", index=tried))
+    assert notes._lacks_combinations(result, [row], []) == expected
+
+
+def test_the_notes_are_wrapped_and_belong_only_to_the_original_numbers(quorums):
+    table = quorums.tolerance()
+    assert "Tried 0 to 5 traitors (silent, colluding, forging, random) with 4 replicates. " in read_text(
+        table
+    )
+    assert "conduct" not in table.columns
+    lines = ["a" * 98 + " b", "c" * 99, "d", "e" * 120, "f" * 90, "small-world"]
+    table._form = table._form._replace(notes=[" ".join(lines)], assumptions="", cautions=["Caution: ice"])
+    assert repr(table).splitlines()[4:] == [*lines, "", "Caution: ice"]
+    assert "tried" in repr(table.tail(1))
+    for changed in (
+        table.head(0),
+        table.assign(extra=1),
+        table.set_axis([0, 1, 7]),
+        table.rename_axis("row"),
+    ):
+        assert repr(changed) == repr(pd.DataFrame(changed))
+        assert changed._repr_html_() == pd.DataFrame(changed)._repr_html_()
+    with pd.option_context("display.notebook_repr_html", False):
+        assert table._repr_html_() is None

@@ -19,6 +19,11 @@ def bluffs():
     return accord.sweep("negotiation", factors, replicates=5, seed=1, workers=1)
 
 
+@pytest.fixture(scope="module")
+def gains(bluffs):
+    return bluffs.summary("total_gain")
+
+
 def read_words(model, **factors):
     return " ".join(str(accord.sweep(model, factors, seed=1, workers=1).summary()).split())
 
@@ -76,8 +81,8 @@ def test_selected_and_sorted_rows_keep_the_layout(bluffs):
         lambda table: table.T,
     ],
 )
-def test_pandas_prints_a_changed_table(bluffs, change):
-    changed = change(bluffs.summary("total_gain"))
+def test_pandas_prints_a_changed_table(gains, change):
+    changed = change(gains)
     assert "total_gain_low" in str(changed)
     assert "total_gain_low" in changed._repr_html_()
 
@@ -121,7 +126,9 @@ def test_neutral_values_and_theory_are_left_to_reports(bluffs):
 def test_thresholds_are_named_unless_they_vary():
     compared = read_words("price-ledger", mechanism=["quorum", "trimmed-averaging", "merkle"], max_steps=1)
     assert "Assumptions: quorum(size=2), trimmed-averaging(f=1), " in compared
-    assert "Assumptions: network=" in read_words("price-ledger", mechanism=["quorum", "quorum(size=3)"])
+    assert "Assumptions: network=" in read_words(
+        "price-ledger", mechanism=["quorum", "quorum(size=3)"], max_steps=1
+    )
     assert "rule=w-msr (f=3, " in read_words("averaging", rule="w-msr", traitors=3, max_steps=1)
 
 

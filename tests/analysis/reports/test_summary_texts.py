@@ -9,6 +9,7 @@ import pandas as pd
 import pytest
 from accord.analysis.reports.baseline_advice import describe_compared_factors, suggest_paired_command
 from accord.analysis.reports.short_summary import build_short_summary
+from accord.analysis.reports.summary_labels import _claim_title
 from accord.analysis.reports.summary_layout import SummaryLayout
 from accord.analysis.statistics.directions import choose_baseline
 from accord.commands.outcome_lines import show_report, show_summary
@@ -227,3 +228,26 @@ def test_the_legend_explains_what_the_table_shows(changes, titles, legend):
 def test_a_missing_level_is_blank(missing):
     (block,), _ = lay_out(n=pd.Series([missing, "ring"], dtype=object))
     assert block["n"] == ["", "ring"]
+
+
+def test_the_other_baseline_is_the_first_level(shops):
+    assert '`result.report(against={"cost": 10})`' in describe_compared_factors(shops, choose_baseline(shops))
+
+
+def test_equal_titles_are_numbered():
+    taken = set()
+    titles = [
+        _claim_title(wanted, "result", taken) for wanted in ("Gini", "gini", "gini", "gini", "price_low")
+    ]
+    assert titles == ["Gini", "gini (result)", "gini (result 2)", "gini (result 3)", "Price low"]
+
+
+@pytest.mark.parametrize(("length", "is_quoted"), [(100, True), (101, False)])
+def test_an_example_of_a_label_has_at_most_100_characters(shops, length, is_quoted):
+    summary = shops.summary("price")
+    summary.attrs["labels"] = {"tax": {"2": "a" * (length - len(" as '2'"))}}
+    assert ("To filter by tax, write" in str(summary)) == is_quoted
+
+
+def test_a_repeated_row_has_no_notes_on_the_whole_sweep(shops):
+    assert "paired" not in str(shops.summary("price").iloc[[0] * 7])

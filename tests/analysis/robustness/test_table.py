@@ -1,14 +1,16 @@
 """What the table of `Result.robustness` says: cautions, unvaried defaults, and its form in a notebook."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Literal
 
 import mesa
 import pytest
 from accord import InputError, Traitor, sweep
+from accord.analysis.robustness import unvaried
 from accord.analysis.robustness.original import Original
 from accord.analysis.robustness.unvaried import list_unvaried_defaults
 from accord.analysis.robustness.variants import build_variants
+from pydantic import BaseModel
 
 from .test_trials import Line, read_text
 
@@ -34,6 +36,16 @@ class Bank(mesa.Model):
         self.running = False
 
 
+@pytest.fixture(scope="module")
+def banks() -> dict[Any, Any]:
+    return {7: sweep(Bank, {"params.bank.rate": 7}), (7, 8): sweep(Bank, {"params.bank.rate": [7, 8]})}
+
+
+@pytest.fixture(scope="module")
+def lines() -> Any:
+    return sweep(Line, x=[1, 100, 101], replicates=3, seed=1)
+
+
 def test_a_misspelt_key_is_identical_and_only_its_caution_is_new() -> None:
     result = sweep(Bank, {"params.size": [1, 2], "params.sise": 1})
     table = result.robustness(replicates=3, **{"params.bank.rates": 5, "params.bank.rate": 2.001})
@@ -45,9 +57,9 @@ def test_a_misspelt_key_is_identical_and_only_its_caution_is_new() -> None:
     assert text.endswith("Not varied: law=None, params.bank.fee=3.")
 
 
-@pytest.mark.parametrize("rates", [7, [7, 8]])
-def test_an_alternative_that_a_dotted_factor_overrules_is_refused(rates: Any) -> None:
-    result = sweep(Bank, {"params.bank.rate": rates})
+@pytest.mark.parametrize("rates", [7, (7, 8)])
+def test_an_alternative_that_a_dotted_factor_overrules_is_refused(banks: Any, rates: Any) -> None:
+    result = banks[rates]
     bank = {"rate": 5, "fee": 3}
     for alternative in ({"params.bank": bank}, {"params": {"size": 1, "bank": bank}}):
         with pytest.raises(InputError, match=r"params\.bank\.rate would overrule"):
@@ -147,7 +159,11 @@ def test_an_unclear_row_asks_for_four_times_the_runs() -> None:
 
 
 def test_a_caution_of_two_alternatives_is_printed_once() -> None:
-    text = read_text(sweep("market", periods=1).robustness(replicates=3, conduct=["bluff", "breach"]))
+    text = read_text(
+        sweep("market", network="complete(n=4)", periods=1).robustness(
+            replicates=3, conduct=["bluff", "breach"]
+        )
+    )
     assert text.count("Caution") == 1
     assert 'Caution: with conduct="bluff" or conduct="breach", conduct has no effect' in text
 
@@ -163,8 +179,8 @@ def test_steps_without_agreement_are_counted_before_and_after() -> None:
 
 
 @pytest.mark.parametrize(("x", "has_note"), [([100, 101], True), ([1, 100], False), (100, False)])
-def test_a_shifted_mean_does_not_vouch_for_the_differences(x: Any, has_note: bool) -> None:
-    table = sweep(Line, x=x, seed=1).robustness(replicates=3, slope=3)
+def test_a_shifted_mean_does_not_vouch_for_the_differences(lines: Any, x: Any, has_note: bool) -> None:
+    table = lines.select(x=x).robustness(replicates=3, slope=3)
     assert table["verdict"].tolist() == ["shifts"]
     assert ("A shifted mean does not show" in read_text(table)) == has_note
 
@@ -173,4 +189,46 @@ def test_a_note_says_that_other_lies_replace_the_chosen_one() -> None:
     result = sweep(
         "generals", network="complete(n=4)", traitors=1, conduct="equivocating", replicates=2, seed=1
     )
-    assert "Other lies replace your conduct=equivocating" in read_text(result.robustness())
+    assert "Other lies replace your conduct=equivocating" in read_text(result.robustness(replicates=3))
+
+
+@pytest.mark.parametrize(("rates", "entry"), [(7, {"rate": 7}), (7, {}), ((7, 8), {"rate": 2})])
+def test_an_alternative_may_repeat_or_omit_a_dotted_factor(
+    banks: Any, rates: Any, entry: dict[str, int]
+) -> None:
+    (variant,) = build_variants(Original(banks[rates]), {"params.bank": {"fee": 10, **entry}})
+    assert variant.levels[0]["params.bank.rate"] == 7
+
+
+@pytest.mark.parametrize(("rates", "rate"), [(7, 2), (7, 9), (7, None), ((7, 8), 1)])
+def test_any_other_value_of_a_dotted_factor_is_refused(banks: Any, rates: Any, rate: int | None) -> None:
+    with pytest.raises(InputError, match="would overrule"):
+        build_variants(Original(banks[rates]), {"params.bank": {"fee": 10, "rate": rate}})
+
+
+class Charter(BaseModel):
+    vote: Literal["open", "secret"] = "open"
+
+
+@pytest.mark.parametrize(
+    ("value", "other"),
+    [(True, False), (False, True), (3, 4), (0.6, 0.3), ("open", "secret"), ("secret", "open")],
+)
+def test_a_default_is_probed_with_another_value(value: object, other: object) -> None:
+    assert unvaried._choose_other_value(unvaried._Field("charter.vote", Charter(), value)) == other
+
+
+def test_the_defaults_of_settings_objects() -> None:
+    defaults = map(unvaried._read_class_defaults, [Charter(vote="secret"), Law(cap=1), PARAMS])
+    assert list(defaults) == [{"vote": "open"}, {"tax": 0.2, "cap": 9}, {}]
+
+
+def test_settings_that_contain_themselves_end_at_a_depth_of_eight() -> None:
+    loop: dict[str, Any] = {"fee": 1}
+    loop["next"] = loop
+    assert [field.path for field in unvaried._walk_fields(loop)] == ["next." * n + "fee" for n in range(9)]
+
+
+@pytest.mark.parametrize(("values", "text"), [("ab", "a or b"), ("abcd", "a or b or c or others")])
+def test_up_to_three_values_of_a_default_are_listed(values: str, text: str) -> None:
+    assert unvaried._join_values(list(values)) == text

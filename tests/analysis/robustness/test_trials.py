@@ -2,6 +2,7 @@
 
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import accord
@@ -11,8 +12,12 @@ import pandas as pd
 import pytest
 from accord import InputError, Result, sweep
 from accord.agents.language.scripted import scripted_server
+from accord.analysis.robustness import trials
+from accord.analysis.robustness.changes import change_levels
 from accord.analysis.robustness.original import Original
+from accord.analysis.robustness.remarks import describe_unusual_endings
 from accord.analysis.robustness.variants import build_variants, can_test_assumptions
+from accord.core.cautions import Caution
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")
 
@@ -38,6 +43,16 @@ class Line(mesa.Model):
 class Discounter(accord.Traitor):
     def quote(self, listener: int) -> float:
         return 0.8 * self.opinion
+
+
+@pytest.fixture(scope="module")
+def markets() -> Result:
+    return sweep("market", network="complete(n=4)", periods=[1, 2], replicates=2, seed=1)
+
+
+@pytest.fixture(scope="module")
+def lines() -> Result:
+    return sweep(Line, x=[1, 3, 5], seed=[8, 9, 7, 6])
 
 
 def list_labels(result: Result) -> str:
@@ -201,6 +216,7 @@ def test_sums_are_rescaled_and_idle_alternatives_are_named() -> None:
     )
     check_finding(table, "periods=7", "holds", 37.5, 37.5)
     assert "shouts has no effect" in read_text(table)
+    assert read_text(table).count("is rescaled") == 1
 
 
 @pytest.mark.slow
@@ -221,11 +237,12 @@ def test_a_reopened_selection_with_graphs_and_a_class_stays_as_it_is(tmp_path: P
     assert read_files() == files
 
 
-def test_a_run_that_now_fails_is_refused_with_its_error(monkeypatch: pytest.MonkeyPatch) -> None:
-    result = sweep(Line, seed=[8, 9, 7])
+def test_a_run_that_now_fails_is_refused_with_its_error(
+    lines: Result, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(sys.modules[__name__], "RARE_BONUS", None)
     with pytest.raises(InputError, match=r"run 1 now fails \(TypeError"):
-        result.robustness(slope=3, replicates=3)
+        lines.robustness(slope=3, replicates=3)
 
 
 def test_an_edit_that_changes_only_one_run_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -258,18 +275,17 @@ def test_a_sample_is_refused() -> None:
         ({"shouts": [400, -1]}, "must be at least 1"),
         ({"trader": "language-model(model=any)"}, "would ask a language model"),
         ({"column": "traitor_gain"}, "no run has a value"),
-        ({"column": ["price"]}, "not a result to test"),
+        ({"column": ["price"]}, r'not a result to test; name one, as in robustness\("efficiency"\)'),
         ({"replicates": 1}, "replicates=1"),
         ({"workers": 0}, "workers=0"),
     ],
 )
 def test_invalid_arguments_are_refused_before_any_run(
-    arguments: dict[str, Any], message: str, monkeypatch: pytest.MonkeyPatch
+    markets: Result, arguments: dict[str, Any], message: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    result = sweep("market", periods=[1, 2])
     monkeypatch.setattr("accord.analysis.robustness.trials.run_plan_quietly", pytest.fail)
     with pytest.raises(InputError, match=message):
-        result.robustness(**arguments)
+        markets.robustness(**arguments)
 
 
 def test_durations_that_hit_the_limit_decide_nothing():
@@ -281,6 +297,9 @@ def test_durations_that_hit_the_limit_decide_nothing():
     cut = accord.sweep("averaging", network="ring(n=9)", max_steps=5, seed=1)
     checks = cut.robustness("steps", network="ring(n=20)", max_steps=500, replicates=10)
     assert list(checks.verdict) == ["unclear", "shifts"]
+    assert list(checks.finding) == ["mean", "mean"]
+    assert "10 of 10 runs hit a limit" in read_text(checks)
+    assert "only lower bounds; too many runs lack a final value" in read_text(checks)
 
 
 def test_a_conduct_that_cannot_act_is_no_alternative():
@@ -290,10 +309,13 @@ def test_a_conduct_that_cannot_act_is_no_alternative():
 
 
 def test_the_users_conduct_leaves_the_control_honest():
-    lies = {"traitors": 6, "periods": 1}
-    options = {"control": {"conduct": "honest"}, "replicates": 20, "seed": 1}
-    checks = accord.sweep("market", lies, conduct="bluff", **options).robustness(conduct="breach")
+    lies = {"traitors": 6, "periods": 1, "institution": "call-auction", "trader": "truthful"}
+    options = {"control": {"conduct": "honest"}, "replicates": 8, "seed": 1}
+    checks = accord.sweep("market", lies, conduct="bluff", **options).robustness(
+        conduct="breach", replicates=8
+    )
     expected = accord.sweep("market", lies, conduct="breach", **options).changes().efficiency.mean()
+    assert expected < 0
     assert checks.after[0] == pytest.approx(expected)
 
 
@@ -315,7 +337,7 @@ def test_equal_weights_make_the_star_fast() -> None:
 
 
 @pytest.mark.parametrize(
-    "arguments", [{"network": "ring"}, {"network": "random-regular"}, {"rule": "median"}, {"rule": "voter"}]
+    "arguments", [{"network": ["ring", "random-regular"]}, {"rule": "median"}, {"rule": "voter"}]
 )
 def test_weights_need_unequal_degrees_and_a_rule_that_uses_them(arguments: dict[str, Any]) -> None:
     summary = str(sweep("averaging", max_steps=1, **arguments).summary())
@@ -358,7 +380,7 @@ def test_f_rises_within_the_bound(
 
 def test_a_fixed_f_shows_that_the_threshold_caused_the_delay() -> None:
     """Dolev and Strong's protocol takes f + 1 rounds."""
-    fixed = {"protocol": "dolev-strong", "conduct": "silent", "initial": "bits"}
+    fixed = {"protocol": "dolev-strong", "conduct": "silent", "initial": "bits", "network": "complete(n=4)"}
     table = sweep("generals", fixed, traitors=[0, 2], seed=1).robustness("last_decision", replicates=3)
     check_finding(table, "f=2", "vanishes", 2, 0)
     assert "unequal thresholds" not in read_text(table)
@@ -383,3 +405,97 @@ def test_only_thresholds_that_the_alternative_makes_unequal_prevent_a_comparison
     assert "unequal thresholds" not in read_text(
         result.robustness("final_error", tolerance=0.1, replicates=3)
     )
+
+
+def test_only_a_result_with_values_can_be_tested(markets: Result) -> None:
+    names = ["", "price", "periods", "seconds", "traitor_gain"]
+    assert [name for name in names if trials.can_test_column(markets, name)] == ["", "price"]
+    assert trials._choose_column(markets, "") == "efficiency"
+
+
+@pytest.mark.parametrize(("count", "runs"), [(2, 2), (3, 6)])
+def test_one_replicate_checks_a_complete_sweep(markets: Result, count: int, runs: int) -> None:
+    def run(plan: Any) -> Result:
+        repetition = trials.run_plan_quietly(plan, workers=1, progress=False)
+        assert len(repetition.runs) == runs
+        return repetition
+
+    values = trials._repeat_original(Original(markets), "surplus", [count, count], run)
+    assert values.ends.shape == (2, count, 2)
+    assert pd.notna(values.ends).all()
+
+
+def test_replicates_are_limited_by_the_listed_seeds(lines: Result) -> None:
+    assert trials._count_replicates(Original(lines), 3) == [3, 3, 3]
+    with pytest.raises(InputError, match="replicates=5, but the sweep lists 4 seeds"):
+        lines.robustness(slope=3, replicates=5)
+
+
+def test_a_changed_run_of_a_selection_has_its_number_in_the_sweep(
+    lines: Result, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sys.modules[__name__], "RARE_BONUS", 0.001)
+    with pytest.raises(InputError, match="run 9 now gives another value"):
+        lines.select(x=5).robustness(slope=3)
+
+
+def test_a_failure_at_a_later_setting_is_named(lines: Result) -> None:
+    original = Original(lines)
+    points = [{"x": 1, "divisor": 1}, {"x": 3, "divisor": 1}, {"x": 5, "divisor": 0}]
+    repetition = trials.run_plan_quietly(original.build_plan(points, [4] * 3), workers=1, progress=False)
+    with pytest.raises(InputError, match=r"run 8 now fails \(ZeroDivisionError"):
+        trials._repeat_original(original, "y", [4] * 3, lambda _: repetition)
+    (clause,) = describe_unusual_endings(repetition.runs.assign(error=[None] * 8 + list("abcd")), "y")
+    assert clause == "4 of 12 runs failed, the first with a"
+
+
+def test_a_model_without_alternatives_says_so(lines: Result) -> None:
+    with pytest.raises(InputError, match="this model declares no alternatives"):
+        lines.robustness()
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "expected"),
+    [
+        ("counts", {"failed": 4}, False),
+        ("manifest", {"parts": ["mine.py"]}, False),
+        ("manifest", {"classes": ["Mine"]}, False),
+        ("cautions", [Caution("", "outdated-runs")], False),
+        ("cautions", [Caution("", "cut-runs"), Caution("", "run")], True),
+    ],
+)
+def test_a_folder_must_be_repeatable_without_imports(
+    markets: Result, monkeypatch: pytest.MonkeyPatch, name: str, value: Any, expected: bool
+) -> None:
+    monkeypatch.setattr("accord.analysis.robustness.variants.Original", lambda _: Original(markets))
+    folder: Any = SimpleNamespace(model="market", counts={"ok": 4}, manifest={}, cautions=[], _plan=None)
+    setattr(folder, name, value)
+    assert can_test_assumptions(folder) == expected
+
+
+def test_a_new_conduct_keeps_the_traitors_that_the_former_one_chose() -> None:
+    original = Original(sweep("negotiation", domain="trade", conduct={"buyer": "bluff"}, max_steps=1))
+    (variant,) = build_variants(original, {"conduct": "breach"})
+    assert original.build_scenario(variant.levels[0]).traitors == 1
+
+
+def test_own_values_apply_to_the_parts_that_have_the_parameter() -> None:
+    rules = ["linear", "w-msr(f=1)"]
+    original = Original(sweep("averaging", {"network": "ring", "network.n": 5}, rule=rules, max_steps=1))
+    (variant,) = build_variants(original, {"rule.f": 2})
+    assert list(variant.levels) == [1]
+    star, path = build_variants(original, {"network": ["star", nx.path_graph(3)]})
+    assert star.levels[0]["network.n"] == 5
+    assert "network.n" not in path.levels[0]
+    with pytest.raises(InputError, match="'g'"):
+        build_variants(original, {"rule.g": 2})
+    (sized,) = build_variants(original, {"network": "star(n=4)"})
+    assert str(original.build_scenario(sized.levels[0]).network) == "star(n=4)"
+    with pytest.raises(InputError, match="none of the model's alternatives applies"):
+        build_variants(original, {})
+
+    setting = original.settings[1]
+    assert "network.n" not in change_levels(original, setting, "network", "star")
+    names = ["network", "network.n", "rule.f", "rule.g", "initial.low"]
+    assert list(filter(setting.is_typed, names)) == names[:3]
+    assert list(filter(setting.is_in_label, names[2:])) == ["rule.f"]

@@ -136,3 +136,19 @@ def test_only_missing_values_make_more_replicates_useless() -> None:
 
 def test_twenty_replicates_show_a_change_from_never_to_always() -> None:
     assert judge([0, 0, 0], [1, 1, 1], size=20, is_share=True).verdict == "shifts"
+
+
+@pytest.mark.parametrize(("after", "verdict"), [(0.149, "holds"), (0.15, "shifts")])
+def test_the_smallest_effect_on_a_share(after: float, verdict: str) -> None:
+    assert judge([0.1], [after], size=500, padding=(0, 1)).verdict == verdict
+
+
+def test_a_setting_without_values_sets_no_scale_and_is_not_named() -> None:
+    assert judge([np.nan, 0.1], [np.nan, 0.11])[:2] == ("shifts", 1)
+    assert judge([np.nan, 0.1], [np.nan, 0.1])[:2] == ("holds", 1)
+
+
+@pytest.mark.parametrize("after", [2, -2])
+def test_a_change_of_exactly_the_resolution_counts(after: int) -> None:
+    assert judge([0], [after], resolution=2).verdict == "shifts"
+    assert judge([0], [after + 9 * NOISE], resolution=2).verdict == "unclear"
