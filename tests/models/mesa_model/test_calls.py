@@ -151,6 +151,7 @@ def test_calls_with_prices_have_the_results_of_version_0_3_0():
     ] == [6.24, 6.24]
 
 
+@pytest.mark.slow
 def test_many_units_of_one_agent_take_little_more_time():
     seller, *buyers = people(301)
 
