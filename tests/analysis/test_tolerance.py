@@ -1,6 +1,7 @@
 """`Result.tolerance` gives the known bounds, and claims only what was tried."""
 
 import re
+import warnings
 from itertools import product
 from types import SimpleNamespace
 
@@ -435,3 +436,13 @@ def test_the_notes_are_wrapped_and_belong_only_to_the_original_numbers(quorums):
         assert changed._repr_html_() == pd.DataFrame(changed)._repr_html_()
     with pd.option_context("display.notebook_repr_html", False):
         assert table._repr_html_() is None
+
+
+def test_a_class_with_the_name_of_a_built_in_protocol_has_no_proof():
+    class Bracha(accord.Server):
+        def step(self):
+            self.decide(min((mail.value for mail in self.inbox), default=0))
+
+    with warnings.catch_warnings(action="ignore"):
+        result = sweep(protocol=Bracha, network="complete(n=4)", traitors=1, conduct="silent", replicates=1)
+    assert "proven" not in read_printed_row(result.tolerance())

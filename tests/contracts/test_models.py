@@ -54,6 +54,7 @@ def test_a_scenario_can_be_sent_and_tells_everything(model: type[AgreementModel]
     json.dumps(scenario.canonical())
 
 
+@pytest.mark.slow
 def test_the_offered_choices_are_those_that_a_run_accepts(model: type[AgreementModel]) -> None:
     for parameter in model.Scenario.model_fields.keys() & {"conduct", "protocol"}:
         known = list_entry_names(model.Scenario.model_fields[parameter])
@@ -172,6 +173,7 @@ def test_mesa_counts_the_steps_that_a_run_skips(model, monkeypatch):
     assert (run.clock, run.steps, getattr(run, "time", last + 1)) == (last + 1,) * 3
 
 
+@pytest.mark.slow
 def test_looking_changes_nothing(model: type[AgreementModel]) -> None:
     looked_at = model(rng=5, max_steps=30, record=["steps", "parties"])
     while looked_at.running:
@@ -198,6 +200,7 @@ def test_runs_leave_no_model_in_memory(model: type[AgreementModel]) -> None:
     assert not [each for each in runs if each() is not None]
 
 
+@pytest.mark.slow
 def test_recording_does_not_change_the_outcome(model: type[AgreementModel]) -> None:
     run, silent = (model(rng=1, record=record).run().recorded().run for record in (("steps", "parties"), ()))
     assert {name: str(value) for name, value in run.items()} == {

@@ -28,6 +28,7 @@ MODELS = [name if name in QUICK_MODELS else pytest.param(name, marks=pytest.mark
 
 @pytest.mark.parametrize("conduct", ["bluff", "extreme", "silent", "breach"])
 @pytest.mark.parametrize("name", MODELS)
+@pytest.mark.slow
 def test_everybody_can_lie(name: str, conduct: str) -> None:
     n = models[name](**SIX[name], rng=1).network.n
     model = models[name](**SIX[name], conduct=conduct, traitors=n, rng=1, record=["steps", "parties"]).run()

@@ -30,6 +30,7 @@ def test_numbers_are_those_of_numpy(seed: int) -> None:
 
 
 @pytest.mark.parametrize("limit", [1, 2, 7, 1000, 3_000_000_000, 2**32 - 1])
+@pytest.mark.slow
 def test_integers_are_those_of_numpy(limit: int) -> None:
     taken, drawn = np.random.default_rng(1), np.random.default_rng(1)
     numbers, integer = stream.read(taken, 1), compiled(stream.integer)

@@ -56,6 +56,7 @@ def test_a_signature_binds_the_value_and_the_whole_chain_before_it() -> None:
 
 
 @pytest.mark.parametrize("order", list(permutations([(0.5, 0), (3, 0, 1), (4, 0), (2, 0), (0, 0, 1)])))
+@pytest.mark.slow
 def test_of_many_values_no_more_are_kept_than_are_taken(order: tuple[tuple[float, ...], ...]) -> None:
     taker, everything = machine(DolevStrong(), 2), machine(SignedMessages(), 2)
     few, all_ = taker.start()[0], everything.start()[0]

@@ -25,6 +25,7 @@ def test_the_owner_of_a_price_decides_whether_it_is_honest() -> None:
 
 
 @pytest.mark.parametrize("k", [0.0, 0.3, 0.5, 1.0])
+@pytest.mark.slow
 def test_drawn_markets(k: float) -> None:
     draws = 1_000_000
     value, cost = np.random.default_rng(1).random((2, draws))

@@ -41,6 +41,7 @@ def test_known_lengths(size: int, longest: int, shortest: int) -> None:
 
 
 @pytest.mark.parametrize("size", [*range(1, 70), 100, 127, 128, 129, 1000])
+@pytest.mark.slow
 def test_lengths_are_those_of_the_recursion(size: int) -> None:
     lengths = depths(size)
     assert [path_length(index, size) for index in range(size)] == lengths

@@ -65,6 +65,7 @@ def test_a_command_takes_as_many_and_as_long(protocol: str, n: int) -> None:
 
 
 @pytest.mark.parametrize("protocol", sorted(set(MESSAGES) & set(protocols) - LEDGERS))
+@pytest.mark.slow
 def test_runs_send_as_many_and_take_as_long(protocol: str) -> None:
     for f in (0, 1, 2):
         least = least_parties(protocol, f) or 2

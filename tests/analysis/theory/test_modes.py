@@ -20,6 +20,7 @@ def test_one_mode_of_the_petersen_graph() -> None:
 
 @pytest.mark.parametrize("network", ["karate", "florentine-families"])
 @pytest.mark.parametrize("weights", ["metropolis", "best-constant"])
+@pytest.mark.slow
 def test_a_run_follows_it_at_every_step(network: str, weights: str) -> None:
     model = Averaging(network=network, weights=weights, rng=4)
     first = model.opinions.copy()

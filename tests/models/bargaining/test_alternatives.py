@@ -47,6 +47,7 @@ def test_a_capacity_that_does_not_bind_changes_nothing(network, tactic):
 
 
 @pytest.mark.parametrize("seed", range(12))
+@pytest.mark.slow
 def test_no_party_exceeds_its_capacity_and_no_honest_party_loses(seed):
     rng = np.random.default_rng(seed)
     capacities = rng.integers(1, 4, 8).tolist()

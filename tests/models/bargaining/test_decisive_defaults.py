@@ -64,6 +64,7 @@ def test_the_printed_fix_gives_the_known_split(factors: dict, share: float) -> N
         {"domain": "pie", "tactic": "tit-for-tat", "rivals": "tit-for-tat"},
     ],
 )
+@pytest.mark.slow
 def test_chosen_values_and_harmless_defaults_get_no_caution(factors: dict, tmp_path: Path) -> None:
     result = accord.sweep("negotiation", factors, seed=1, out=tmp_path / "runs")
     assert not result.cautions

@@ -242,6 +242,7 @@ def test_a_scheme_for_undirected_networks_treats_arcs_as_edges_and_says_so() -> 
 
 
 @pytest.mark.parametrize("rule", ["linear", "w-msr", "median", "trimmed-mean"])
+@pytest.mark.slow
 def test_arcs_in_both_directions_are_edges(rule: str) -> None:
     parameters = {"rule": rule, "weights": "uniform", "traitors": 2, "conduct": "extreme", "max_steps": 50}
     directed, undirected = (

@@ -177,6 +177,7 @@ def test_the_worst_placement_is_kept() -> None:
 @pytest.mark.parametrize(
     ("channel", "pace"), [("constant(delay=0.7)", 0.7), ("constant(delay=1.1) + constant(delay=2.2)", 3.3)]
 )
+@pytest.mark.slow
 def test_a_round_that_is_just_long_enough_is(channel: str, pace: float, scheduler: str) -> None:
     # three links of 0.7 take 2.0999999999999996 or 2.1 rounds of the network, as one adds them up
     settings = {"channel": channel, "pace": pace, "scheduler": scheduler, "relay": True}

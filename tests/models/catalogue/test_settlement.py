@@ -57,6 +57,7 @@ def test_named_traders_get_the_nodes_with_their_names(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("protocol", ["pbft", "hotstuff"])
 @pytest.mark.parametrize("conduct", ["forging", "equivocating", "stale", "replaying", "crash(at=9)"])
+@pytest.mark.slow
 def test_byzantine_protocols_are_safe_with_fewer_than_a_third_of_the_servers_lying(
     protocol: str, conduct: str
 ) -> None:

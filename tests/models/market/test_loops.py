@@ -122,6 +122,7 @@ def test_other_markets_use_numpy(monkeypatch: pytest.MonkeyPatch, parameters: di
     ],
 )
 @pytest.mark.filterwarnings("ignore:zip sellers with a cost of 0")
+@pytest.mark.slow
 def test_small_markets_end_at_the_same_shout(
     monkeypatch: pytest.MonkeyPatch, values: Any, costs: Any, shouts: int, trader: str
 ) -> None:

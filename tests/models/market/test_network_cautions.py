@@ -102,6 +102,7 @@ def test_named_traders_have_no_random_seats():
         ({"tick": 200}, "fewer than two prices"),
     ],
 )
+@pytest.mark.slow
 def test_a_sweep_of_random_values_is_refused_if_no_run_can_start(wrong, told):
     with pytest.raises(InputError, match=told):
         sweep("market", {"valuation": "uniform(buyers=3, sellers=3)", **wrong})

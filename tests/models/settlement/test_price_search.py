@@ -50,6 +50,7 @@ def search(
 
 @pytest.mark.parametrize("market", MARKETS)
 @pytest.mark.parametrize("topology", ["complete(n={})", "random-regular(n={}, d=6, seed=1)"])
+@pytest.mark.slow
 def test_every_market_of_the_catalogue_finds_its_equilibrium(market: str, topology: str) -> None:
     schedules = valuations.choose(market).build(np.random.default_rng(1))
     found = search(schedules, topology.format(schedules.n))

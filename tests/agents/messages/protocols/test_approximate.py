@@ -148,6 +148,7 @@ def test_traitors_break_nothing_at_the_bound(n: int, f: int, conduct: str | None
         (4, "approximate(spread=0.1)", "agreement"),  # the inputs are not as near as was promised
     ],
 )
+@pytest.mark.slow
 def test_the_monitors_catch_it_below_the_bound_and_mutated(
     n: int, protocol: str, violated: str, two_faced: Conduct
 ) -> None:

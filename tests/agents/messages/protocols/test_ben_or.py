@@ -197,6 +197,7 @@ def test_rounds_under_random_schedules(
 
 @pytest.mark.parametrize("conduct", ["silent", "equivocating"])
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=9)"])
+@pytest.mark.slow
 def test_f_silent_parties_hold_nobody_up_and_liars_are_not_covered(conduct: str, channel: str) -> None:
     for seed in range(20):
         model = Generals(

@@ -194,6 +194,7 @@ def test_messages_and_delays(n: int) -> None:
     "conduct", ["silent", "crash(at=0, reach=0.5)", "crash(at=2, reach=0.4)", "crash(at=3)"]
 )
 @pytest.mark.parametrize("channel", ["constant", SAMPLE])
+@pytest.mark.slow
 def test_the_bound_of_crashes_is_borne(f: int, conduct: str, channel: str) -> None:
     for placement in ("first", "last"):
         model = Generals(

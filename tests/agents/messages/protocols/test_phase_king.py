@@ -75,6 +75,7 @@ def test_votes_are_more_than_half_and_f() -> None:
     ("n", "f", "messages"), [(2, 0, 3), (5, 1, 48), (9, 2, 240), (13, 3, 672), (41, 10, 18480)]
 )
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=1)", "constant(delay=0)"])
+@pytest.mark.slow
 def test_cost(n: int, f: int, messages: int, channel: str) -> None:
     model = Generals(network=f"complete(n={n})", protocol="phase-king", f=f, channel=channel, rng=1).run()
     outcome = model.outcome()

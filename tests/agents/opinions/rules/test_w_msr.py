@@ -63,6 +63,7 @@ def test_silence_counts_as_removed_on_both_sides() -> None:
 
 
 @pytest.mark.parametrize("nodes", [[0, 1], [0, 2], [3, 7], [5, 11]])
+@pytest.mark.slow
 def test_two_silent_traitors_do_not_prevent_agreement_on_a_network_that_tolerates_two(
     nodes: list[int],
 ) -> None:

@@ -31,6 +31,7 @@ def efficiency(number: int, constrained: bool, runs: int = RUNS, **but: Any) -> 
 
 
 @pytest.mark.parametrize(("number", "expected"), list(enumerate([99.9, 99.8, 99.6, 99.5, 96.9], 1)))
+@pytest.mark.slow
 def test_constrained_traders_of_gode_and_sunder(number: int, expected: float) -> None:
     # Gode, Sunder 1993, table 2: 99.9 99.2 99.0 98.2 97.1; a plain double auction with 2000 shouts makes the numbers
     # expected here, of 60 runs, standard error up to 0.1. Both are uncertain; one in a thousand would be farther off.
