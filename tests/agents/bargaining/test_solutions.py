@@ -118,7 +118,6 @@ def test_the_frontier_is_what_nothing_dominates(table: Table) -> None:
 
 @pytest.mark.parametrize("parties", [2, 3, 4])
 @pytest.mark.parametrize("conflict", [0, 0.6], ids=["independent", "opposed"])
-@pytest.mark.slow
 def test_removed_outcomes_are_dominated(parties: int, conflict: float) -> None:
     # many equals, on a grid, and more outcomes than are compared without sifting
     rng = np.random.default_rng(parties)
@@ -151,7 +150,6 @@ def test_all_at_once_is_each_by_itself(table: Table, floor: int) -> None:
 
 
 @pytest.mark.parametrize("parties", [2, 3, 5])
-@pytest.mark.slow
 def test_frontiers_of_many_outcomes(parties: int) -> None:
     table = np.random.default_rng(parties).random((1500, parties))
     assert set(pareto(table)) == {k for k, row in enumerate(table) if not dominated(table, row)}

@@ -1,6 +1,6 @@
 import numpy as np
 import pytest
-from accord.models.market.ticks import digits, limits, padded, permitted
+from accord.models.market.ticks import digits, fine_tick, limits, padded, permitted
 
 
 @pytest.mark.parametrize("tick", [1.0, 0.1, 1e-3, 1e-12])
@@ -19,3 +19,7 @@ def test_limits_never_cause_a_loss() -> None:
 def test_units_of_traders_with_different_numbers_of_them() -> None:
     found = padded([[3.0, 2.0], [], [5.0]])
     assert np.array_equal(found, [[3, 2, np.nan], [np.nan] * 3, [5, np.nan, np.nan]], equal_nan=True)
+
+
+def test_a_huge_amount_keeps_the_number_of_ticks_exact() -> None:
+    assert fine_tick([2, 3, 5e12]) == 0.01  # a millionth of the median would give more than 2**53 ticks
