@@ -23,6 +23,7 @@ from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
 from ..compat.moved import MOVED, current_name
 from . import name_search
 from .errors import InputError, UnknownNameError, quote_value, shorten_text
+from .hints import find_similar_names
 from .parameters import Parameters, check_again, is_complete
 from .permissions import is_existing_permitted_file
 from .text_form import parse_text_form, split_outside_brackets, text_to_value
@@ -126,6 +127,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
         Files that only refer to other entries. Users can choose them, but the catalogue does not list them.
     synonyms
         The listed name for each further name that users can write.
+    shorthands
+        The words that stand for several entries in a sweep. The catalogue only suggests them after a misspelling.
 
     Examples
     --------
@@ -145,7 +148,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
         made: type = object,
         unlisted: tuple[str, ...] = (),
         synonyms: Mapping[str, str] | None = None,
+        shorthands: tuple[str, ...] = (),
     ) -> None:
+        self.shorthands = shorthands
         self._synonyms = dict(synonyms or {})
         self._unlisted = unlisted
         self._packages = (package, *others)
@@ -230,7 +235,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if name in self._unlisted:
             return import_module(f"{self._packages[0]}.{name}")
         if name not in self:
-            raise UnknownNameError(self.noun, name, self, meant=self.meant_by(name))
+            known = [*self, *find_similar_names(str(name)[:100], self.shorthands)]
+            raise UnknownNameError(self.noun, name, known, meant=self.meant_by(name))
         return import_module(self.modules[self.listed_name(name)])
 
     def choose(self, choice: Any) -> Any:

@@ -22,7 +22,12 @@ from ..core.parameters import (
     is_of_accord,
 )
 from ..core.signatures import read_annotations
-from ..core.standard_attacks import BYZANTINE, explain_misplaced_byzantine
+from ..core.standard_attacks import (
+    BYZANTINE,
+    WEAK_SPOTS,
+    explain_misplaced_byzantine,
+    explain_misplaced_shorthand,
+)
 from .declarations import TRAITOR_COUNTS, ToleranceCriterion
 from .limits import Sizes
 from .seeds import seed_global_numbers
@@ -110,6 +115,8 @@ class Scenario(Parameters):
     """Whether the model offers the placements `buyer` and `seller`."""
     standard_attacks: ClassVar[tuple[str, ...]] = ()
     """The conducts for which ``conduct="byzantine"`` stands in a sweep; empty if the model refuses this word."""
+    standard_placements: ClassVar[tuple[str, ...]] = ("random", "cut", "around")
+    """The placements for which ``placement="weak-spots"`` stands in a sweep."""
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion()
     """How `Result.tolerance` judges a run, if the model has standard attacks."""
     of_traitors: ClassVar[tuple[str, ...]] = (
@@ -140,6 +147,20 @@ class Scenario(Parameters):
             declared += [name for name in read_annotations(base) if name not in hidden]
         return tuple(name for name in dict.fromkeys(declared) if name in cls.model_fields)
 
+    @classmethod
+    def _get_standard_levels(cls, factor: str) -> tuple[str, ...]:
+        """Return the levels for which the shorthand of a factor stands; none if the model lacks this shorthand."""
+        if factor == "conduct":
+            return cls.standard_attacks
+        # a user's Mesa model can have a parameter `placement` with another meaning
+        if (
+            factor == "placement"
+            and factor in cls.model_fields
+            and list_entry_names(cls.model_fields[factor])
+        ):
+            return cls.standard_placements
+        return ()
+
     if not TYPE_CHECKING:
 
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
@@ -155,6 +176,10 @@ class Scenario(Parameters):
                 ):
                     conducts = type(self).choices("conduct")
                     raise InputError(explain_misplaced_byzantine(self.standard_attacks, conducts)) from None
+                if f"unknown placement '{WEAK_SPOTS}'" in str(error).lower():
+                    raise InputError(
+                        explain_misplaced_shorthand("placement", self.standard_placements)
+                    ) from None
                 refusal = advise_on_settings(type(self), parameters) or str(error)
                 better = add_advice_on_misplaced_class(type(self), parameters, refusal)
                 if better != str(error):

@@ -19,6 +19,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...core.catalogue import Catalogue, own_class
+from ...core.standard_attacks import BYZANTINE
 from ...core.text_form import text_to_value
 from ._base import SCHEMING, Claims, Conduct, Joined, View
 
@@ -39,4 +40,6 @@ class _Conducts(Catalogue[type[Conduct]]):
         return Named.given(choice)
 
 
-conducts: Catalogue[type[Conduct]] = _Conducts(__name__, "conduct", unlisted=("attribute", "named"))
+conducts: Catalogue[type[Conduct]] = _Conducts(
+    __name__, "conduct", unlisted=("attribute", "named"), shorthands=(BYZANTINE,)
+)

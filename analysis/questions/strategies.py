@@ -25,6 +25,7 @@ from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies import topologies
 from ...models.placements import placements
+from ...models.placements._aimed import AimedPlacement
 from ...models.placements.given import Given
 from ...models.scenario import Scenario
 from ...models.shares import SHARE, has_traitor_share
@@ -255,6 +256,8 @@ def _placements(part: Any, traitors: int) -> list[str]:
     network = build(part, rng, changing=True)
     found = []
     for name in sorted(placements, key=lambda each: each != "random"):
+        if issubclass(placements[name], AimedPlacement):  # new candidates would change stored searches
+            continue
         try:
             if len(placements[name]().candidates(network, traitors, rng)) == 1:
                 found.append(name)

@@ -181,7 +181,7 @@ def suggest_names(kinds: Iterable[str], text: str) -> list[str]:
     literature_names: set[str] = set()
     for kind in kinds:
         catalogue = load_catalogue(kind)
-        names.update(catalogue)
+        names.update(catalogue, catalogue.shorthands)
         if kind == "network":  # the aliases of networks include common terms, such as "small-world"
             names.update(catalogue.synonyms)
         literature_names.update(listed_words(catalogue.modules))

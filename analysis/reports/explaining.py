@@ -24,6 +24,7 @@ from ...core.hints import find_terms
 from ...core.name_search import summary
 from ...core.printing import escape_unprintable_text
 from ...core.shell import format_shell_command
+from ...core.standard_attacks import SHORTHANDS, is_shorthand
 from ...core.text_form import has_address_colon
 from .catalogue_entries import (
     CORE_MODELS,
@@ -200,6 +201,8 @@ def _explain_name_of_kind(kind: str, name: str) -> str:
     """Explain an entry of one catalogue, or a file that this catalogue reads."""
     from ...core.permissions import is_existing_permitted_file
 
+    if is_shorthand(kind, name):
+        return _explain_shorthand(kind)
     entries = load_catalogue(kind)
     is_file = bool(Path(name).suffix) or (name not in entries and is_existing_permitted_file(name))
     if is_file:  # as in "domain:issues.csv"
@@ -224,6 +227,10 @@ def _explain_name_of_any_kind(name: str) -> str:
         return _explain_kind(name)
 
     matches = find_entries(KINDS, name)
+    for factor in SHORTHANDS:
+        if is_shorthand(factor, name):
+            related = f"\n\nRelated entries\n{_explain_matches(matches)}" if matches.entries else ""
+            return _explain_shorthand(factor) + related
     if matches.entries:
         # A term from the literature, such as "BATNA", can match an entry that merely mentions it. So first say how
         # the models express the term itself.
@@ -235,6 +242,20 @@ def _explain_name_of_any_kind(name: str) -> str:
     raise InputError(
         f"unknown name {quote_value(name)}; {_format_hint(KINDS, name)}accord list all shows all names"
     )
+
+
+def _explain_shorthand(factor: str) -> str:
+    """List the levels for which the shorthand of a factor stands in each model."""
+    models_by_levels: dict[tuple[str, ...], list[str]] = {}
+    for name, model in load_catalogue("model").items():
+        if levels := model.Scenario._get_standard_levels(factor):
+            models_by_levels.setdefault(levels, []).append(name)
+
+    word = SHORTHANDS[factor]
+    lines = [f"{word} (several {factor}s)", "", f'In a sweep, {factor}="{word}" stands for:']
+    for levels, names in models_by_levels.items():
+        lines += [f"  {', '.join(levels)}", f"    models: {', '.join(names)}"]
+    return "\n".join(lines)
 
 
 def _format_hint(kinds: Iterable[str], name: str) -> str:

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ...agents.messages.protocols import protocols
-from ...core.standard_attacks import BYZANTINE
+from ...core.standard_attacks import BYZANTINE, LATER_ATTACKS
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.shares import SHARE
@@ -15,7 +15,7 @@ from ..reports.assumptions import does_f_follow_traitors
 from ..runs.frames import number_groups, select_finished_runs
 from ..runs.setting_columns import get_field_name
 from ..statistics.pairs import list_varied_factors
-from .failures import judge_runs
+from .failures import LIMIT, judge_runs
 
 __all__ = ["Bracket", "Row", "build_rows"]
 
@@ -63,6 +63,7 @@ class Row(NamedTuple):
     failure: str | None = None
     attack: str | None = None
     run: int | None = None
+    placement: str | None = None
 
 
 def build_rows(model: type[AgreementModel], result: Result) -> list[Row]:
@@ -76,6 +77,9 @@ def build_rows(model: type[AgreementModel], result: Result) -> list[Row]:
     has_several_groups = conducts["group"].nunique() > 1
     verdicts = judge_runs(model, runs)
     has_proof = _mark_runs_with_known_bounds(model, result)
+    placements = pd.Series(dtype=str)
+    if "placement" in runs.columns:
+        placements = label_factor(result, "placement", runs["placement"])[runs["traitors"] > 0]
 
     rows = []
     for _, setting in runs.groupby(number_groups(runs, factors)):
@@ -85,7 +89,7 @@ def build_rows(model: type[AgreementModel], result: Result) -> list[Row]:
             if has_several_groups:
                 levels["conduct"] = group
             attacks = conducts["attack"].reindex(own.index).dropna()
-            row = _build_row(levels, own, attacks, verdicts.loc[own.index])
+            row = _build_row(levels, own, attacks, placements, verdicts.loc[own.index])
             if does_f_follow_traitors(model, own.drop_duplicates("traitors")):
                 row = row._replace(safe=Bracket())
             if has_proof[first]:
@@ -106,10 +110,11 @@ def _tabulate_conducts(model: type[AgreementModel], result: Result) -> pd.DataFr
         cells = attacks = pd.Series(str(default), index=runs.index)
 
     built_in = cells.mask(cells.isin(_list_own_labels(result, "conduct")))
-    standard = model.Scenario.standard_attacks
-    is_standard = built_in.isin(standard)
+    original = set(model.Scenario.standard_attacks) - LATER_ATTACKS
+    # a later attack that the user has listed keeps its own row
+    is_standard = built_in.isin([*original, *result.manifest.get("later_attacks", ())])
     tried = attacks[is_standard].unique()
-    pool = BYZANTINE if len(tried) == len(standard) else ", ".join(tried)
+    pool = BYZANTINE if original <= set(built_in) else ", ".join(tried)
     conducts = pd.DataFrame({"attack": attacks, "group": attacks.mask(is_standard, pool)})
     return conducts[built_in != "honest"]
 
@@ -141,17 +146,39 @@ def _split_by_conduct(setting: pd.DataFrame, groups: "pd.Series[str]") -> Iterat
 
 
 def _build_row(
-    levels: dict[str, Any], runs: pd.DataFrame, attacks: "pd.Series[str]", verdicts: pd.DataFrame
+    levels: dict[str, Any],
+    runs: pd.DataFrame,
+    attacks: "pd.Series[str]",
+    placements: "pd.Series[str]",
+    verdicts: pd.DataFrame,
 ) -> Row:
     tolerated = _find_bracket(runs["traitors"], verdicts["tolerated"])
     safe = _find_bracket(runs["traitors"], verdicts["safe"])
     row = Row(levels, runs, attacks, tolerated, safe, proven=Bracket())
     if tolerated.failed is None:
         return row
-    example: Any = verdicts.loc[runs["traitors"] == tolerated.failed, "rank"].idxmin()
+    has_failed = runs["traitors"].eq(tolerated.failed) & ~verdicts["tolerated"]
+    example = _choose_example(runs[has_failed], verdicts[has_failed])
     return row._replace(
-        failure=verdicts["failure"][example], attack=attacks.get(example), run=int(runs["run"][example])
+        failure=verdicts["failure"][example],
+        attack=attacks.get(example),
+        run=int(runs["run"][example]),
+        placement=placements.get(example),
     )
+
+
+def _choose_example(runs: pd.DataFrame, verdicts: pd.DataFrame) -> Any:
+    """Return the index of the failed run that tells the most."""
+    example: Any = verdicts["rank"].idxmin()
+    if "placement" not in runs.columns or runs["placement"][example] != "cut":
+        return example
+
+    # If traitors at the witnesses do as much harm, more links would not help.
+    is_as_bad = verdicts["safe"].eq(verdicts["safe"][example])
+    if verdicts["failure"][example] != LIMIT:
+        is_as_bad &= verdicts["failure"].ne(LIMIT)
+    ranks = verdicts.loc[is_as_bad & runs["placement"].eq("witnesses"), "rank"]
+    return example if ranks.empty else ranks.idxmin()
 
 
 def _find_bracket(traitors: "pd.Series[int]", has_passed: "pd.Series[bool]") -> Bracket:

@@ -25,6 +25,8 @@ class Origin:
     """The user's words for the levels, from `build_wording`."""
     asks_for_attacks: bool = False
     """Whether the user typed ``conduct="byzantine"``."""
+    later_attacks: tuple[str, ...] = ()
+    """Those of `LATER_ATTACKS` that this word has added, and that the user has not listed."""
 
 
 @dataclass(frozen=True)
@@ -41,3 +43,5 @@ class FolderHistory(Generic[PlanT]):
     """The design before the traitors' seats became factors; None if nothing was added."""
     sorts_sets: bool = True
     """False for a folder in which the checksums of levels depend on the order of sets."""
+    build_with_original_attacks: Callable[[Iterable[str]], PlanT] | None = None
+    """Takes `record`, and builds the same plan without the `later_attacks` of its origin."""

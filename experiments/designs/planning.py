@@ -12,7 +12,7 @@ a table              the points that a DataFrame or a file lists
 The points of all designs except the grid become paired levels. Results have therefore the same form for all designs.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -24,11 +24,19 @@ from pydantic.fields import FieldInfo
 from ...core.cautions import Caution
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameter_names import add_suffixes
+from ...core.standard_attacks import LATER_ATTACKS, SHORTHANDS
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
+from ...models.scenario import Scenario
 from ...models.shares import adapt_baseline_to_traitor_factor, has_traitor_share
 from ..user_code.loading import load_model
-from .attack_levels import check_condition_names_real_conducts, expand_attacks, has_byzantine_level
+from .attack_levels import (
+    check_condition_names_real_conducts,
+    expand_attacks,
+    has_byzantine_level,
+    has_shorthand,
+    list_added_levels,
+)
 from .design import Design, paired
 from .doubtful_ranges import describe_doubtful_range
 from .draws import check_random_network_can_fit
@@ -72,6 +80,7 @@ class _Space:
     control: Mapping[str, Any]
     reach: Reach
     asks_for_attacks: bool = False
+    later_attacks: tuple[str, ...] = ()
 
     @property
     def common_factors(self) -> dict[str, Any]:
@@ -94,11 +103,13 @@ def build_plan(
     until: Mapping[str, float] | None = None,
     most: int | None = None,
     sizes_in_levels: bool = False,
+    omitted_attacks: Collection[str] = (),
 ) -> Plan:
     """Return the plan for a user's arguments, which `accord.sweep` documents.
 
     An invalid argument raises InputError before any run starts. With `sizes_in_levels`, `network.n` becomes a part of
-    the levels of `network`, as in folders from the time when it did not reach a grid.
+    the levels of `network`, as in folders from the time when it did not reach a grid. Likewise, "byzantine" does
+    not stand for the `omitted_attacks`.
     """
     _check_dicts(control, nested)
     listed_seeds = read_listed_seeds(seed, replicates)
@@ -112,9 +123,10 @@ def build_plan(
         plan = plan_points(_prepare_finished_design(factors, method, nested), where=where, control=control)
         return _complete_plan(plan, Origin(), until, most, listed_seeds)
 
-    space = _prepare_space(model, factors, nested or {}, where, control or {})
+    typed = _prepare_space(model, factors, nested or {}, where, control or {})
+    space = typed
     if method not in ("paired", "table"):  # there, a level belongs to a single point
-        space = _expand_attacks_in_space(load_model(model), space)
+        space = _expand_attacks_in_space(load_model(model).Scenario, space, omitted_attacks)
     if method == "grid" and any("." in str(factor) for factor in factors):
         space = _import_classes(space)
         space = replace(space, reach=_find_factors_to_nest(load_model(model), space, sizes_in_levels))
@@ -134,7 +146,13 @@ def build_plan(
             where=where, control=space.control, nested=space.nested, sizes_in_levels=True,
         )  # fmt: skip
         plan = replace(plan, history=replace(plan.history, build_former=former))
-    origin = Origin(space.reach, asks_for_attacks=space.asks_for_attacks)
+    if space.later_attacks:
+        original = partial(
+            build_plan, model, typed.factors, replicates, listed_seeds or seed, where=where, control=typed.control,
+            design=design, points=points, nested=typed.nested, omitted_attacks=space.later_attacks,
+        )  # fmt: skip
+        plan = replace(plan, history=replace(plan.history, build_with_original_attacks=original))
+    origin = Origin(space.reach, asks_for_attacks=space.asks_for_attacks, later_attacks=space.later_attacks)
     return _complete_plan(plan, origin, until, most, listed_seeds)
 
 
@@ -200,17 +218,28 @@ def _prepare_space(
     return _Space(outer, inner, where, resolve_control_level_names(baseline, outer), Reach())
 
 
-def _expand_attacks_in_space(model: type[AgreementModel], space: _Space) -> _Space:
-    """Return the space with the model's standard attacks in the place of "byzantine", also among nested factors."""
+def _expand_attacks_in_space(
+    scenario_class: type[Scenario], space: _Space, without: Collection[str]
+) -> _Space:
+    """Return the space with the standard levels in the place of the shorthands, also among nested factors."""
     grids = [space.factors, *space.nested.values()]
-    if not model.Scenario.standard_attacks or not any(map(has_byzantine_level, grids)):
+    if not any(has_shorthand(scenario_class, grid, factor) for grid in grids for factor in SHORTHANDS):
         return space
 
     for condition in (space.where, *space.nested):
-        check_condition_names_real_conducts(model.Scenario, condition)
-    factors = expand_attacks(model.Scenario, space.factors)
-    nested = {condition: expand_attacks(model.Scenario, below) for condition, below in space.nested.items()}
-    return replace(space, factors=factors, nested=nested, asks_for_attacks=True)
+        check_condition_names_real_conducts(scenario_class, condition)
+    added = {attack for grid in grids for attack in list_added_levels(scenario_class, grid, "conduct")}
+    added.difference_update(without)
+    return replace(
+        space,
+        factors=expand_attacks(scenario_class, space.factors, without),
+        nested={
+            condition: expand_attacks(scenario_class, below, without)
+            for condition, below in space.nested.items()
+        },
+        asks_for_attacks=any(map(has_byzantine_level, grids)),
+        later_attacks=tuple(sorted(added & LATER_ATTACKS)),
+    )
 
 
 def _import_classes(space: _Space) -> _Space:

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import shorten_text
-from ...core.standard_attacks import BYZANTINE
+from ...core.standard_attacks import BYZANTINE, LATER_ATTACKS
 from .design import Design
 
 __all__ = ["merge_run_cautions"]
@@ -37,8 +37,9 @@ def merge_run_cautions(
             points = finished // replicates
             idle = np.setdiff1d(points[has_caution], points[~has_caution]).tolist()
             settings = _list_treated_settings(idle, design)
-            if attacks and set(attacks) <= set(map(str, design.levels.get("conduct", ()))):
-                settings = _pool_idle_attacks(settings, attacks)
+            tried = set(attacks).intersection(map(str, design.levels.get("conduct", ())))
+            if tried and set(attacks) <= tried | LATER_ATTACKS:
+                settings = _pool_idle_attacks(settings, tried)
             if settings:
                 merged.append(caution.reword(f"with {_describe_settings(settings)}, {caution}"))
         elif has_caution.all():

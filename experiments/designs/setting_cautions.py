@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sized
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
 from ...core.parameters import Parameters, get_public_name, has_own_code
+from ...core.standard_attacks import LATER_ATTACKS
 from ...models.declarations import TRAITOR_COUNTS
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.hooks import ignored_hooks
@@ -57,9 +58,10 @@ class SettingCautions:
                 )
                 self._points.setdefault(first, []).append(self._point_count)
         for attack in scenario.standard_attacks:
-            points = self._attack_points.setdefault(attack, set())
             if str(vars(scenario)["conduct"]) == attack:
-                points.add(self._point_count)
+                self._attack_points.setdefault(attack, set()).add(self._point_count)
+            elif attack not in LATER_ATTACKS:
+                self._attack_points.setdefault(attack, set())
         self._point_count += 1
 
         for sentence, applies in scenario.switched_rules().items():

@@ -282,6 +282,7 @@ class Store:
             self._manifest["wording"] = dict(plan.origin.wording)
         if plan.origin.asks_for_attacks:
             self._manifest["asks_for_attacks"] = True
+            self._manifest["later_attacks"] = list(plan.origin.later_attacks)
         # a resumed plan no longer knows which of its values the user has typed
         if "cautions" not in self._manifest:
             self._manifest["cautions"] = serialise_plan_cautions(plan)

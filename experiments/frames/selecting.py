@@ -1,6 +1,6 @@
 """Selecting runs by the levels of their factors, in any form that the parameter accepts."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from math import isclose, isfinite
 from typing import TYPE_CHECKING, Any
 
@@ -9,8 +9,11 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ...core.parameters import Parameters
+from ...core.standard_attacks import LATER_ATTACKS, SHORTHANDS
 from ...core.text_form import parse_text_form, text_to_value
 from ...models.agreement import AgreementModel
+from ...models.scenario import Scenario
+from ..designs.attack_levels import expand_attacks
 from ..designs.design import Design
 from ..designs.factors import build_part, find_field_of_factor
 from ..designs.levels import INFINITIES, expand_levels, level_to_label
@@ -33,6 +36,8 @@ def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np
     model = find_known_model(result.model)
     runs = result.runs
     wanted = {factor: _resolve_level_names(result, factor, choice) for factor, choice in given.items()}
+    if model is not None:
+        wanted = _expand_shorthands(model.Scenario, result.design, wanted)
 
     # if other levels played than those of the design, the column decides
     factors = {factor: shown for factor, shown in result.factors.items() if factor in wanted}
@@ -47,8 +52,24 @@ def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np
     return numbers[is_chosen[numbers // result.replicates]]
 
 
+def _expand_shorthands(
+    scenario_class: type[Scenario], design: Design, wanted: dict[str, Any]
+) -> dict[str, Any]:
+    """Return the wanted levels with the standard attacks and placements in the place of their shorthands."""
+    # a user's class `Byzantine` is a level of its own
+    expandable = {
+        factor: wanted[factor]
+        for factor, word in SHORTHANDS.items()
+        if factor in wanted and word not in design.levels.get(factor, ())
+    }
+    untried = LATER_ATTACKS.difference(map(str, design.levels.get("conduct", ())))
+    return {**wanted, **expand_attacks(scenario_class, expandable, without=untried)}
+
+
 def _resolve_level_names(result: "Result", factor: str, given: Any) -> Any:
     """Return one or several levels of a factor, with the levels themselves in the place of their names."""
+    if isinstance(given, Iterator):  # the levels are read several times
+        given = expand_levels(given, factor, distinct=False)
     names = {row.stored: row.name for row in result._levels.get_rows(factor) if row.name}
     if not names:
         return given

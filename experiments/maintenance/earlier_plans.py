@@ -27,7 +27,13 @@ _LOG = logging.getLogger("accord")
 
 def keep_plan_of_earlier_version(folder: Path, plan: Plan) -> Plan:
     """Return the plan with the points, seeds and checksums with which an earlier version has begun it in a folder."""
-    for adapt_plan in (_keep_earlier_sizes, _keep_earlier_seats, _keep_earlier_points, _keep_earlier_seeds):
+    for adapt_plan in (
+        _keep_earlier_attacks,
+        _keep_earlier_sizes,
+        _keep_earlier_seats,
+        _keep_earlier_points,
+        _keep_earlier_seeds,
+    ):
         plan = adapt_plan(folder, plan)
     for path in _list_begun_folders(folder, plan)[:1]:  # all parts of a sweep have the same checksums
         with suppress(InputError):  # a damaged manifest is reported when its folder is opened
@@ -83,6 +89,23 @@ def keep_earlier_ties_of_study(folder: Path, plan: Plan, study_name: str) -> Pla
     placements = (plan.design.levels["placement"][0], HighestDegree())
     levels = {**plan.design.levels, "placement": placements}
     return plan.with_checked_design(replace(plan.design, levels=levels))
+
+
+def _keep_earlier_attacks(folder: Path, plan: Plan) -> Plan:
+    """Return the plan of a sample or a part without the later standard attacks if it was begun without them.
+
+    A further level would move the points of a sample, and the runs of a part. A whole grid simply grows.
+    """
+    build_original = plan.history.build_with_original_attacks
+    if build_original is None or (plan.part is None and not plan.design.own_seeds):
+        return plan
+    for path in _list_begun_folders(folder, plan):
+        manifest, layout = read_manifest_and_layout(path)
+        # a small sample can lack an attack by chance
+        attacks = {*manifest.get("later_attacks", ()), *layout.design.levels.get("conduct", ())}
+        if attacks.isdisjoint(plan.origin.later_attacks):
+            return replace(build_original(plan.record), part=plan.part, until=plan.until)
+    return plan
 
 
 def _keep_earlier_seats(folder: Path, plan: Plan) -> Plan:

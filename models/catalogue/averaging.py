@@ -116,7 +116,7 @@ class AveragingScenario(PartyScenario):
     """The kinds of rules that work for the opinions of this model."""
 
     acting: ClassVar[tuple[str, ...]] = ("rule", "conduct")
-    standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "extreme", "equivocating", "colluding")
+    standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "extreme", "equivocating", "colluding", "drift")
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
         success="tolerated", safety=("validity",)
     )

@@ -124,6 +124,7 @@ class MessageScenario(PartyScenario):
     least_honest: ClassVar[int] = 2
     """The smallest number of honest parties for which a run can be judged."""
     standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "colluding", "forging", "random")
+    standard_placements: ClassVar[tuple[str, ...]] = ("random", "cut", "around", "first")
     keeps_directions: ClassVar[bool | None] = True
     setup_class: ClassVar[type[MessageSetup]] = MessageSetup
 

@@ -175,9 +175,9 @@ def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
 
 
 def _advise_honest_sender(cases: "pd.DataFrame") -> str:
-    """Return the placement that keeps the sender of a broadcast honest; empty if chance cannot make it a traitor."""
+    """Return the placement that keeps the sender of a broadcast honest; empty if the sweep needs none."""
     drawn = set(cases.loc[cases["drawn"], "placement"])
-    if not drawn:
+    if not drawn or cases["placement"].eq("around").any():  # "weak-spots" has runs with an honest sender
         return ""
     return (
         'placement="spare-witnesses"'

@@ -1,4 +1,4 @@
-"""The search for routes between two nodes that have no inner node in common.
+"""The search for routes between two nodes that have no inner node in common, and for the nodes that block them all.
 
 Each node v is split into an entrance 2v and an exit 2v + 1, with an arc between them that only one route can use.
 Disjoint routes are then a flow, which the method of Edmonds and Karp finds: it adds a shortest path of free arcs, and
@@ -7,7 +7,7 @@ reverses these arcs, so that a later path can undo a part of an earlier one.
 networkx uses the same method, but visits the whole network for each pair. Ties are broken in the same way as there.
 """
 
-from collections.abc import Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import pairwise
 
 from ...agents.messages.routes import Route
@@ -59,6 +59,38 @@ class RouteSearch:
         ]
         return tuple(sorted(routes, key=lambda route: (len(route), route)))
 
+    def find_cuts(
+        self, sources: Iterable[int], targets: Iterable[int], most: int
+    ) -> Iterator[tuple[int, tuple[int, ...]]]:
+        """Yield targets with up to `most` nodes that block all their routes from the sources. The last cut is smallest.
+
+        Each tested target becomes a source, because a smaller cut cannot separate it from the others.
+
+        >>> list(RouteSearch([{2}, {2}, {3}, set()]).find_cuts(sources=[0, 1], targets=[2, 3], most=2))
+        [(2, (0, 1)), (3, (2,))]
+        """
+        entrances = {2 * source for source in sources}
+        for target in targets:
+            cut = self._find_cut(entrances, 2 * target, most)
+            if cut is not None:
+                most = len(cut)
+                yield target, cut
+            entrances.add(2 * target)
+
+    def _find_cut(self, entrances: set[int], sink: int, most: int) -> tuple[int, ...] | None:
+        """Return the fewest nodes that separate the entrances from a sink; None if more than `most` are needed."""
+        backward = self._backward.copy()
+        for _ in range(most + 1):
+            tree, front, start = {sink: sink}, [sink], None
+            while front and start is None:
+                front, start = _advance_front(front, backward, tree, entrances)
+            if start is None:  # the flow is maximal, and fills the arcs that lead into the tree
+                tails = {tail for head in tree for tail in self._backward[head]}
+                return tuple(sorted(tail // 2 for tail in tails - tree.keys()))
+            for tail, head in pairwise(_trace_path(tree, start, sink)):
+                _reverse_arc(backward, head, tail)
+        return None
+
 
 def _reverse_arc(arcs: _Arcs, tail: int, head: int) -> None:
     """Reverse an arc. The inner lists are replaced, because all searches share them."""
@@ -86,7 +118,9 @@ def _find_path(forward: _Arcs, backward: _Arcs, source: int, sink: int) -> list[
     return []
 
 
-def _advance_front(front: list[int], arcs: _Arcs, tree: _Tree, other: _Tree) -> tuple[list[int], int | None]:
+def _advance_front(
+    front: list[int], arcs: _Arcs, tree: _Tree, other: Container[int]
+) -> tuple[list[int], int | None]:
     """Add a level to a tree. Return this level, and the first place that is also in the other tree, if any."""
     level: list[int] = []
     for place in front:

@@ -4,9 +4,12 @@ Results depend on these nodes, so studies can compare several placements.
 """
 
 from ...core.catalogue import Catalogue
+from ...core.standard_attacks import WEAK_SPOTS
 from ._base import Placement
 
 __all__ = ["Placement", "placements"]
 
 
-placements: Catalogue[type[Placement]] = Catalogue(__name__, "placement", unlisted=("named",))
+placements: Catalogue[type[Placement]] = Catalogue(
+    __name__, "placement", unlisted=("named",), shorthands=(WEAK_SPOTS,)
+)

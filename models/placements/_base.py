@@ -40,6 +40,10 @@ class Placement(Parameters, ABC):
         """Return this placement for a run that has these witnesses. Most placements ignore them."""
         return self
 
+    def with_honest_witnesses(self, nodes: Collection[int]) -> "Placement":
+        """Return this placement for a run in which these witnesses are kept honest."""
+        return self.with_witnesses(nodes)
+
     def with_sender(self, node: int) -> "Placement":
         """Return this placement for a broadcast that has this sender. Most placements ignore it."""
         return self

@@ -41,7 +41,7 @@ class SpareWitnesses(Placement):
         if isinstance(self.of, Worst):  # each candidate has its own number of witnesses to replace
             return self.of.but(of=self.but(of=self.of.of)).with_witnesses(nodes)
 
-        placement = self.model_copy(update={"of": self.of.with_witnesses(nodes)})
+        placement = self.model_copy(update={"of": self.of.with_honest_witnesses(nodes)})
         placement._witnesses = tuple(nodes)
         return placement
 

@@ -1,4 +1,4 @@
-"""Try several placements and use the most harmful one.
+"""Try several random placements and use the most harmful one; to aim at cuts, sweep with `weak-spots` instead.
 
 **Rule.** The placement `of` chooses the candidates, and `draws` is their number. The model makes a complete run with
 each candidate, always with the same random numbers, and uses the most harmful candidate. In averaging and in models

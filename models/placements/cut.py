@@ -1,0 +1,54 @@
+"""Take the fewest nodes that cut somebody off.
+
+**Rule.** The traitors take the fewest nodes that cut a victim off from all witnesses, from the sender, or otherwise
+from another node. The cut follows arcs, and can contain witnesses. Each replicate draws one of the smallest cuts that
+the search has found. Too few traitors take a random part of it, and further traitors take random nodes. The sender stays
+honest, unless it lies in a smaller cut and the traitors are too few to cut anybody off from it. In a sweep,
+``placement="weak-spots"`` includes this placement.
+**Limit.** If the network is complete and has no witnesses, or if somebody is cut off anyway, the nodes are random.
+**Cost.** Runs with the same network and witnesses share one search. It takes less than half a second on a small world
+of 1,000 nodes, but far longer on a dense network.
+**Names.** Minimum vertex cut, separator.
+
+Examples
+--------
+>>> import networkx
+>>> from accord.models import Averaging
+>>> bow_tie = networkx.Graph([(0, 1), (1, 2), (2, 0), (2, 3), (3, 4), (4, 2)])
+>>> Averaging(network=bow_tie, traitors=1, placement="cut").traitors.tolist()
+[2]
+"""
+
+import numpy as np
+
+from ..networks.network import Network
+from ..networks.routes import is_complete
+from ..networks.vertex_cuts import VertexCut, find_smallest_cuts
+from ._aimed import AimedPlacement, WeakSpot
+
+__all__ = ["Cut"]
+
+
+class Cut(AimedPlacement):
+    """A smallest vertex cut first."""
+
+    def _find_weak_spot(self, network: Network, traitors: int, rng: np.random.Generator) -> WeakSpot:
+        if is_complete(network):
+            return WeakSpot() if self._honest_sources else WeakSpot(self._sources)
+        cuts = self._list_cuts(network, traitors) or find_smallest_cuts(network)
+        cut = cuts[rng.integers(len(cuts))]
+        return WeakSpot(cut.nodes, cut.ends)
+
+    def _list_cuts(self, network: Network, traitors: int) -> list[VertexCut]:
+        """Return the cuts to draw from; none if nobody can be cut off from the sources."""
+        informed = set(self._sources)
+        for source in self._honest_sources:  # nothing can come between it and its listeners
+            informed.update(network.out_neighbours(source).tolist())
+        cuts = find_smallest_cuts(network, informed)
+
+        if cuts and self._honest_sources and traitors < len(cuts[0].nodes):
+            # the sender can itself be the bottleneck, and a protocol for consensus gives it no special role
+            any_cuts = find_smallest_cuts(network)
+            if len(any_cuts[0].nodes) < len(cuts[0].nodes):
+                return any_cuts
+        return cuts
