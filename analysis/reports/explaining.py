@@ -20,7 +20,7 @@ from textwrap import wrap
 from typing import Any
 
 from ...core.errors import InputError, quote_value
-from ...core.hints import find_terms
+from ...core.hints import find_similar_names, find_terms
 from ...core.name_search import summary
 from ...core.printing import escape_unprintable_text
 from ...core.shell import format_shell_command
@@ -227,8 +227,8 @@ def _explain_name_of_any_kind(name: str) -> str:
         return _explain_kind(name)
 
     matches = find_entries(KINDS, name)
-    for factor in SHORTHANDS:
-        if is_shorthand(factor, name):
+    for factor, word in SHORTHANDS.items():
+        if find_similar_names(name, [word], cutoff=0.9):
             related = f"\n\nRelated entries\n{_explain_matches(matches)}" if matches.entries else ""
             return _explain_shorthand(factor) + related
     if matches.entries:

@@ -12,7 +12,7 @@ from collections.abc import Collection, Mapping
 import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
-from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok, was_watched
+from ...experiments.frames.outcomes import is_cut, is_ok, may_end_later, was_watched
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, Theory
 from ...models.opinions.judge import LATE_HARM
@@ -40,7 +40,7 @@ def list_frame_cautions(
         ignored, because they have no kind or subject.
     explained
         The numbers of the runs whose model has already said why they were cut. The caution about the limit leaves
-        them out, and also the runs that have lost their quorum or were only watched.
+        them out, and also the runs that have lost their quorum, follow a drift, or were only watched.
     """
     cautions = []
     finished = runs[is_ok(runs)]
@@ -50,13 +50,14 @@ def list_frame_cautions(
             caution for caution in model.list_outcome_cautions(finished) if caution.subject not in blameless
         ]
 
-    cut = runs[is_cut(runs)]
+    has_hit_limit = is_cut(runs)
+    cut = runs[has_hit_limit]
     if cut.empty:
         return cautions
     is_watched = was_watched(cut)
     if is_watched.any():
         cautions.append(_describe_watched_runs(int(is_watched.sum()), len(runs)))
-    is_explained = has_lost_quorum(cut) | is_watched
+    is_explained = ~may_end_later(runs)[has_hit_limit]
     if explained:
         is_explained = is_explained | cut["run"].isin(explained)
     if not is_explained.all():

@@ -14,6 +14,7 @@ from ...core.generator_states import STATE_COLUMNS
 from ...core.user_line import warn_at_user_line
 from ...models.scenario import Scenario
 from ..user_code.loading import find_known_model
+from .drifting import mark_drifting_runs
 from .quantities import COMBINED, UNRESERVED, Quantity, combine_properties
 from .trade_names import add_needed_trade_names
 from .truth_values import convert_truth_values
@@ -220,7 +221,7 @@ def was_watched(runs: "pd.DataFrame") -> "Marks":
 
 def may_end_later(runs: "pd.DataFrame") -> "Marks":
     """Mark the cut runs that a higher limit may help."""
-    return is_cut(runs) & ~has_lost_quorum(runs) & ~was_watched(runs)
+    return is_cut(runs) & ~has_lost_quorum(runs) & ~was_watched(runs) & ~mark_drifting_runs(runs)
 
 
 def _has_planned_length(runs: "pd.DataFrame") -> "Marks":

@@ -8,6 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
+from ...core.hints import find_similar_names
 from ...core.parameters import Parameters
 from ...core.standard_attacks import LATER_ATTACKS, SHORTHANDS
 from ...core.text_form import parse_text_form, text_to_value
@@ -133,13 +134,21 @@ def mark_points_with_levels(
             same = exact or [place for place, level in enumerate(known) if level == meaning(each)]
             same = same or _find_rounded_level(design.levels[factor], _read(each))
             if not same:
-                raise InputError(
-                    f"{factor}={level_to_label(each)!r:.80} is not a level of this sweep; the levels are "
-                    f"{', '.join(map(str, design.levels[factor]))}"
-                )
+                raise InputError(_describe_unknown_level(factor, each, design.levels[factor]))
             found += same
         chosen &= np.isin(places[factor], found)
     return chosen
+
+
+def _describe_unknown_level(factor: str, wanted: Any, levels: Sequence[Any]) -> str:
+    label = level_to_label(wanted)
+    message = (
+        f"{factor}={label!r:.80} is not a level of this sweep; the levels are {', '.join(map(str, levels))}"
+    )
+    word = SHORTHANDS.get(factor)
+    if word and label != word and find_similar_names(str(label), [word]):
+        return f"{message}; did you mean {word!r}?"
+    return message
 
 
 def _find_rounded_level(levels: Sequence[Any], wanted: Any) -> list[int]:

@@ -2,8 +2,8 @@
 
 **Rule.** The traitors take the fewest nodes that cut a victim off from all witnesses, from the sender, or otherwise
 from another node. The cut follows arcs, and can contain witnesses. Each replicate draws one of the smallest cuts that
-the search has found. Too few traitors take a random part of it, and further traitors take random nodes. The sender stays
-honest, unless it lies in a smaller cut and the traitors are too few to cut anybody off from it. In a sweep,
+the search has found. Too few traitors take a random part of it, and further traitors take random nodes. The sender
+stays honest, unless it lies in a smaller cut and the traitors are too few to cut anybody off from it. In a sweep,
 ``placement="weak-spots"`` includes this placement.
 **Limit.** If the network is complete and has no witnesses, or if somebody is cut off anyway, the nodes are random.
 **Cost.** Runs with the same network and witnesses share one search. It takes less than half a second on a small world

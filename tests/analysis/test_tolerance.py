@@ -136,7 +136,7 @@ def test_only_unchanged_numbers_keep_their_printed_form(quorums):
 def test_a_lying_sender_does_not_make_a_ring_look_perfect():
     table = sweep(network="ring(n=7)", traitors=[0, 1], placement="first", conduct="equivocating").tolerance()
     assert table["tolerated"].tolist() == [0]
-    assert "20 replicates" not in read_text(table)
+    assert "the weak spots were not tried" in read_text(table)
 
 
 @pytest.mark.parametrize(
@@ -165,7 +165,7 @@ def test_the_note_says_if_the_sender_was_always_a_traitor(model, protocol):
         (
             "price-ledger",
             {"mechanism": "merkle", "network": "complete(n=13)", "witnesses": 4, "traitors": 4, "pairs": 1},
-            "witnesses",
+            "weak-spots",
         ),
     ],
 )
@@ -173,7 +173,7 @@ def test_the_advised_placement_finds_a_hidden_failure(model, settings, placement
     settings = {"network": "complete(n=7)"} | settings
     table = sweep(model, 20, **settings).tolerance()
     assert table["fails_at"].isna().all()
-    assert f'also try placement="{placement}"' in read_text(table)
+    assert f'placement="{placement}"' in read_text(table)
     advised = sweep(model, **settings | {"placement": placement}).tolerance()
     assert advised["fails_at"].tolist() == [settings["traitors"]]
 
@@ -234,7 +234,7 @@ def test_other_conducts_have_their_own_rows_and_an_error_is_not_safe():
         [1, 2, 0],
         ["agreement", None, "error"],
     ]
-    assert "each level of placement (first, last) with 3 replicates." in read_text(table)
+    assert "each level of placement (first, last) with 3 replicates;" in read_text(table)
     assert "bracha needs" not in read_text(table)
     assert "configured to tolerate 1 traitor, and there are 2" in read_text(table)
 
@@ -258,18 +258,13 @@ def test_nested_attacks_share_the_runs_without_traitors():
     assert "not in all combinations" not in read_text(table)
 
 
-def test_the_note_admits_gaps_and_few_placements():
+def test_the_note_admits_gaps():
     text = read_text(
         sweep(
             network="complete(n=4)", traitors=range(3), where="traitors < 2 or conduct == 'silent'"
         ).tolerance()
     )
     assert "not in all combinations" in text
-    assert 'use 20 replicates or placement="worst"' in text
-    for advice in ({"replicates": 20}, {"placement": "worst"}):
-        assert "few random" not in read_text(
-            sweep(network="complete(n=4)", conduct="silent", traitors=[0, 1], **advice).tolerance()
-        )
 
 
 def test_shares_become_numbers_of_traitors():
@@ -318,7 +313,7 @@ def test_a_setting_without_traitors_keeps_its_row():
     settings = {"network": "complete(n=4)", "f": [0, 1], "traitors": [0, 1]}
     table = accord.sweep("generals", settings, where="traitors <= f", placement="last").tolerance()
     assert read_columns(table, "f", "tolerated") == [[0, 1], [0, 1]]
-    assert "Tried 0 to 1 traitors (silent) with 1 replicate, but not in all combinations." in read_text(table)
+    assert "Tried 0 to 1 traitors (silent) with 1 replicate, but not in all combinations;" in read_text(table)
 
 
 def test_the_texts_of_brackets():
@@ -352,16 +347,12 @@ def test_levels_are_printed_without_rounding_errors():
 @pytest.mark.parametrize(
     ("model", "placement", "replicates", "beginnings"),
     [
-        ("generals", ["random"], 19, ["So"]),
-        ("generals", ["random"], 20, []),
-        ("generals", ["random"], 21, []),
-        ("generals", ["random", "worst"], 2, []),
+        ("generals", ["random"], 2, []),
         ("generals", ["last"], 1, ["Inputs"]),
-        ("price-ledger", ["random"], 20, ["Random"]),
-        ("price-ledger", ["random", "witnesses"], 20, []),
+        ("price-ledger", ["random"], 1, ["Inputs"]),
     ],
 )
-def test_advice_on_placements_and_replicates(model, placement, replicates, beginnings):
+def test_advice_on_replicates(model, placement, replicates, beginnings):
     scenario = models[model].Scenario
     settings = product([1], scenario.standard_attacks, placement)
     runs = pd.DataFrame(settings, columns=["traitors", "conduct", "placement"])
@@ -418,8 +409,9 @@ def test_each_row_must_have_tried_each_number(tried, missing, expected):
 
 def test_the_notes_are_wrapped_and_belong_only_to_the_original_numbers(quorums):
     table = quorums.tolerance()
-    assert "Tried 0 to 5 traitors (silent, colluding, forging, random) with 4 replicates. " in read_text(
-        table
+    assert (
+        "Tried 0 to 5 traitors (silent, colluding, forging, random) with 4 replicates; this is no proof."
+        in read_text(table)
     )
     assert "conduct" not in table.columns
     lines = ["a" * 98 + " b", "c" * 99, "d", "e" * 120, "f" * 90, "small-world"]

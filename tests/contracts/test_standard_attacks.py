@@ -6,7 +6,7 @@ from accord.agents.messages.protocols import Faults, protocols
 from accord.models import Generals, Market
 
 MESSAGES = ("silent", "colluding", "forging", "random")
-OPINIONS = ("silent", "extreme", "equivocating", "colluding")
+OPINIONS = ("silent", "extreme", "equivocating", "colluding", "drift")
 ATTACKS = {
     **dict.fromkeys(["generals", "servers", "registers", "treaty", "disks"], MESSAGES),
     **dict.fromkeys(["averaging", "vectors"], OPINIONS),

@@ -1,0 +1,44 @@
+"""The runs that never come to rest, because their parties keep averaging with a traitor whose quote drifts."""
+
+from typing import TYPE_CHECKING
+
+from ...agents.conducts import conducts
+from ...agents.conducts.drift import Drift
+from ...core.errors import InputError
+from ..user_code.loading import find_known_model
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["mark_drifting_runs"]
+
+
+def mark_drifting_runs(runs: "pd.DataFrame") -> "pd.Series[bool]":
+    """Mark the runs that a drift keeps going, if they have not ended."""
+    import pandas as pd
+
+    if runs.empty or not {"model", "conduct", "traitor_nodes", "validity"} <= set(runs.columns):
+        return pd.Series(False, index=runs.index)
+
+    drifts = [level for level in runs["conduct"].unique() if _is_moving_drift(str(level))]
+    has_drift = runs["conduct"].isin(drifts) & ~runs["traitor_nodes"].isin([""])
+    if "conduct.rate" in runs.columns:
+        has_drift &= ~runs["conduct.rate"].isin([0])
+
+    model = find_known_model(str(runs["model"].iloc[0]))
+    texts = runs.reindex(columns=["rule", "mechanism"], fill_value="").astype(str)
+    if model is None or "rule" not in model.Scenario.model_fields:
+        return has_drift & texts["mechanism"].str.contains("averaging", na=False)
+    # a resilient rule discards the quote once it has left the honest range, so such a run may only be slow
+    has_resisted = texts["rule"].str.match("w-msr|trimmed-mean", na=False) & runs["validity"].isin(["held"])
+    return has_drift & ~has_resisted
+
+
+def _is_moving_drift(level: str) -> bool:
+    if not level.startswith("drift"):
+        return False
+    try:
+        conduct = conducts.choose(level)
+    except InputError:  # the label of a user's class
+        return False
+    return isinstance(conduct, Drift) and bool(conduct.rate or conduct.swing)
