@@ -192,8 +192,10 @@ class Catalogue(Mapping[str, T], Generic[T]):
         return self.synonyms.get(name, name)
 
     def meant_by(self, name: str) -> list[str]:
-        """Return the entries that an unknown name denotes in the literature, or whose synonym it resembles."""
+        """Return the shorthand or entries that an unknown name resembles, or that it denotes in the literature."""
         text = str(name)[:100]
+        if shorthands := find_similar_names(text, self.shorthands, cutoff=0.75):
+            return shorthands
         similar = [self.synonyms[synonym] for synonym in get_close_matches(text, self.synonyms, 1, 0.8)]
         return [*name_search.also_known_as(self.modules, text)][:3] or similar
 
@@ -235,8 +237,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         if name in self._unlisted:
             return import_module(f"{self._packages[0]}.{name}")
         if name not in self:
-            known = [*self, *find_similar_names(str(name)[:100], self.shorthands)]
-            raise UnknownNameError(self.noun, name, known, meant=self.meant_by(name))
+            raise UnknownNameError(self.noun, name, self, meant=self.meant_by(name))
         return import_module(self.modules[self.listed_name(name)])
 
     def choose(self, choice: Any) -> Any:
