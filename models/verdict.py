@@ -246,8 +246,8 @@ class Verdict(Displayed, Mapping[str, Judgement]):
 
     @property
     def safety_note(self) -> str:
-        """A sentence that says why safety is not guaranteed in this run; empty if there is no such reason."""
-        return f"Safety is not guaranteed: {self.uncovered}" if self.uncovered else ""
+        """A sentence that says why the run is outside the proven bounds of its protocol; empty if it is not."""
+        return f"Outside the proven bounds: {self.uncovered}" if self.uncovered else ""
 
     def __repr__(self) -> str:
         judged = zip(self.properties, self.judgements, strict=True)

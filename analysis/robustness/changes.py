@@ -26,6 +26,8 @@ class Variant:
     """The error at each setting that should change, but with which the model refuses the alternative."""
     replaced: str = ""
     """The typed lie that one of the model's alternatives replaces."""
+    is_declared: bool = False
+    """Whether the alternative comes from the model, and not from the user."""
 
 
 def change_levels(

@@ -26,15 +26,29 @@ def describe_unusual_endings(runs: pd.DataFrame, column: str) -> Iterator[str]:
 
 
 def list_new_cautions(original: Original, variant: Variant, result: Result) -> list[str]:
-    """Return the cautions of a variant's `result` that the sweep lacks, and all about the changed parameter."""
+    """Return the cautions of a variant's `result` that the sweep lacks, and all about the changed parameter.
+
+    The model's own alternatives get none, because the user has not chosen them and cannot apply a fix.
+    """
+    if variant.is_declared:
+        return []
+
     known = set(map(_identify_caution, original.result.cautions))
     cautions: list[str] = []
     for caution in result.cautions:
         is_counted = caution.kind in (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)  # among the endings
         is_new = caution.subject == variant.parameter or _identify_caution(caution) not in known
-        if is_new and not is_counted:
+        if is_new and not is_counted and not _calls_other_setting_idle(original, variant, caution):
             cautions.append(caution)
     return cautions
+
+
+def _calls_other_setting_idle(original: Original, variant: Variant, caution: Caution) -> bool:
+    """Return whether a caution says that a parameter that the variant leaves alone has no effect."""
+    if caution.kind != CautionKind.IDLE_SETTING:
+        return False
+    parameter = re.split("[.=]", caution.subject)[0]  # a subject can be "rule.f" or "conduct=slander"
+    return parameter in original.model.Scenario.model_fields and parameter not in variant.parameter.split(".")
 
 
 def _identify_caution(caution: Caution) -> tuple[str, str]:

@@ -92,7 +92,7 @@ def _build_declared_variants(original: Original, settings: Sequence[Setting]) ->
         is_uniform = len(texts) == 1 and (len(values) == len(settings) or alternative.raise_within)
         text = alternative.rule if alternative.rule and not is_uniform else texts.pop()
         replaced = settings[min(levels)].labels.get(parameter, "")
-        yield Variant(f"{parameter}={text}", parameter, levels, refusals, replaced)
+        yield Variant(f"{parameter}={text}", parameter, levels, refusals, replaced, is_declared=True)
 
 
 def _choose_values(

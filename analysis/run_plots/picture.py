@@ -122,7 +122,7 @@ def _name_conducts(model: "mesa.Model") -> str:
     if not isinstance(model, AgreementModel):
         return ""
     return " ".join(
-        f"Conduct of the {kind.noun}s: {shortened(kind.conduct, _MAX_CONDUCT_LENGTH)}."
+        f"{kind.noun.capitalize()}s: {shortened(kind.conduct, _MAX_CONDUCT_LENGTH)}."
         for kind in model.scenario.traitors_by_kind()
     )
 

@@ -316,11 +316,17 @@ NAMES: dict[str, dict[str, Entry]] = {
     },
     "models.parties.scenario": {"PartyScenario.called_hooks": Alias("list_called_hooks")},
     "models.parties.tables": {"parties_field": Alias("declare_parties_field")},
+    "models.price_ledger.run_notes": {
+        "count_slow_seconds": Wrapper("price_ledger:count_slow_seconds", "the column `seconds` of the runs")
+    },
     "models.price_ledger.scenario": {
+        "PriceLedgerScenario.find_slow_parameter": Wrapper(
+            "price_ledger:find_slow_parameter", "PriceLedgerScenario.has_fast_path"
+        ),
         "PriceLedgerScenario.list_topics": Wrapper(
             "price_ledger:list_topics",
             "accord.models.dissemination.own_servers.interface.list_server_topics(scenario.mechanism)",
-        )
+        ),
     },
     "models.price_ledger.stage": {
         "LedgerStage.ask_traitor": Wrapper("price_ledger:ask_traitor", "LedgerStage.ask_traitors")

@@ -1,4 +1,4 @@
-"""The released ways to run a user's servers and traitors in `price-ledger`."""
+"""The released ways to run a user's servers and traitors in `price-ledger`, and to explain its speed."""
 
 from functools import partial
 from typing import Any
@@ -6,6 +6,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...models.dissemination.arrays.choice import can_average_on_arrays, find_obstacle_to_loops
 from ...models.dissemination.own_servers.interface import list_server_topics
 from ...models.dissemination.own_servers.rounds import ServerRounds
 from ...models.dissemination.task import Task
@@ -39,3 +40,19 @@ def _ask_for_one_quote(
 ) -> float | None:
     question = (speaker, listener, [price])
     return stage.ask_traitors([question], np.reshape(opinions, (-1, 1)))[0]
+
+
+def count_slow_seconds(seconds: float, scenario: PriceLedgerScenario, record: object) -> None:
+    """Do nothing, because slow runs no longer get a note."""
+
+
+def find_slow_parameter(scenario: PriceLedgerScenario) -> str | None:
+    """Return a parameter whose value makes the servers act one by one; None if arrays can act for them."""
+    parts = scenario.mechanism, scenario._traitor_conducts, scenario.channel
+    if can_average_on_arrays(*parts, lies_use_channel=scenario.lies_use_channel):
+        return None
+    if can_average_on_arrays(*parts, lies_use_channel=False):
+        return "lies_use_channel"
+    if scenario.has_fast_path:
+        return None
+    return find_obstacle_to_loops(*parts, scenario.resends) or "tactic"

@@ -49,3 +49,9 @@ class MarketAssumptions(Assumptions[MarketScenario]):
         if name != "reputation":
             return setting
         return f"`reputation={spelled(scenarios[0].reputation, also={'accusers': _BAN_PARAMETERS})}`"
+
+    def explain_conduct(self, conduct: str) -> str:
+        """Say that colluding traders are not a cartel."""
+        if conduct == "colluding":
+            return "Colluders quote extremes even at a loss; a cartel is `ring`."
+        return ""

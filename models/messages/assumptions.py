@@ -44,6 +44,13 @@ class MessageAssumptions(Assumptions[MessageScenario]):
             return "Byzantine protocols without signatures need 2f + 1 disjoint routes, even against crashes"
         return ""
 
+    def explain_conduct(self, conduct: str) -> str:
+        """Say that a crash is milder than in the textbooks, unless it has a `reach`."""
+        name, _, parameters = conduct.partition("(")
+        if name == "crash" and "reach=" not in parameters:
+            return "Without `reach`, a `crash` never interrupts a broadcast."
+        return ""
+
     def count_tolerated_faults(self, scenario: MessageScenario) -> int:
         """Return the number of faults for which the protocol is set up."""
         return scenario.tolerated(scenario.count_parties())

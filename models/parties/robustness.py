@@ -49,5 +49,5 @@ def has_unequal_degrees(scenario: PartyScenario) -> bool:
 
 
 TRAITORS_AT_HUBS: Alternative[Any] = Alternative(
-    "placement", "highest-degree", applies=lambda scenario, _: has_unequal_degrees(scenario)
+    "placement", "highest-degree(ties=random)", applies=lambda scenario, _: has_unequal_degrees(scenario)
 )

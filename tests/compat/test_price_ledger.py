@@ -2,6 +2,7 @@
 
 import accord
 import numpy as np
+import pytest
 from accord.models import PriceLedger
 
 
@@ -36,3 +37,25 @@ def test_a_traitor_answers_a_program_and_the_rounds(old):
 
     assert stage.ask_traitor(0, 3, price=7.0, opinions=np.zeros(4)) == 17
     assert stage.ask_traitor([(0, 2, [7.0])], np.zeros((4, 1))) == [16]
+
+
+@pytest.mark.parametrize(
+    ("settings", "parameter"),
+    [
+        ({}, None),
+        ({"resends": 1}, "resends"),
+        ({"mechanism": "signed-median"}, "mechanism"),
+        ({"channel": "loss"}, "channel"),
+        ({"conduct": "random"}, "conduct"),
+        ({"mechanism": "averaging", "channel": "loss"}, None),
+        (
+            {"mechanism": "averaging", "channel": "loss", "conduct": "forging", "lies_use_channel": True},
+            "lies_use_channel",
+        ),
+    ],
+)
+def test_a_slow_parameter_is_found_but_gets_no_note(old, caplog, settings, parameter):
+    scenario = PriceLedger.Scenario(traitors=1, **settings)
+    assert scenario.find_slow_parameter() == parameter
+    old("models.price_ledger.run_notes").count_slow_seconds(60.0, scenario, record=())
+    assert not caplog.messages

@@ -108,6 +108,21 @@ def test_a_caution_of_each_origin_reaches_all_outputs(factors, tmp_path, caplog,
         check_output(printed.err + printed.out)
 
 
+def test_the_tables_of_a_sweep_only_name_its_cautions():
+    result = accord.sweep("averaging", network=["ring", "star(n=5)"], max_steps=[2, 3], seed=1)
+    line = (
+        "Caution: ring has its default of 20 nodes, but star has 5; "
+        "the results include runs that were cut short; see result.cautions."
+    )
+    summary = result.summary()
+    selection = result.select(max_steps=2).summary()
+    for text in (str(summary), summary._repr_html_(), result._repr_html_(), str(selection)):
+        assert line in " ".join(text.split())
+        assert text.count("Caution") == 1
+
+    assert PHRASES["cut-runs"] in str(pickle.loads(pickle.dumps(result)).summary())
+
+
 def test_cautions_move_with_their_runs(factors, tmp_path):
     expected = accord.sweep("averaging", factors, replicates=2).cautions
     assert [caution.kind for caution in expected] == [*PHRASES]
@@ -157,6 +172,7 @@ def test_a_large_sweep_still_warns_of_its_runs(factors, monkeypatch, caplog):
         result = accord.sweep("averaging", factors)
     assert PHRASES["cut-runs"] not in caplog.text
     assert list_kinds(result) == [*PHRASES]
+    assert PHRASES["cut-runs"] in str(result.summary())  # the sweep has not issued it
 
 
 def test_a_caption_has_the_cautions_about_its_result(monkeypatch):

@@ -37,7 +37,7 @@ def test_it_says_why_safety_is_not_guaranteed() -> None:
     verdict = replace(VERDICT, uncovered="abd is proven for quorum=3 or more, not for quorum=1")
     *judged, caveat = str(verdict).splitlines()
     assert judged == str(VERDICT).splitlines()
-    assert caveat == "Safety is not guaranteed: abd is proven for quorum=3 or more, not for quorum=1"
+    assert caveat == "Outside the proven bounds: abd is proven for quorum=3 or more, not for quorum=1"
     assert verdict == VERDICT
 
 

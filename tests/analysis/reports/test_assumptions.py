@@ -31,10 +31,7 @@ def test_a_class_of_the_user_does_not_hide_the_assumptions():
         pass
 
     text = describe_sweep("averaging", {"rule": "w-msr", "traitors": [1, 3], "conduct": Fixed()})
-    assert text.endswith(
-        "placement=random. In these runs, rule.f follows traitors. "
-        "To hold rule.f fixed, give it a value, such as rule.f=1."
-    )
+    assert text.endswith("placement=random. Unless set, rule.f follows traitors.")
 
 
 def test_a_graph_from_python_is_described_by_its_size():
@@ -93,13 +90,13 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         (
             "averaging",
             {"rule": ["linear", "trimmed-mean"], "traitors": [1, 3]},
-            "rule.f follows traitors. To hold rule.f fixed, give it a value, such as rule.f=1.",
+            "rule.f follows traitors.",
         ),
         ("averaging", {"rule": "trimmed-mean(f=2)", "traitors": [1, 3]}, ""),
         (
             "averaging",
             {"rule": "w-msr", "traitor_share": [0.1, 0.3]},
-            "rule.f follows traitor_share. To hold rule.f fixed, give it a value, such as rule.f=1.",
+            "rule.f follows traitor_share.",
         ),
         (
             "averaging",
@@ -109,21 +106,21 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         (
             "generals",
             {"protocol": "flood-set", "traitors": [0, 1]},
-            "f follows traitors. To hold f fixed, give it a value, such as f=1.",
+            "f follows traitors.",
         ),
         (
             "generals",
             {"traitors": [0, 1]},
-            "f follows traitors. To hold f fixed, give it a value, such as f=1.",
+            "f follows traitors.",
         ),
         ("generals", {"f": [0, 1]}, ""),
         ("generals", {"f": 1, "network.n": [4, 7]}, "protocol.echo follows network.n."),
         ("generals", {"f": 1, "traitors": [0, 1]}, ""),
         ("servers", {"traitors": [0, 1]}, ""),
-        ("servers", {"network.n": [3, 7]}, "f and protocol.quorum follow network.n."),
+        ("servers", {"network.n": [3, 7]}, "protocol.quorum follows network.n."),
         ("price-ledger", {"network": ["ring(n=9)", "ring(n=20)"]}, "witnesses follows network."),
         ("price-ledger", {"network": ["ring(n=9)", "complete(n=9)"]}, ""),
-        ("registers", {"protocol": "abd", "network.n": [3, 7]}, "f follows network.n."),
+        ("registers", {"protocol": "abd", "network.n": [3, 7]}, ""),
         (
             "registers",
             {"protocol": "abd", "network.n": 5, "f": 1, "protocol.read_quorum": [2, 4]},
@@ -142,7 +139,7 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
     ],
 )
 def test_parameters_that_follow_a_factor_are_named(model, factors, clause):
-    assert describe_sweep(model, factors).partition("In these runs, ")[2] == clause
+    assert describe_sweep(model, factors).partition("Unless set, ")[2] == clause
 
 
 class Brief(Averaging):

@@ -10,7 +10,7 @@ from accord.analysis.runs.rebuilding import rebuild_models
 from accord.commands.outcome_lines import show_report, show_summary
 from accord.models.catalogue import models
 
-SERVERS = "of up to 2 servers that became faulty with them: `forging` (the default)"
+SERVERS = "up to 2 servers that became faulty with them: `forging` (default)"
 
 
 def swept(model: str, factors: dict, **options) -> accord.Result:
@@ -20,23 +20,23 @@ def swept(model: str, factors: dict, **options) -> accord.Result:
 @pytest.mark.parametrize(
     ("model", "factors", "words"),
     [
-        ("disks", {"traitors": [0, 1]}, "the traitors: `silent` (the default)"),
-        ("registers", {"liars": 1, "client_conduct": "forging"}, "the faulty clients: `forging`"),
-        ("settlement", {"traitors": [0, 1, 11]}, f"the traitors: `misreport` (the default); {SERVERS}"),
-        ("settlement", {"faulty_servers": 1, "server_conduct": "silent"}, "the faulty servers: `silent`"),
-        ("sampling", {"traitors": 3, "lie": ["silent", "random"]}, "the traitors: `silent`, `random`"),
-        ("chain", {"attack": ["none", "selfish"]}, "the traitors: `selfish`"),
-        ("ledgers", {}, "the liars: the most harmful votes"),
-        ("averaging", {"traitors": 1, "conduct.value": 7}, "the traitors: `stubborn(value=7.0)`"),
+        ("disks", {"traitors": [0, 1]}, "Traitors: `silent` (default)"),
+        ("registers", {"liars": 1, "client_conduct": "forging"}, "Faulty clients: `forging`"),
+        ("settlement", {"traitors": [0, 1, 11]}, f"Traitors: `misreport` (default); {SERVERS}"),
+        ("settlement", {"faulty_servers": 1, "server_conduct": "silent"}, "Faulty servers: `silent`"),
+        ("sampling", {"traitors": 3, "lie": ["silent", "random"]}, "Traitors: `silent`, `random`"),
+        ("chain", {"attack": ["none", "selfish"]}, "Traitors: `selfish`"),
+        ("ledgers", {}, "Liars: the most harmful votes"),
+        ("averaging", {"traitors": 1, "conduct.value": 7}, "Traitors: `stubborn(value=7.0)`"),
         (
             "averaging",
             {"traitors": 1, "conduct.value": range(5)},
-            "the traitors: `stubborn`, with various parameters",
+            "Traitors: `stubborn`, with various parameters",
         ),
     ],
 )
 def test_the_conduct_is_named(model: str, factors: dict, words: str) -> None:
-    assert describe_conducts(swept(model, factors).runs) == [f"Conduct of {words}."]
+    assert describe_conducts(swept(model, factors).runs) == [f"{words}."]
 
 
 @pytest.mark.parametrize(
@@ -85,6 +85,39 @@ def test_the_links_of_a_society_are_those_at_the_end() -> None:
     assert describe_networks(result) == ["Networks: each has 5 nodes and 3 links at the end."]
 
 
+@pytest.mark.parametrize(
+    ("factors", "line"),
+    [
+        ({"network": ["path(n=5)", "star(n=5)"]}, ""),
+        ({"network": "ring", "network.n": [4, 6]}, ""),
+        ({"network": ["path", "star"], "network.n": [4, 6]}, ""),
+        ({"network": ["ring", "complete"], "network.n": [6, 4]}, "Networks with 6 nodes have 6 to 15 links."),
+        (
+            {"network": ["ring(n=4)", "star(n=5)"]},
+            "Networks: `ring(n=4)` has 4 nodes and 4 links; `star(n=5)` has 5 nodes and 4 links.",
+        ),
+    ],
+)
+def test_a_summary_states_only_sizes_that_differ(factors: dict, line: str) -> None:
+    assert "".join(describe_networks(swept("averaging", factors), brief=True)) == line
+
+
+@pytest.mark.parametrize(
+    ("model", "conduct", "words", "count"),
+    [
+        ("market", "colluding", "a cartel is `ring`", 1),
+        ("market", "colluding + breach", "a cartel is `ring`", 1),
+        ("averaging", "colluding", "cartel", 0),
+        ("generals", ["crash", "crash(at=0)"], "never interrupts a broadcast", 1),
+        ("servers", "crash(at=0, reach=0)", "never interrupts a broadcast", 1),
+        ("generals", "crash(at=0, reach=0.3)", "broadcast", 0),
+    ],
+)
+def test_a_misleading_name_is_explained_once(model: str, conduct: object, words: str, count: int) -> None:
+    (line,) = describe_conducts(swept(model, {"traitors": 1, "conduct": conduct}).runs)
+    assert line.count(words) == count
+
+
 def test_many_networks_are_combined() -> None:
     few, many = (
         swept("averaging", {"network": ["ring", "star"], "network.n": n}) for n in ([4, 6], range(4, 11))
@@ -108,7 +141,7 @@ def test_all_summaries_and_reports_have_the_lines(tmp_path: Path, capsys: pytest
         show(shown)
         texts.append(capsys.readouterr().out)
     for text in texts:
-        assert text.count("has 10 nodes and 15 links") == text.count("stubborn") == 1
+        assert text.count(" 15 links") == text.count("stubborn") == 1
     assert not {"nodes", "edges", "conduct"} & {*table.columns}
 
 
@@ -118,15 +151,15 @@ def test_a_users_traitor_is_named_beside_the_other_conducts() -> None:
             return 2 * self.opinion
 
     result = swept("averaging", {"traitors": 1, "conduct": ["silent", Doubler]})
-    assert describe_conducts(result.runs) == ["Conduct of the traitors: `silent`, `doubler`."]
+    assert describe_conducts(result.runs) == ["Traitors: `silent`, `doubler`."]
     assert describe_conducts(result.runs.assign(traitors=0)) == []
 
 
 @pytest.mark.parametrize(
     ("factors", "words"),
     [
-        ({"traitors": [0, 2]}, "`stubborn` (the default)"),
-        ({"traitor_share": 0.2}, "`stubborn` (the default)"),
+        ({"traitors": [0, 2]}, "`stubborn` (default)"),
+        ({"traitor_share": 0.2}, "`stubborn` (default)"),
         ({"traitors": 1, "conduct": "extreme"}, "`extreme`"),
         ({"traitors": 1, "conduct.value": [0.2, 0.9]}, "`stubborn`"),
     ],
@@ -137,4 +170,4 @@ def test_the_conduct_is_named_beside_a_users_honest_class(factors, words):
             self.opinion = max(self.heard.values())
 
     result = swept("averaging", {"rule": Follower, "max_steps": 2, **factors})
-    assert describe_conducts(result.runs) == [f"Conduct of the traitors: {words}."]
+    assert describe_conducts(result.runs) == [f"Traitors: {words}."]

@@ -82,7 +82,8 @@ def test_runs_added_after_a_differing_repeat_have_a_caution(
         with pytest.warns(SettingWarning):
             accord.sweep(Reader, {}, replicates=replicates, out="out")
         result = accord.Result.open("out")
-        assert ("Runs were added although" in str(result.summary())) == (replicates == 3)
+        assert ("Runs were added although" in " ".join(result.cautions)) == (replicates == 3)
+    assert "Runs were added although" in str(result.summary())
     assert "Runs were added although" in result.report().read_text()
 
 

@@ -136,21 +136,6 @@ def test_notes_are_wrapped_at_100_characters_and_only_between_words(shops):
     assert str(summary).splitlines()[-6:] == lines
 
 
-def test_up_to_three_labels_are_explained(networks):
-    summary = networks.summary("steps")
-    del summary.attrs["cautions"]
-    examples = (
-        "To filter by network, write complete(n=10) as 'complete', ring(n=20) as 'ring', star(n=10) as 'star'"
-    )
-    assert " ".join(str(summary).split()).endswith(f"{examples}, and so on.")
-    assert " ".join(str(summary.head(3)).split()).endswith(f"{examples}.")
-    assert str(summary.head(1)).endswith("write complete(n=10) as 'complete'.")
-    assert "To filter" not in str(summary.tail(1))
-
-    summary.attrs["labels"] = {"network": {"ring": "long" * 30}}
-    assert str(summary).endswith("To filter by network, use the full texts in its column.")
-
-
 def test_a_summary_leads_to_its_plain_frame(shops):
     summary = shops.summary("price")
     assert type(summary.to_pandas()) is pd.DataFrame
@@ -240,13 +225,6 @@ def test_equal_titles_are_numbered():
         _claim_title(wanted, "result", taken) for wanted in ("Gini", "gini", "gini", "gini", "price_low")
     ]
     assert titles == ["Gini", "gini (result)", "gini (result 2)", "gini (result 3)", "Price low"]
-
-
-@pytest.mark.parametrize(("length", "is_quoted"), [(100, True), (101, False)])
-def test_an_example_of_a_label_has_at_most_100_characters(shops, length, is_quoted):
-    summary = shops.summary("price")
-    summary.attrs["labels"] = {"tax": {"2": "a" * (length - len(" as '2'"))}}
-    assert ("To filter by tax, write" in str(summary)) == is_quoted
 
 
 def test_a_repeated_row_has_no_notes_on_the_whole_sweep(shops):

@@ -26,14 +26,14 @@ def tabulate(original, verdict="holds", label="divisor=2", refusals=(), replicat
     return build_table(original, "y", replicates, [Trial(variant, finding, [])])
 
 
-def test_a_table_explains_only_its_own_verdicts(original):
+def test_a_table_explains_the_verdict_holds(original):
     assert str(tabulate(original, replicates=[7, 5, 9, 6])).splitlines() == [
         "alternative  verdict  finding               before  after",
         "divisor=2    holds    mean at x=4, slope=3  1       3 (2 to 5)",
         "",
         "holds: no mean moves by 5 % of the largest mean, or by 0.05 for a share.",
         "Values of y from 5 to 9 replicates, with 95 % intervals.",
-        "Not varied: the values that you fixed, and the rules of the model.",
+        "Not varied: all other settings.",
     ]
     assert "3 (2 to 10)" in str(tabulate(original, after_high=10))
 
@@ -84,16 +84,7 @@ def test_missing_values_and_refused_settings_are_explained(original):
     assert "To decide" not in text
 
 
-@pytest.mark.parametrize(
-    ("count", "ending"), [(79, "p78."), (80, "p79."), (81, "p79, and 1 more."), (200, "p79, and 120 more.")]
-)
-def test_up_to_eighty_unvaried_defaults_are_listed(original, monkeypatch, count, ending):
-    names = [f"p{number}" for number in range(count)]
-    monkeypatch.setattr("accord.analysis.robustness.table.list_unvaried_defaults", lambda *_: names)
-    assert read_text(tabulate(original)).endswith(ending)
-
-
-def test_a_caution_is_new_unless_only_its_numbers_or_runs_differ():
+def test_a_caution_is_new_unless_only_its_numbers_or_runs_differ(original):
     idle = [Caution(f"{name} is idle", "idle-setting", subject=name) for name in ("cap", "fee", "tax")]
     known = [*idle, Caution("3 banks closed (seen in run 1)", "run")]
     cautions = [
@@ -101,12 +92,16 @@ def test_a_caution_is_new_unless_only_its_numbers_or_runs_differ():
         Caution("tax is unused", "idle-setting", subject="tax"),
         Caution("1,200 banks closed (seen in all runs)", "run"),
         Caution("3 banks opened (seen in run 1)", "run"),
+        Caution.idle("slope=3", "slope=3 is idle"),
         Caution("2 runs failed", "failed-runs"),
         Caution("2 runs were cut", "cut-runs"),
     ]
-    original = SimpleNamespace(result=SimpleNamespace(cautions=known))
+    original = SimpleNamespace(model=original.model, result=SimpleNamespace(cautions=known))
     new = list_new_cautions(original, Variant("fee=2", "fee", {}), SimpleNamespace(cautions=cautions))
     assert new == ["fee is idle", "3 banks opened (seen in run 1)"]
+
+    result = SimpleNamespace(cautions=cautions)
+    assert "slope=3 is idle" in list_new_cautions(original, Variant("slope=3", "slope", {}), result)
 
 
 def test_values_are_written_as_in_python():

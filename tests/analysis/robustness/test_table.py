@@ -1,16 +1,13 @@
 """What the table of `Result.robustness` says: cautions, unvaried defaults, and its form in a notebook."""
 
-from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any
 
 import mesa
 import pytest
-from accord import InputError, Traitor, sweep
-from accord.analysis.robustness import unvaried
+from accord import InputError, sweep
 from accord.analysis.robustness.original import Original
 from accord.analysis.robustness.unvaried import list_unvaried_defaults
 from accord.analysis.robustness.variants import build_variants
-from pydantic import BaseModel
 
 from .test_trials import Line, read_text
 
@@ -19,14 +16,8 @@ pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWar
 PARAMS = {"size": 1, "seed": 4, "bank": {"rate": 2, "fee": 3}}
 
 
-@dataclass
-class Law:
-    tax: float = 0.2
-    cap: int = 9
-
-
 class Bank(mesa.Model):
-    def __init__(self, params: Any = PARAMS, law: Any = None, rng: Any = None) -> None:
+    def __init__(self, params: Any = PARAMS, rng: Any = None) -> None:
         super().__init__(rng=rng)
         self.income = params["size"] * params["bank"]["rate"] + params["bank"]["fee"]
         self.datacollector = mesa.DataCollector({"income": "income"})
@@ -54,7 +45,7 @@ def test_a_misspelt_key_is_identical_and_only_its_caution_is_new() -> None:
     assert "Caution: with params.bank.rates=5, " in text
     assert text.count("Caution") == 1
     assert "may never have acted" in text
-    assert text.endswith("Not varied: law=None, params.bank.fee=3.")
+    assert text.endswith("Not varied: all other settings.")
 
 
 @pytest.mark.parametrize("rates", [7, (7, 8)])
@@ -72,80 +63,51 @@ def test_an_alternative_that_asks_for_no_other_entry_runs(rates: Any, entry: dic
     result = sweep(Bank, {"params.bank.rate": rates})
     table = result.robustness(replicates=3, **{"params.bank": {"fee": 10, **entry}})
     assert table["after"][0] - table["before"][0] == 7
-    assert read_text(table).endswith("Not varied: law=None, params.size=1.")
+    assert read_text(table).endswith("Not varied: all other settings.")
 
 
 @pytest.mark.parametrize(
-    ("model", "factors", "listed", "omitted"),
+    ("model", "factors", "listed"),
     [
-        (Bank, {"params": PARAMS, "law": Law(cap=3)}, ["law.tax=0.2"], "law law.cap params.size"),
-        (
-            "market",
-            {},
-            ["periods=5", "tolerance=0.05", "traitors=0"],
-            "conduct conduct.factor gang mix_side roles parties",
-        ),
-        (
-            "market",
-            {"institution": "call-auction(k=0.5)"},
-            ["tax=0"],
-            "institution institution.k shouts tolerance",
-        ),
-        (
-            "market",
-            {"conduct": "misreport + breach", "traitor_share": 0.1},
-            ["conduct.factor=1.1", "conduct.p=1", "escrow=True"],
-            "traitors",
-        ),
-        ("negotiation", {}, ["rivals.beta=0.2", "tactic.accept.scale=1"], "discounting rival_offers"),
+        ("market", {"institution": "call-auction(k=0.2)"}, "trader=zero-intelligence periods=5"),
         (
             "negotiation",
             {"domain": "trade", "conduct": {"buyer": "bluff"}},
-            ["domain.low=0"],
-            "traitors placement",
+            "procedure=alternating-offers tactic=time-dependent deadline=100 break_off=0.0",
         ),
+        ("price-ledger", {"mechanism.size": 3, "network.n": 9}, "witnesses relative_tolerance=0.01"),
         (
-            "price-ledger",
-            {"mechanism": ["quorum", "quorum(size=3)"], "network.n": 9},
-            ["network=torus"],
-            "mechanism.size network.rows guess_error patience head_start",
+            "generals",
+            {"traitors": [0, 1], "network.n": 4},
+            "protocol=bracha initial=bits channel=constant placement=random conduct=silent",
         ),
-        ("generals", {"traitors": [0, 1, 2]}, ["f=0 or 1 or 2", "conduct=silent"], "max_events relay"),
     ],
 )
-def test_unvaried_defaults(model: Any, factors: dict[str, Any], listed: list[str], omitted: str) -> None:
-    texts = list_unvaried_defaults(Original(sweep(model, factors, max_steps=1)), [])
-    assert set(listed) <= set(texts)
-    assert not {text.partition("=")[0] for text in texts} & set(omitted.split())
+def test_unvaried_defaults(model: str, factors: dict[str, Any], listed: str) -> None:
+    assert list_unvaried_defaults(Original(sweep(model, factors, max_steps=1)), []) == listed.split()
 
 
-def test_a_class_of_agents_lists_only_its_own_parameters() -> None:
-    class Greedy(Traitor):
-        def __init__(self, model, markup=0.3, step_size=2):
-            super().__init__(model)
-
-        def quote(self, listener):
-            return 1.0
-
-    result = sweep("averaging", network="complete(n=3)", traitors=1, conduct=Greedy, max_steps=1)
-    texts = list_unvaried_defaults(Original(result), [])
-    assert [text for text in texts if text.startswith("conduct")] == [
-        "conduct.markup=0.3",
-        "conduct.step_size=2",
+def test_an_assumption_is_varied_if_one_of_its_parameters_is() -> None:
+    original = Original(sweep("price-ledger", network="complete(n=4)", max_steps=1))
+    variants = build_variants(original, {"mechanism.size": 1})
+    assert list_unvaried_defaults(original, []) == [
+        "mechanism=quorum",
+        *list_unvaried_defaults(original, variants),
     ]
 
 
-def test_a_new_part_also_tests_its_changed_parameters() -> None:
-    original = Original(sweep("averaging", network="complete(n=3)"))
-    variants = build_variants(original, {"initial": "uniform(high=5)"})
-    texts = list_unvaried_defaults(original, variants)
-    assert [text for text in texts if text.startswith(("initial", "max_steps"))] == ["initial.low=0"]
+def test_only_the_users_own_alternatives_get_cautions() -> None:
+    result = sweep("generals", network="complete(n=4)", protocol="flood-set", traitors=1, seed=1)
+    declared = result.robustness(replicates=3)
+    assert {'conduct="colluding"', 'conduct="corrupting"'} <= set(declared["alternative"])
+    assert "Caution" not in read_text(declared)
+    assert "Caution" in read_text(result.robustness(replicates=3, conduct=["colluding", "corrupting"]))
 
 
 def test_a_notebook_shows_the_printed_cells_and_notes() -> None:
     table = sweep(Line, x=[1, 4], slope=[2, 3], seed=1).robustness(divisor=-3, replicates=3)
     cells = ["divisor=-3", "reverses", "difference: x=4 minus 1, at slope=3", "9", "-3"]
-    assert f"alternative verdict finding before after {' '.join(cells)} reverses: " in read_text(table)
+    assert f"alternative verdict finding before after {' '.join(cells)} Values of y" in read_text(table)
     html = table._repr_html_()
     assert all(f"<td>{cell}</td>" in html for cell in cells)
     assert "<p>Values of y from 3 replicates" in html
@@ -204,31 +166,3 @@ def test_an_alternative_may_repeat_or_omit_a_dotted_factor(
 def test_any_other_value_of_a_dotted_factor_is_refused(banks: Any, rates: Any, rate: int | None) -> None:
     with pytest.raises(InputError, match="would overrule"):
         build_variants(Original(banks[rates]), {"params.bank": {"fee": 10, "rate": rate}})
-
-
-class Charter(BaseModel):
-    vote: Literal["open", "secret"] = "open"
-
-
-@pytest.mark.parametrize(
-    ("value", "other"),
-    [(True, False), (False, True), (3, 4), (0.6, 0.3), ("open", "secret"), ("secret", "open")],
-)
-def test_a_default_is_probed_with_another_value(value: object, other: object) -> None:
-    assert unvaried._choose_other_value(unvaried._Field("charter.vote", Charter(), value)) == other
-
-
-def test_the_defaults_of_settings_objects() -> None:
-    defaults = map(unvaried._read_class_defaults, [Charter(vote="secret"), Law(cap=1), PARAMS])
-    assert list(defaults) == [{"vote": "open"}, {"tax": 0.2, "cap": 9}, {}]
-
-
-def test_settings_that_contain_themselves_end_at_a_depth_of_eight() -> None:
-    loop: dict[str, Any] = {"fee": 1}
-    loop["next"] = loop
-    assert [field.path for field in unvaried._walk_fields(loop)] == ["next." * n + "fee" for n in range(9)]
-
-
-@pytest.mark.parametrize(("values", "text"), [("ab", "a or b"), ("abcd", "a or b or c or others")])
-def test_up_to_three_values_of_a_default_are_listed(values: str, text: str) -> None:
-    assert unvaried._join_values(list(values)) == text

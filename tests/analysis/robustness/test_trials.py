@@ -83,7 +83,7 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
     table = sweep("market", **arguments).robustness("traitor_gain")
     check_finding(table, "shouts=1100", "reverses", -0.10, 0.13)
     assert table["finding"][0] == "difference: conduct=bluff minus honest"
-    assert "Not varied: accidents=0, ceiling=None, conduct.share=0.2, " in read_text(table)
+    assert "Not varied: institution=continuous-double-auction, trader=zero-intelligence, " in read_text(table)
     assert "vanishes" not in read_text(table)
 
     summary = sweep("market", shouts=1100, **arguments).summary("traitor_gain", against=honest)
@@ -163,7 +163,7 @@ def test_theorems_hold() -> None:
         (
             "averaging",
             {"traitors": 1, "conduct": "extreme", "max_steps": 5},
-            "weights=uniform conduct=equivocating placement=highest-degree",
+            "weights=uniform conduct=equivocating placement=highest-degree(ties=random)",
         ),
         pytest.param(
             "averaging",

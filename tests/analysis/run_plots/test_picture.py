@@ -56,7 +56,7 @@ def test_votes_are_shares_and_a_complete_network_is_left_out() -> None:
 
 def test_a_picture_names_the_conduct_of_its_traitors() -> None:
     market = Market(traitors=2, conduct="breach(p=0.2)", rng=1)
-    assert picture(market).get_suptitle() == "Conduct of the traitors: breach(p=0.2)."
+    assert picture(market).get_suptitle() == "Traitors: breach(p=0.2)."
     assert not picture(Market(rng=1)).get_suptitle()
     generals = picture(Generals(traitors=1, conduct="forging", rng=1).run())
-    assert generals.get_suptitle() == "Conduct of the traitors: forging."
+    assert generals.get_suptitle() == "Traitors: forging."

@@ -20,7 +20,7 @@ def test_typed_levels_survive_growing_and_resuming(tmp_path: Path) -> None:
     accord.sweep("averaging", network=typed, max_steps=2, out=tmp_path)
     result = accord.resume(tmp_path)
     assert list_categories(result) == result.to_pandas()["network"].tolist() == typed
-    assert "To filter by network, write complete(n=10) as 'complete'" in repr(result.summary())
+    assert "\ncomplete(n=10) " in repr(result.summary())
 
     result = accord.Result.open(tmp_path)
     del result.manifest["wording"]  # as in a folder of an earlier version

@@ -65,9 +65,9 @@ def test_quorums_that_share_no_server_are_marked_as_not_proven() -> None:
     assert not weak.outcome()["covered"]
     assert weak.verdict.violated == ()
     assert str(weak.verdict).endswith(
-        "Safety is not guaranteed: abd is proven for quorum=3 or more, not for quorum=1"
+        "Outside the proven bounds: abd is proven for quorum=3 or more, not for quorum=1"
     )
-    assert "not guaranteed" not in str(Registers(rng=1).run().verdict)
+    assert "Outside the proven bounds" not in str(Registers(rng=1).run().verdict)
 
 
 def test_same_seed_same_run() -> None:

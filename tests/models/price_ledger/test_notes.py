@@ -4,7 +4,6 @@ import accord
 import pytest
 from accord.core.errors import InputError
 from accord.models import PriceLedger
-from accord.models.price_ledger import run_notes
 
 
 def read_notes(traitors=2, **parameters):
@@ -16,41 +15,6 @@ def test_misreport_without_a_factor_is_not_the_default_lie():
     assert "adds 10 %" in read_notes(conduct="misreport", traitors=0)
     assert not read_notes(conduct="misreport(factor=1.1)")
     assert not read_notes()
-
-
-@pytest.mark.parametrize(
-    ("slow", "cause"),
-    [
-        ({"resends": 1}, "resends=1"),
-        ({"record": ["trajectories"]}, "the recording of trajectories"),
-        ({"mechanism": "signed-median"}, "mechanism=signed-median"),
-        ({"channel": "loss"}, "channel=loss"),
-        ({"traitors": 1, "conduct": "random"}, "conduct=random"),
-        (
-            {
-                "mechanism": "averaging",
-                "channel": "loss",
-                "traitors": 1,
-                "conduct": "forging",
-                "lies_use_channel": True,
-            },
-            "lies_use_channel=True",
-        ),
-    ],
-)
-def test_the_note_on_speed_depends_on_seconds_and_comes_once(slow, cause, monkeypatch, caplog):
-    assert not read_notes(network="ring(n=20000)", resends=1)
-    monkeypatch.delenv("ACCORD_QUIET_WORKER")
-    monkeypatch.setattr(run_notes, "_slow_seconds", 0.0)
-    clock = iter(range(0, 1000, 2))
-    monkeypatch.setattr("accord.models.catalogue.price_ledger.perf_counter", lambda: next(clock))
-
-    PriceLedger(**slow, max_steps=2, rng=1).run()
-    assert not caplog.messages
-    PriceLedger(**slow, max_steps=5, rng=1).run()
-    (message,) = caplog.messages
-    assert "one by one for 6 s" in message
-    assert f"; the cause is {cause}; " in message
 
 
 def test_noisy_opinions_get_a_note_on_max_steps(caplog):
