@@ -72,6 +72,8 @@ def test_python_and_notebooks_say_that_all_runs_failed(walk: Any, tmp_path: Path
             raise RuntimeError("a <wall>")
 
     html = sweep(Broken, {}, out=tmp_path)._repr_html_()
+    assert "No run was successful.</b></p><p>Caution: 1 of 1 run failed; see result.cautions." in html
+    html = Result.open(tmp_path)._repr_html_()
     assert (
         "No run was successful.</b></p><p>Caution: 1 of 1 run failed; "
         "the first unsuccessful run is run 0: RuntimeError: a &lt;wall&gt;" in html

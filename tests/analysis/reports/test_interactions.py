@@ -103,4 +103,5 @@ def test_a_later_round_of_until_keeps_the_caution_of_a_differing_repeat(tmp_path
     with pytest.warns(SettingWarning):  # the first round repeats runs, but only the second adds any
         result = accord.sweep(NoisyReader, {}, replicates=2, most=4, until={"y": 0.001}, out="out")
     assert len(result.runs) == 4
-    assert "Runs were added although" in str(result.summary())
+    assert "Runs were added although" in " ".join(result.cautions)
+    assert "may not be comparable" in str(result.summary())

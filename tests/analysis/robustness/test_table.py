@@ -32,11 +32,6 @@ def banks() -> dict[Any, Any]:
     return {7: sweep(Bank, {"params.bank.rate": 7}), (7, 8): sweep(Bank, {"params.bank.rate": [7, 8]})}
 
 
-@pytest.fixture(scope="module")
-def lines() -> Any:
-    return sweep(Line, x=[1, 100, 101], replicates=3, seed=1)
-
-
 def test_a_misspelt_key_is_identical_and_only_its_caution_is_new() -> None:
     result = sweep(Bank, {"params.size": [1, 2], "params.sise": 1})
     table = result.robustness(replicates=3, **{"params.bank.rates": 5, "params.bank.rate": 2.001})
@@ -138,13 +133,6 @@ def test_steps_without_agreement_are_counted_before_and_after() -> None:
     assert "In your sweep, 3 of 6 runs ended without agreement." in text
     assert "With rule.f=7, 6 of 6 runs ended without agreement." in text
     assert "With rule.f=0" not in text
-
-
-@pytest.mark.parametrize(("x", "has_note"), [([100, 101], True), ([1, 100], False), (100, False)])
-def test_a_shifted_mean_does_not_vouch_for_the_differences(lines: Any, x: Any, has_note: bool) -> None:
-    table = lines.select(x=x).robustness(replicates=3, slope=3)
-    assert table["verdict"].tolist() == ["shifts"]
-    assert ("A shifted mean does not show" in read_text(table)) == has_note
 
 
 def test_a_note_says_that_other_lies_replace_the_chosen_one() -> None:

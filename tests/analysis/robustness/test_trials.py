@@ -84,7 +84,8 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
     check_finding(table, "shouts=1100", "reverses", -0.10, 0.13)
     assert table["finding"][0] == "difference: conduct=bluff minus honest"
     assert "Not varied: institution=continuous-double-auction, trader=zero-intelligence, " in read_text(table)
-    assert "vanishes" not in read_text(table)
+    assert "reverses:" not in read_text(table)
+    assert "vanishes" not in set(table["verdict"])
 
     summary = sweep("market", shouts=1100, **arguments).summary("traitor_gain", against=honest)
     assert table.filter(like="after").iloc[0].tolist() == pytest.approx(
