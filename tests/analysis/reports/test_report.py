@@ -35,7 +35,7 @@ def test_begins_with_one_figure_and_one_table_and_ends_with_the_checks(report: P
     text = report.read_text(encoding="utf-8")
     title, first, *_, last = text.split("\n## ")
     assert title == "# Who agrees?\n"
-    assert [paragraph[0] for paragraph in first.split("\n\n")][:8] == [*"ASNC!*L|"]
+    assert [paragraph[0] for paragraph in first.split("\n\n")][:8] == [*"ASNT!*L|"]
     assert "\n\nNetworks: `complete(n=6)` has 6 nodes and 15 links; `petersen` has 10 nodes" in first
     assert first.count("![") == first.count("\n\n|") == 1
     assert last.startswith("Checks against theory")
