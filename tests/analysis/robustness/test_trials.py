@@ -83,8 +83,9 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
     table = sweep("market", **arguments).robustness("traitor_gain")
     check_finding(table, "shouts=1100", "reverses", -0.10, 0.13)
     assert table["finding"][0] == "difference: conduct=bluff minus honest"
-    assert "Not varied: accidents=0, ceiling=None, conduct.share=0.2, " in read_text(table)
-    assert "vanishes" not in read_text(table)
+    assert "Not varied: institution=continuous-double-auction, trader=zero-intelligence, " in read_text(table)
+    assert "reverses:" not in read_text(table)
+    assert "vanishes" not in set(table["verdict"])
 
     summary = sweep("market", shouts=1100, **arguments).summary("traitor_gain", against=honest)
     assert table.filter(like="after").iloc[0].tolist() == pytest.approx(
@@ -163,7 +164,7 @@ def test_theorems_hold() -> None:
         (
             "averaging",
             {"traitors": 1, "conduct": "extreme", "max_steps": 5},
-            "weights=uniform conduct=equivocating placement=highest-degree",
+            "weights=uniform conduct=equivocating placement=highest-degree(ties=random)",
         ),
         pytest.param(
             "averaging",
