@@ -20,9 +20,9 @@ from typing import Any
 
 from ...core.catalogue import Catalogue, own_class
 from ...core.text_form import text_to_value
-from ._base import SCHEMING, Claims, Conduct, Joined, View
+from ._base import SCHEMING, Claims, Conduct, Joined, QuotePattern, View
 
-__all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "View", "conducts"]
+__all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "QuotePattern", "View", "conducts"]
 
 
 class _Conducts(Catalogue[type[Conduct]]):

@@ -4,6 +4,7 @@ from abc import ABC
 from collections.abc import Sequence
 from copy import copy
 from dataclasses import dataclass, replace
+from enum import IntEnum
 from typing import Any, ClassVar, Literal
 
 import numpy as np
@@ -18,7 +19,7 @@ from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Effect
 from ..reputation.outlook import Outlook, Plan
 
-__all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "View"]
+__all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "QuotePattern", "View"]
 
 
 Values = NDArray[np.float64]
@@ -32,6 +33,17 @@ _METHODS: dict[Setting, tuple[str, ...]] = {
 
 SCHEMING = ("plan", "keeps", "accuses")
 """The methods of a conduct that only markets call."""
+
+
+class QuotePattern(IntEnum):
+    """What a conduct promises about its quotes in a model of opinions. Each promise includes the previous one."""
+
+    UNKNOWN = 0
+    """The conduct promises nothing."""
+    MEMORYLESS = 1
+    """The quotes depend only on the view, so it does no harm to ask for them after a run has ended."""
+    FIXED = 2
+    """Each listener hears the same quote in every step, as long as the links stay the same."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -130,6 +142,8 @@ class Conduct(Parameters, ABC):
         True if `quote` reads `View.luck`.
     is_constant
         True if `quote` returns the same opinions in every step. Long runs are then much faster.
+    quote_pattern : QuotePattern
+        A weaker promise than `is_constant`, which also speeds up long runs of `averaging`.
     settles
         True if `quote` has no memory, clock or chance. `price-ledger` then does not wait for a later lie.
     needs_briefing
@@ -146,6 +160,7 @@ class Conduct(Parameters, ABC):
 
     needs_luck: ClassVar[bool] = False
     is_constant: ClassVar[bool] = False
+    quote_pattern: ClassVar[QuotePattern] = QuotePattern.UNKNOWN
     settles: ClassVar[bool | None] = None
     needs_briefing: ClassVar[bool] = False
     in_markets_only: ClassVar[tuple[str, ...]] = ()
@@ -186,6 +201,13 @@ class Conduct(Parameters, ABC):
     def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
         """Return the quotes of the traitors at the nodes `speakers`, one for each entry of the view."""
         return self.quote(view)
+
+    def find_quote_pattern(self) -> QuotePattern:
+        """Return the promise of the conduct's own class. A subclass may quote differently, so it inherits none."""
+        declared = vars(type(self))
+        if "is_constant" in declared and self.is_constant:
+            return QuotePattern.FIXED
+        return self.quote_pattern if "quote_pattern" in declared else QuotePattern.UNKNOWN
 
     def of(self, node: int, name: str | None) -> "Conduct":
         """Return the conduct of the traitor with this node and name. Usually, all traitors have the same one."""

@@ -10,7 +10,7 @@ from numpy.typing import ArrayLike, NDArray
 from ...core.by_party import PerParty
 from ...core.errors import InputError
 from ..messages.base import Faults
-from . import Claims, Conduct, View, conducts
+from . import Claims, Conduct, QuotePattern, View, conducts
 from ._base import Values
 
 __all__ = ["Several", "claims_of", "honoured_by", "map_nodes_to_conducts", "quoters", "quotes_of"]
@@ -84,6 +84,10 @@ class Several(PerParty, Conduct):
     @property
     def quotes(self) -> bool:
         return not self._kinds or any(each.quotes for each in self._kinds)
+
+    def find_quote_pattern(self) -> QuotePattern:
+        """Return the weakest promise among the conducts."""
+        return min((conduct.find_quote_pattern() for conduct in self._kinds), default=QuotePattern.FIXED)
 
     def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
         """Return the quotes of all traitors. Each conduct sees only the entries of its own traitors."""

@@ -19,18 +19,22 @@ References
        doi:10.1109/JSAC.2013.130413 (the adversary of the necessity proofs).
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.twins import Twins
-from . import Conduct, View
+from . import Conduct, QuotePattern, View
 
 __all__ = ["Colluding"]
 
 
 class Colluding(Conduct):
     """Quote the largest honest opinion to the upper camp, and the smallest to the lower camp."""
+
+    quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     def quote(self, view: View) -> NDArray[np.float64]:
         """Return the end of the honest range that is nearer to the listener's opinion."""

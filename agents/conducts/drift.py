@@ -13,17 +13,21 @@ References
        doi:10.1109/JSAC.2013.130413.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from . import Conduct, View
+from . import Conduct, QuotePattern, View
 
 __all__ = ["Drift"]
 
 
 class Drift(Conduct):
     """Quote a value that changes slowly."""
+
+    quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     rate: float = Field(0.01, description="change of the quote in each step")
     swing: float = Field(0.0, description="amplitude of a sine wave that is added to the quote")

@@ -22,19 +22,23 @@ References
        Languages and Systems 4 (1982) 382-401, doi:10.1145/357172.357176.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.twins import Twins
-from . import Conduct, View
+from . import Conduct, QuotePattern, View
 
 __all__ = ["Equivocating"]
 
 
 class Equivocating(Conduct):
     """Tell each neighbour something different."""
+
+    quote_pattern: ClassVar[QuotePattern] = QuotePattern.FIXED
 
     reach: float = Field(
         0.0,

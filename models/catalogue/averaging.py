@@ -480,8 +480,10 @@ class Averaging(AgreementModel[AveragingScenario]):
             if model.has_own_code:  # it can read the model
                 model.step()
                 batch = model._batch
-            else:
+            elif batch.opinions.has_fixed_quotes:
                 batch.advance(batch.choose_stride(most - before))
+            else:  # a leap would leave only the quotes of its last step
+                batch.advance()
             quotes = model.mean_quotes[self.traitors]
             for step in range(batch.steps(0) - before):
                 states.append(batch.opinions.get_opinions_after(step, 0).copy())

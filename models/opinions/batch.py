@@ -56,7 +56,7 @@ _MAX_SYMMETRIC_NODES = 10_000
 _MAX_ASYMMETRIC_NODES = 300
 _UNREACHABLE = 10_000_000  # number of steps that no run can make
 # The engine can make several steps at once. Their number grows with the steps so far, because a run can end before the
-# last of them. The states of these steps have at most this number of opinions.
+# last of them. These steps have at most this number of opinions, and of quotes.
 _PAST_STEPS_PER_LEAP_STEP = 4
 _MAX_OPINIONS_PER_LEAP = 500_000
 _HUGE_OPINION = 1e100  # a rule that received only smaller opinions must return finite ones
@@ -155,7 +155,7 @@ class Batch:
         most = int(
             min(
                 1 + self.clock // _PAST_STEPS_PER_LEAP_STEP,
-                _MAX_OPINIONS_PER_LEAP // self.opinions.now.size,
+                _MAX_OPINIONS_PER_LEAP // self.opinions.step_size,
                 most,
             )
         )
@@ -249,7 +249,7 @@ class Batch:
 
         self._lied[runs] |= (lies.lied[:, columns] & is_counted).any(axis=0)
         self._greatest_lies[runs] = stretch.greatest_lies[last_steps, places]
-        self._silences[runs] += lies.silent[columns] * (last_steps + 1)
+        self._silences[runs] += lies.silent[:, columns].sum(axis=0, where=is_counted)
 
     def _record_details(self, stretch: Stretch, last_steps: Indices) -> None:
         """Keep the statistics and the opinions of each step, if the user asked for them."""

@@ -15,6 +15,8 @@ is its true opinion. Its lies are kept apart as quotes, with one quote for each 
 
 If the next opinions depend only on the current ones, `leap` makes several steps at once, and computes the statistics of
 all of them together. Long runs of few parties are then much faster. With numba, compiled loops make these steps.
+If the traitors' quotes can change, a leap makes its steps one by one, but `Batch` still saves time by judging them
+together.
 
 **Invariants.** The results of a run are the same to the last bit, whichever other runs are in the array. To ensure
 this, each run has its own random numbers, and sums use an order that does not depend on the width of the array.
@@ -31,7 +33,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.conducts import Conduct, View
+from ...agents.conducts import Conduct, QuotePattern, View
 from ...agents.opinions.rules import Contact, Rule
 from ...core.compiled import is_worthwhile
 from ...core.loop_cache import Loops
@@ -62,7 +64,7 @@ class Lies(NamedTuple):
     sizes: Values
     """The greatest difference between a quote and the traitor's own opinion, (s, R)."""
     silent: NDArray[np.int64]
-    """Number of listeners that heard nothing in each of these steps, (R,)."""
+    """Number of listeners that heard nothing in each of these steps, (s, R)."""
 
 
 class Opinions:
@@ -94,6 +96,7 @@ class Opinions:
         self._settings = list(settings)
         self._rule = rule
         self._conduct = conduct.under(str(rule)) if conduct.needs_briefing else conduct
+        self._quote_pattern = self._conduct.find_quote_pattern()
         self.is_joined = joined
         self._needs = rule.needs()
 
@@ -112,6 +115,7 @@ class Opinions:
         self._arrange_runs(self._openings.copy())
         self._before = self._state  # the state before the last step
         self._states: Values | None = None  # all states from the first to the last step of `leap`
+        self._changing_lies: Lies | None = None  # the lies of the latest leap, unless its quotes were fixed
 
         self.quotes = self.honest_quotes = np.full(len(self.runs), np.nan)
         self.restless = np.zeros((1, len(settings)), dtype=bool)
@@ -244,28 +248,71 @@ class Opinions:
 
     @property
     def can_leap(self) -> bool:
-        """Whether the next opinions depend only on the current ones, so that `leap` is possible."""
+        """Whether the next opinions depend only on the current ones and the clock, so that `leap` is possible."""
         return (
             self._rule.contact is Contact.ALL
             and not (self._needs or self.is_changing or self.longest_delay or self._complete)
-            and (self._conduct.is_constant or not len(self.runs))
+            and (self.has_fixed_quotes or self._quote_pattern is QuotePattern.MEMORYLESS)
         )
+
+    @property
+    def has_fixed_quotes(self) -> bool:
+        """Whether each listener hears the same quotes in every step of a leap."""
+        return self._quote_pattern is QuotePattern.FIXED or not len(self.runs)
+
+    @property
+    def step_size(self) -> int:
+        """Number of opinions that a leap keeps for each step, or of quotes if these are more."""
+        if self._conduct.is_constant:  # such a traitor usually has one quote for all its listeners
+            return self._state.size
+        return max(self._state.size, len(self.quotes))
 
     def leap(self, clock: int, steps: int) -> None:
         """Make several steps, with the same results as `step`. `clock` is the number of the first one."""
+        with np.errstate(over="ignore", invalid="ignore"):  # some runs diverge before the last step
+            if self.has_fixed_quotes:
+                self._leap_with_fixed_quotes(clock, steps)
+            else:
+                self._leap_with_changing_quotes(clock, steps)
+
+    def _leap_with_fixed_quotes(self, clock: int, steps: int) -> None:
+        """Ask the traitors once, and then compute all states and their statistics together."""
         self._update_quotes(clock)
+        self._changing_lies = None
         self.restless = np.concatenate([self.restless, np.zeros((steps - 1, self._layout.runs), dtype=bool)])
 
         states = np.empty((steps + 1, *self._state.shape))
         states[0] = self._state
         self._is_compiled = is_worthwhile(steps * (self._state.size + _STEP_OVERHEAD), Loops.OPINIONS)
-        with np.errstate(over="ignore", invalid="ignore"):  # some runs diverge before the last step
-            self._fill_states(states)
-            self._states = states
-            self._before = states[-2]
-            self._state = states[-1]
-            self.honest_quotes = states[-2].reshape(-1)[self._replaced.said_by]
-            self._update_statistics()
+        self._fill_states(states)
+        self._states = states
+        self._before = states[-2]
+        self._state = states[-1]
+        self.honest_quotes = states[-2].reshape(-1)[self._replaced.said_by]
+        self._update_statistics()
+
+    def _leap_with_changing_quotes(self, clock: int, steps: int) -> None:
+        """Make the steps one by one, so that the traitors can react to each, and then join their records."""
+        states = [self._state]
+        measures = np.empty((len(self.measures), steps, self._layout.runs))
+        restless = np.empty((steps, self._layout.runs), dtype=np.bool_)
+        silent = np.empty((steps, self._layout.runs), dtype=np.int64)
+        quotes = np.empty((steps, len(self.runs)))
+        honest_quotes = np.empty_like(quotes)
+        for step in range(steps):
+            self.step(clock + step)
+            states.append(self._state)
+            measures[:, step] = self.measures[:, 0]
+            restless[step] = self.restless[0]
+            silent[step] = self._silent
+            quotes[step] = self.quotes
+            honest_quotes[step] = self.honest_quotes
+
+        self._states = np.stack(states)
+        self.measures = measures
+        self.restless = restless
+        lied, sizes = self._statistics.lies(quotes, honest_quotes, self.runs)
+        self._changing_lies = Lies(lied, sizes, silent)
 
     def _fill_states(self, states: Values) -> None:
         """Compute the states after the first one. Runs often end in a cycle of one or two states."""
@@ -405,19 +452,21 @@ class Opinions:
         _, steps, runs = self.measures.shape
         if not len(self.runs):
             sizes = np.zeros((steps, runs))
-            return Lies(sizes.astype(np.bool_), sizes, np.zeros(runs, dtype=np.int64))
+            return Lies(sizes.astype(np.bool_), sizes, sizes.astype(np.int64))
 
         if self._states is None:
             lied, sizes = self._statistics.lies(self.quotes, self.honest_quotes[None], self.runs)
-            return Lies(lied, sizes, self._silent)
+            return Lies(lied, sizes, self._silent[None])
+        if self._changing_lies is not None:
+            return self._changing_lies
 
-        # during a leap the quotes are constant, but the traitors' own opinions move
+        # the quotes of this leap were fixed, but the traitors' own opinions moved
         speakers, quotes = self._replaced.said_by[: len(self.runs)], self.quotes
         is_new = np.ones(len(quotes), dtype=np.bool_)  # a traitor usually says the same to all listeners
         is_new[1:] = (speakers[1:] != speakers[:-1]) | (quotes[1:] != quotes[:-1])
         own = self._states[:-1].reshape(steps, -1)[:, speakers[is_new]]
         lied, sizes = self._statistics.lies(quotes[is_new], own, self.runs[is_new])
-        return Lies(lied, sizes, self._silent)
+        return Lies(lied, sizes, np.broadcast_to(self._silent, lied.shape))
 
     @property
     def _silent(self) -> NDArray[np.int64]:

@@ -70,7 +70,7 @@ class Statistics:
 
         Parameters
         ----------
-        quotes : (k,)
+        quotes : (k,) or (s, k)
             The quotes, ordered by run. At least one is needed.
         own : (s, k)
             The opinion of the traitor that made the quote, in each of several steps.

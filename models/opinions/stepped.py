@@ -124,7 +124,7 @@ class _Engine(Opinions):
     @property
     def can_go_ahead(self) -> bool:
         """Whether the agents need nothing but their opinions, and quotes that are already known."""
-        return isinstance(self._rule, Agents) and super().can_leap
+        return isinstance(self._rule, Agents) and self.has_fixed_quotes and super().can_leap
 
     def _compute_next_state(self, before: Values, said: Values, earlier: Values) -> Values:
         links = self._replaced

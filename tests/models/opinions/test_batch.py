@@ -7,6 +7,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents import Rule
+from accord.agents.conducts import View, conducts
 from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
@@ -262,6 +263,9 @@ def test_silence_between_traitors_is_no_message() -> None:
         {"rule": "median", "traitors": 4, "conduct": "stubborn(value=2)"},  # some runs end in a cycle
         {"rule": "w-msr", "traitors": 2, "conduct": "stubborn(value=2)"},
         {"rule": "linear", "traitors": 3, "conduct": "silent"},
+        {"rule": "w-msr", "traitors": 2, "conduct": "equivocating(reach=0.3)", "max_steps": 150},
+        {"rule": "median", "traitors": 3, "conduct": "colluding", "max_steps": 150},
+        {"rule": "hegselmann-krause", "traitors": 2, "conduct": "drift", "max_steps": 150},
         {"rule": "linear", "weights": "constant(alpha=0.12, allow_unstable=True)"},  # diverges
         {"rule": "trimmed-mean(f=1)", "network": "watts-strogatz(n=20, k=6, p=0.3)", "max_steps": None},
     ],
@@ -275,6 +279,42 @@ def test_the_number_of_steps_at_once_changes_nothing(
     many = Averaging.run_many(scenario, seeds, record)
     monkeypatch.setattr("accord.models.opinions.batch.Batch.choose_stride", lambda _: 1)
     assert many == Averaging.run_many(scenario, seeds, record)
+
+
+class Exploding(Rule):
+    """Let an opinion grow slowly up to 1,000, and then so fast that it overflows in four steps."""
+
+    def __call__(self, own: Any, heard: Any, weights: Any) -> Any:
+        return own * np.where(own < 1000, 1.1, 1e99) + (own - own)  # infinity becomes NaN
+
+
+def test_opinions_that_overflow_after_the_end_of_a_run_cost_no_messages() -> None:
+    """Colluding traitors then quote NaN, which means silence, but these steps of the leap do not count."""
+    scenario = Averaging.Scenario(
+        network="ring(n=5)", initial=[1, 2, 3, 4, 5], rule=Exploding(), conduct={"0": "colluding"}
+    )
+    (record,) = Averaging.run_many(scenario, [Seed(1, 0)], ())
+    # 5 * 1.1**56 is the first opinion above 1,000, and the ring has ten arcs
+    assert (record.run["steps"], record.run["messages"]) == (57, 570)
+
+
+@pytest.mark.parametrize("name", ["stubborn", "equivocating", "colluding", "drift"])
+def test_a_subclass_of_a_conduct_is_asked_in_each_step_and_never_after_the_end(name: str) -> None:
+    asked = []
+
+    class Watched(conducts[name]):  # type: ignore[misc, valid-type]
+        def quote(self, view: View) -> Any:
+            asked.append(view.step)
+            return view.own
+
+    scenario = Averaging.Scenario(network="ring(n=7)", traitors=1, conduct=Watched())
+    (record,) = Averaging.run_many(scenario, [Seed(1, 0)], ())
+    assert asked == list(range(1, record.run["steps"] + 1))
+
+
+def test_stated_opinions_show_each_step_of_a_drift() -> None:
+    model = Averaging(network="ring(n=3)", initial=[5, 1, 2], conduct={"0": "drift(rate=2)"}, rng=1)
+    assert model.stated_opinions(20)[1:, 0].tolist() == list(range(7, 47, 2))
 
 
 def test_parties_can_differ_by_exactly_the_tolerance() -> None:

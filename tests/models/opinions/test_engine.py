@@ -177,7 +177,9 @@ def starts(shared: bool) -> list[Setting]:
 
 
 @pytest.mark.parametrize("rule", LEAPING, ids=str)
-@pytest.mark.parametrize("conduct", ["silent", "stubborn(value=2)"])
+@pytest.mark.parametrize(
+    "conduct", ["silent", "stubborn(value=2)", "equivocating(reach=0.3)", "colluding", "drift(swing=0.2)"]
+)
 @pytest.mark.parametrize("shared", [True, False], ids=["one network", "networks of their own"])
 @pytest.mark.parametrize("loops", [False, True], ids=["numpy", "compiled"])
 def test_several_steps_at_once_are_the_same_to_the_last_bit(
@@ -193,20 +195,19 @@ def test_several_steps_at_once_are_the_same_to_the_last_bit(
         slow.step(clock)
         moves = slow.measure_moves(np.zeros(4, dtype=int), runs)
         found.append(
-            [*slow.measures[:, 0], moves, slow.restless[0], *(each[0] for each in slow.measure_lies()[:2])]
+            [*slow.measures[:, 0], moves, slow.restless[0], *(each[0] for each in slow.measure_lies())]
         )
     use_loops(monkeypatch, loops)
     fast.leap(1, 40)
     steps, columns = (each.ravel() for each in np.indices((40, 4)))
     moves = fast.measure_moves(steps, columns).reshape(40, 4)
-    expected = np.stack([*fast.measures, moves, fast.restless, *fast.measure_lies()[:2]], axis=1)
+    expected = np.stack([*fast.measures, moves, fast.restless, *fast.measure_lies()], axis=1)
     assert np.array_equal(np.array(found, dtype=float), expected)
     assert np.array_equal(slow.now, fast.now)
-    assert np.array_equal(slow.measure_lies()[2], fast.measure_lies()[2])
     assert np.array_equal(slow.honest_quotes, fast.honest_quotes)
 
 
-@pytest.mark.parametrize("name", [name for name in conducts if conducts[name].is_constant])
+@pytest.mark.parametrize("name", ["equivocating", *(name for name in conducts if conducts[name].is_constant)])
 def test_constant_conducts_always_quote_the_same(name: str) -> None:
     engine = Opinions(starts(shared=True), rules.choose("linear"), conducts.choose(name))
     engine.step(1)
