@@ -63,6 +63,7 @@ class FigureOptions(TypedDict, total=False):
     wide: bool
     shared: str
     overview: Overview | None
+    adapt: "Callable[[DataFrame], FigureOptions] | None"
 
 
 class Figure:
@@ -105,6 +106,9 @@ class Figure:
         Axes that have the same scale in all panels of a page: "x", "y", "xy", or "" for neither.
     overview
         The map with which the results page of a study opens, if this is the study's first figure.
+    adapt
+        A function that takes a frame and returns the options that replace all of the above, for a figure whose options
+        depend on the model.
     """
 
     def __init__(
@@ -126,12 +130,14 @@ class Figure:
         wide: bool = False,
         shared: str = "",
         overview: Overview | None = None,
+        adapt: "Callable[[DataFrame], FigureOptions] | None" = None,
     ) -> None:
         update_wrapper(self, paint)
         self._paint = paint
         self._cases = cases
         self._record = record
         self._key = key
+        self._adapt = adapt
         self.features = parse_enum_members(Feature, features)
         self.theory = parse_enum_members(Theory, theory)
         self.needs = tuple(needs)
@@ -175,14 +181,31 @@ class Figure:
         """
         from ..runs.single import convert_to_result
         from ..styles.fitting import check_place
-        from ..styles.pages import panels_of, split
 
         check_place(ax, width)
         result = convert_to_result(frame)
         if result is None:
-            return self._of_frame(cast("DataFrame", frame), ax, width, options)
+            frame = cast("DataFrame", frame)
+            return self._adapt_to(frame)._of_frame(frame, ax, width, options)
         if ax is None:
             return self.page(result, width=width, **options)
+        adapted = self._adapt_to(result.runs)
+        # where only `adapt` would add panels, the single one shows the first level and names it
+        adapted.columns = self.columns
+        return adapted._draw_only_panel(result, ax, options)
+
+    def _adapt_to(self, frame: "DataFrame") -> "Figure":
+        """Return the figure with the options that suit a frame."""
+        from ..runs.frames import require_rows_and_columns
+
+        if self._adapt is None:
+            return self
+        require_rows_and_columns(frame, (), f"figure {self._name}")
+        return Figure(self._paint, **self._adapt(frame))
+
+    def _draw_only_panel(self, result: "Result", ax: "Axes", options: Mapping[str, Any]) -> "Axes":
+        from ..styles.pages import panels_of, split
+
         portable = result.without_absolute_paths()
         chosen, choice = self._chosen(portable)
         panels = panels_of(chosen, self.rows, self.columns)
@@ -276,7 +299,7 @@ class Figure:
         InputError
             If the result has no finished runs that the figure applies to, or lacks a column.
         """
-        return self._chosen(result)[0]
+        return self._adapt_to(result.runs)._chosen(result)[0]
 
     def _chosen(self, result: "Result") -> "tuple[DataFrame, str]":
         """Return the frame that a page shows, and sentences that name the runs that are shown."""
@@ -349,6 +372,8 @@ class Figure:
         from ..styles.fitting import check_place
         from ..styles.pages import add_legend, draw_page, panels_of
 
+        if self._adapt is not None:
+            return self._adapt_to(result.runs).page(result, width=width, **options)
         check_place(None, width)
         result = result.without_absolute_paths()
         frame, choice = self._chosen(result)

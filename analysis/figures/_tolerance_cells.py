@@ -7,27 +7,45 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.patches import Patch
 from matplotlib.ticker import PercentFormatter
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
 from ..labels import level_labels, plural
 from ..runs.quantities import quantities
-from ..statistics.endings import read_outcome
+from ..statistics.endings import Outcome
 from ..styles.heat_map import heat_map
 from ..styles.style import GREY
 from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
 
-__all__ = ["add_tolerance_key", "draw_tolerance_cells", "note_undecided_runs"]
+__all__ = ["add_tolerance_key", "draw_tolerance_cells", "note_undecided_runs", "tabulate_worst_attacks"]
 
 _ROOM = 120  # largest number of cells for which the map shows numbers
 _LETTERS = 30  # number of digits that fit below a panel; with more, some columns have no label
 _SHOWN = quantities["tolerated"]
 
 
-def add_tolerance_key(page: Page, drawn: Sequence[Axes]) -> None:
+def tabulate_worst_attacks(
+    tolerated: Outcome, rows: "Series[str]", traitors: "Series[int]", attacks: "Series[int]"
+) -> DataFrame:
+    """Return the share of successes under the worst attack, for each row of a map and each number of traitors.
+
+    The arguments have one entry for each run. The columns `lower` and `upper` are the two ends of the share, and
+    `undecided` is the part of the cell to cover.
+    """
+    lower, upper = tolerated.compute_range()
+    outcomes = DataFrame({"lower": lower, "upper": upper, "untested": lower.isna()}, dtype=float)
+    by_attack = outcomes.groupby([rows, traitors, attacks]).mean()
+
+    # the two ends of a range can come from different attacks
+    cells = by_attack.groupby(level=[0, 1]).agg({"lower": "min", "upper": "min", "untested": "max"})
+    inconclusive = (cells["upper"] - cells["lower"]).fillna(0)  # as a share of the tested runs
+    return cells.assign(undecided=cells["untested"] + inconclusive * (1 - cells["untested"]))
+
+
+def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _SHOWN.title) -> None:
     """Add a colour bar, and explain the colour of undecided runs if there are any."""
     mesh = drawn[0].collections[0]
     bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
-    bar.set_label(f"{_SHOWN.title} (share of runs)")
+    bar.set_label(f"{title} (share of runs)")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
     if any(each.get_label() == UNDECIDED_LABEL for ax in drawn for each in ax.patches):
@@ -68,8 +86,8 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
     ax.set_ylabel("")
 
 
-def note_undecided_runs(runs: DataFrame, ax: Axes) -> None:
+def note_undecided_runs(tolerated: Outcome, ax: Axes) -> None:
     """Write below a map how many of its runs were inconclusive or untested, if any."""
-    count = int(read_outcome(runs, "tolerated").values.isna().sum())
+    count = int(tolerated.values.isna().sum())
     if count:
-        note(ax, f"{count:,} of {plural(len(runs), 'run')} undecided")
+        note(ax, f"{count:,} of {plural(len(tolerated.values), 'run')} undecided")

@@ -3,9 +3,15 @@
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
+from ..runs.frames import number_groups
 from ..statistics.endings import read_outcome
 from . import Overview, figure
-from ._tolerance_cells import add_tolerance_key, draw_tolerance_cells, note_undecided_runs
+from ._tolerance_cells import (
+    add_tolerance_key,
+    draw_tolerance_cells,
+    note_undecided_runs,
+    tabulate_worst_attacks,
+)
 
 __all__ = ["rule_tolerance"]
 
@@ -32,13 +38,8 @@ def rule_tolerance(runs: DataFrame, *, ax: Axes) -> None:
         `rule`, `conduct`, `traitors`, `agreement` and `validity`, one row for each run.
     """
     tolerated = read_outcome(runs, "tolerated")
-    lower, upper = tolerated.compute_range()
-    outcomes = DataFrame({"lower": lower, "upper": upper, "untested": lower.isna()}, dtype=float)
-    attacks = outcomes.groupby([runs["rule"].map(str), runs["traitors"], runs["conduct"].map(str)]).mean()
-
-    # the two ends of a range can come from different conducts
-    cells = attacks.groupby(["rule", "traitors"]).agg({"lower": "min", "upper": "min", "untested": "max"})
-    cells["undecided"] = (cells["upper"] - cells["lower"]).fillna(0).clip(lower=cells["untested"])
+    attacks = number_groups(runs, ["conduct"])
+    cells = tabulate_worst_attacks(tolerated, runs["rule"].map(str), runs["traitors"], attacks)
     ranking = cells["lower"].groupby("rule").mean().sort_values(ascending=False, kind="stable").index
     shares, upper_shares, undecided = (
         cells[name].unstack("traitors").reindex(ranking) for name in ("lower", "upper", "undecided")
@@ -49,4 +50,4 @@ def rule_tolerance(runs: DataFrame, *, ax: Axes) -> None:
         text.set_text(text.get_text().replace("\n", ""))
     if runs["conduct"].nunique() > 1:
         ax.set_xlabel("Traitors (worst lie tried)")
-    note_undecided_runs(runs, ax)
+    note_undecided_runs(tolerated, ax)

@@ -1,16 +1,28 @@
-"""Number of traitors that a network tolerates: share of runs that agreed and stayed valid."""
+"""Number of traitors that a network tolerates: share of runs that withstood them."""
+
+from functools import partial
 
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
-from ..statistics.endings import read_outcome
+from ..runs.frames import number_groups
+from ..runs.scenarios import described
+from ..runs.setting_columns import find_model_class, get_field_name
+from ..runs.withstanding import can_judge_withstanding, judge_withstanding
+from ..statistics.endings import Outcome, read_outcome
 from . import Overview, figure
-from ._tolerance_cells import add_tolerance_key, draw_tolerance_cells, note_undecided_runs
+from ._base import FigureOptions
+from ._tolerance_cells import (
+    add_tolerance_key,
+    draw_tolerance_cells,
+    note_undecided_runs,
+    tabulate_worst_attacks,
+)
 
 __all__ = ["tolerance_map"]
 
-
-@figure(
+_DEFENCES = ("rule", "mechanism", "protocol")  # a model with standard attacks has one of these fields
+_OPTIONS = FigureOptions(
     features=("network",),
     needs=("network", "traitors", "agreement", "validity"),
     rows="placement",
@@ -20,26 +32,74 @@ __all__ = ["tolerance_map"]
     shared="xy",
     overview=Overview("tolerated", columns="traitors", rows="network"),
 )
-def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
-    """Share of runs in which the honest parties agreed and stayed within the range of their initial opinions.
 
-    Each row is a network, and each column is a number of traitors. The numbers in the cells are percentages. A cell
-    shows 100 only if this is true of all its runs, and 0 only if it is true of none. Hatched cells have no runs.
-    Undecided runs cover their part of a cell in pink. Inconclusive runs, such as those that had not agreed at the step
-    limit, give a range: they count first as failures, and then as successes. The colour shows the lower end. A question
-    mark means that untested runs are left out.
+
+def _choose_options(runs: DataFrame) -> FigureOptions:
+    """Return the options with which the map shows what `Result.tolerance` judges, if the model has this table."""
+    options = _OPTIONS.copy()
+    options["combines"] = _list_attack_fields(runs)
+    model = find_model_class(runs)
+    if model is None or not can_judge_withstanding(model, runs.columns):
+        return options
+
+    options["needs"] = ("network", "traitors")
+    options["cases"] = lambda result: described(result.runs)  # runs with an error count, too
+    options["columns"] = next((field for field in _DEFENCES if field in model.Scenario.model_fields), None)
+    if model.Scenario.tolerance_criterion.success != "tolerated":  # agreement and validity are not enough
+        options["key"] = partial(add_tolerance_key, title="Tolerated")
+    return options
+
+
+@figure(**(_OPTIONS | {"adapt": _choose_options}))
+def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
+    """Share of runs that withstood their traitors.
+
+    Each row is a network, and each column is a number of traitors. Models with standard attacks are judged as in
+    `result.tolerance()`, so a stall or an error is a failure, and a cell shows the worst conduct that was tried (in
+    `generals`, with the worst inputs). In other models, agreement and validity must hold. The numbers are percentages.
+    A cell shows 100 only if all its runs succeeded, and 0 only if none did. Hatched cells have no runs. Undecided runs
+    cover their part of a cell in pink. Inconclusive runs, such as those that had not agreed at the step limit, give a
+    range: they count first as failures, and then as successes. The colour shows the lower end. A question mark means
+    that untested runs are left out.
 
     Parameters
     ----------
     runs
-        `network`, `traitors`, `agreement` and `validity`, one row for each run.
+        `network`, `traitors`, `agreement` and `validity`, one row for each run. The judgement of `result.tolerance()`
+        also needs `model` and the other results of `result.runs`; without them, only agreement and validity count.
     """
     # the network is missing in markets in which every buyer can deal with every seller
     networks = runs["network"].map(str)
-    tolerated = read_outcome(runs, "tolerated")
-    share, upper, undecided = (
-        each.groupby([networks, runs["traitors"]]).mean().unstack("traitors").reindex(networks.unique())
-        for each in (*tolerated.compute_range(), tolerated.values.isna())
+    attack_fields = _list_attack_fields(runs)
+    attacks = number_groups(
+        runs, [column for column in runs.columns if get_field_name(column) in attack_fields]
     )
+    tolerated = _read_tolerated(runs)
+    cells = tabulate_worst_attacks(tolerated, networks, runs["traitors"], attacks)
+    share, upper, undecided = (
+        cells[name].unstack("traitors").reindex(networks.unique()) for name in ("lower", "upper", "undecided")
+    )
+
     draw_tolerance_cells(share, upper, undecided, ax)
-    note_undecided_runs(runs, ax)
+    if attacks.nunique() > 1:
+        ax.set_xlabel("Traitors (worst attack)")
+    note_undecided_runs(tolerated, ax)
+
+
+def _list_attack_fields(runs: DataFrame) -> list[str]:
+    """Return the settings whose worst level a cell shows. Placements have their own panels instead."""
+    model = find_model_class(runs)
+    if model is None or not model.Scenario.standard_attacks:
+        return []
+    pooled = model.Scenario.tolerance_criterion.pooled
+    return ["conduct", *(field for field in pooled if field != "placement")]
+
+
+def _read_tolerated(runs: DataFrame) -> Outcome:
+    """Return whether each run withstood its traitors."""
+    model = find_model_class(runs)
+    if model is None or not can_judge_withstanding(model, runs.columns):
+        return read_outcome(runs, "tolerated")
+    judged = judge_withstanding(model, runs)
+    values = judged.is_tolerated.astype(float).mask(judged.is_undecided)
+    return Outcome(values, is_share=True, gaps={"inconclusive": judged.is_undecided}, bounds=(0, 1))

@@ -1,7 +1,13 @@
 """The tolerance map: cells show shares of runs."""
 
+from typing import Any
+
 import pandas as pd
+import pytest
+from accord import Result, sweep
+from accord.agents.conducts import Conduct, View
 from accord.analysis.figures.tolerance_map import tolerance_map
+from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 RUNS = pd.DataFrame(
@@ -36,3 +42,92 @@ def test_cells_that_were_not_run_are_hatched() -> None:
 def test_large_maps_have_no_numbers() -> None:
     runs = pd.concat([RUNS[:1].assign(traitors=count) for count in range(121)])
     assert not tolerance_map(runs, ax=Figure().add_subplot()).texts
+
+
+def run_sweep(model: str, **factors: Any) -> Result:
+    return sweep(model, factors, replicates=1, seed=1, workers=1, progress=False)
+
+
+def read_texts(ax: Axes) -> list[str]:
+    return [text.get_text() for text in ax.texts]
+
+
+@pytest.fixture(scope="module")
+def ring() -> Result:
+    """On a ring, one silent traitor stalls a quorum of two, but a proof takes the other way round."""
+    mechanisms = ["averaging", "quorum(size=2)", "merkle"]
+    return run_sweep(
+        "price-ledger", network="ring(n=8)", mechanism=mechanisms, traitors=1, conduct="byzantine"
+    )
+
+
+def test_each_mechanism_has_a_panel_with_its_worst_conduct(ring: Result) -> None:
+    *panels, bar = tolerance_map.page(ring).axes
+    assert [ax.get_title() for ax in panels] == ["Averaging", "Quorum", "Merkle"]
+    assert [read_texts(ax) for ax in panels] == [["0"], ["0"], ["100"]]
+    assert bar.get_ylabel() == "Tolerated (share of runs)"
+
+
+def test_a_stall_is_a_failure(ring: Result) -> None:
+    stalled = ring.select(mechanism="quorum(size=2)", conduct="silent")
+    assert stalled.tolerance()["failure"].tolist() == ["unfinished"]
+    assert read_texts(tolerance_map(stalled.runs, ax=Figure().add_subplot())) == ["0"]
+
+
+def test_given_axes_show_the_first_mechanism_and_name_it(ring: Result) -> None:
+    for source in (ring, ring.runs):
+        ax = tolerance_map(source, ax=Figure().add_subplot())
+        assert read_texts(ax) == ["0"]
+        assert ax.get_title(loc="left").startswith("Shown: mechanism = averaging (1 of 3 levels).")
+
+
+@pytest.mark.parametrize(
+    ("model", "factors"),
+    [
+        ("vectors", {"network": "complete(n=7)", "conduct": ["silent", "equivocating"]}),
+        ("generals", {"network": "complete(n=4)", "protocol": "bracha", "conduct": "silent"}),
+        ("registers", {"conduct": ["silent", "forging"]}),
+        ("treaty", {"conduct": "silent"}),
+    ],
+)
+def test_the_first_cell_below_100_is_where_the_table_fails(model: str, factors: dict[str, Any]) -> None:
+    result = run_sweep(model, traitors=[0, 1, 2], **factors)
+    (fails_at,) = result.tolerance()["fails_at"]
+    cells = read_texts(tolerance_map.page(result).axes[0])
+    assert cells[: fails_at + 1] == ["100"] * fails_at + ["0"]
+
+
+def test_the_ends_of_a_range_can_come_from_different_conducts() -> None:
+    """Under one conduct, three of four runs reach the limit. Under the other, one run comes to rest apart."""
+    runs = pd.DataFrame(
+        {
+            "conduct": ["silent"] * 4 + ["colluding"] * 4,
+            "agreement": ["inconclusive"] * 3 + ["held"] * 4 + ["violated"],
+            "termination": ["inconclusive"] * 3 + ["held"] * 5,
+        }
+    ).assign(model="averaging", network="karate", traitors=1, validity="held")
+    ax = tolerance_map(runs, ax=Figure().add_subplot())
+    assert read_texts(ax) == ["25–\n75", "3 of 8 runs undecided"]
+
+
+@pytest.mark.parametrize(
+    ("model", "factor", "levels", "cell"),
+    [("generals", "initial", ["bits", "bits(p=1)"], "0"), ("market", "conduct", ["silent", "breach"], "100")],
+)
+def test_only_models_with_standard_attacks_show_the_worst_level(
+    model: str, factor: str, levels: list[str], cell: str
+) -> None:
+    runs = RUNS[:2].assign(model=model, traitors=1, **{factor: levels})
+    assert read_texts(tolerance_map(runs, ax=Figure().add_subplot())) == [cell]
+
+
+class Broken(Conduct):
+    """Raise an error in place of a quote."""
+
+    def quote(self, view: View) -> Any:
+        raise ArithmeticError("no quote")
+
+
+def test_a_run_with_an_error_is_a_failure() -> None:
+    result = run_sweep("averaging", network="complete(n=4)", traitors=[0, 1], conduct=["silent", Broken()])
+    assert read_texts(tolerance_map.page(result).axes[0]) == ["100", "0"]
