@@ -90,6 +90,8 @@ class Opinions:
         The mass on its way, for rules with the contact "push" on links with delays.
     """
 
+    measures: Values
+
     def __init__(
         self, settings: Sequence[Setting], rule: Rule, conduct: Conduct, *, joined: bool = False
     ) -> None:
@@ -249,11 +251,11 @@ class Opinions:
     @property
     def can_leap(self) -> bool:
         """Whether the next opinions depend only on the current ones and the clock, so that `leap` is possible."""
-        return (
-            self._rule.contact is Contact.ALL
-            and not (self._needs or self.is_changing or self.longest_delay or self._complete)
-            and (self.has_fixed_quotes or self._quote_pattern is QuotePattern.MEMORYLESS)
-        )
+        if self._rule.contact is not Contact.ALL or self._needs or self._complete:
+            return False
+        if self.is_changing or self.longest_delay:
+            return False
+        return self.has_fixed_quotes or self._quote_pattern is QuotePattern.MEMORYLESS
 
     @property
     def has_fixed_quotes(self) -> bool:

@@ -182,7 +182,7 @@ def test_figures_that_were_drawn_before_are_told(tmp_path: Path) -> None:
 def test_one_that_fails_does_not_cost_the_rest(
     result: Result, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def broken(*_: object, **__: object) -> None:
+    def broken(runs: object, *, ax: object) -> None:
         raise ZeroDivisionError("a bug")
 
     monkeypatch.setattr(figures["tolerance-map"], "_paint", broken)

@@ -282,10 +282,10 @@ def test_the_number_of_steps_at_once_changes_nothing(
 
 
 class Exploding(Rule):
-    """Let an opinion grow slowly up to 1,000, and then so fast that it overflows in four steps."""
+    """Let an opinion grow slowly up to 500, and then so fast that it overflows in four steps."""
 
     def __call__(self, own: Any, heard: Any, weights: Any) -> Any:
-        return own * np.where(own < 1000, 1.1, 1e99) + (own - own)  # infinity becomes NaN
+        return own * np.where(own < 500, 1.1, 1e99) + (own - own)  # infinity becomes NaN
 
 
 def test_opinions_that_overflow_after_the_end_of_a_run_cost_no_messages() -> None:
@@ -294,8 +294,8 @@ def test_opinions_that_overflow_after_the_end_of_a_run_cost_no_messages() -> Non
         network="ring(n=5)", initial=[1, 2, 3, 4, 5], rule=Exploding(), conduct={"0": "colluding"}
     )
     (record,) = Averaging.run_many(scenario, [Seed(1, 0)], ())
-    # 5 * 1.1**56 is the first opinion above 1,000, and the ring has ten arcs
-    assert (record.run["steps"], record.run["messages"]) == (57, 570)
+    # 5 * 1.1**49 is the first opinion above 500, and the ring has ten arcs
+    assert (record.run["steps"], record.run["messages"]) == (50, 500)
 
 
 @pytest.mark.parametrize("name", ["stubborn", "equivocating", "colluding", "drift"])
