@@ -293,7 +293,7 @@ def test_opinions_that_overflow_after_the_end_of_a_run_cost_no_messages() -> Non
     scenario = Averaging.Scenario(
         network="ring(n=5)", initial=[1, 2, 3, 4, 5], rule=Exploding(), conduct={"0": "colluding"}
     )
-    (record,) = Averaging.run_many(scenario, [Seed(1, 0)], ())
+    record, _ = Averaging.run_many(scenario, [Seed(1, 0), Seed(1, 1)], ())  # a single run would not leap
     # 5 * 1.1**49 is the first opinion above 500, and the ring has ten arcs
     assert (record.run["steps"], record.run["messages"]) == (50, 500)
 
@@ -308,8 +308,9 @@ def test_a_subclass_of_a_conduct_is_asked_in_each_step_and_never_after_the_end(n
             return view.own
 
     scenario = Averaging.Scenario(network="ring(n=7)", traitors=1, conduct=Watched())
-    (record,) = Averaging.run_many(scenario, [Seed(1, 0)], ())
-    assert asked == list(range(1, record.run["steps"] + 1))
+    records = Averaging.run_many(scenario, [Seed(1, 0), Seed(1, 1)], ())
+    last_step = max(record.run["steps"] for record in records)
+    assert asked == list(range(1, last_step + 1))
 
 
 def test_stated_opinions_show_each_step_of_a_drift() -> None:
