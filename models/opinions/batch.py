@@ -176,9 +176,12 @@ class Batch:
         """Make the next steps of every run that is not over. Each run ends at the first step that ends it."""
         if steps == 1:
             self.opinions.step(self.clock + 1)
-        else:
-            self.opinions.leap(self.clock + 1, steps)
-        self._account_for_steps(steps)
+            self._account_for_steps(1)
+            return
+
+        self.opinions.leap(self.clock + 1, steps)
+        with np.errstate(over="ignore", invalid="ignore"):  # opinions can overflow after the end of their run
+            self._account_for_steps(steps)
 
     def _account_for_steps(self, steps: int) -> None:
         """Check and record the steps that the engine has just made, and retire the runs that are over."""
