@@ -205,7 +205,7 @@ def panel_title(column: str, label: str) -> str:
     if column == "traitors" and label.isdecimal():
         return plural(int(label), "traitor")
     if column == "placement":
-        return f"{label} placement"
+        return "Around one victim" if label == "Around" else f"{label} placement"
     if column in ("nodes", "discount") or (column == "quota" and label.isdecimal()):
         return f"{column[0]} = {label}"
     if column in ("tax", "debt", "ceiling", "floor"):

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...core.errors import InputError
-from ...core.parameters import Parameters, get_public_name
+from ...core.parameters import Parameters, get_public_name, is_of_accord
 from ..language.briefing import Briefing
 from ..messages.base import Faults
 from ..messages.faulty_machine import Puppet, Role
@@ -202,12 +202,18 @@ class Conduct(Parameters, ABC):
         """Return the quotes of the traitors at the nodes `speakers`, one for each entry of the view."""
         return self.quote(view)
 
+    def has_constant_quotes(self) -> bool:
+        """Return `is_constant`, unless this class has inherited it from a built-in conduct with other quotes."""
+        if not self.is_constant:
+            return False
+        promiser: Any = next(base for base in type(self).__mro__ if "is_constant" in vars(base))
+        return type(self).quote is promiser.quote or not is_of_accord(promiser)
+
     def find_quote_pattern(self) -> QuotePattern:
-        """Return the promise of the conduct's own class. A subclass may quote differently, so it inherits none."""
-        declared = vars(type(self))
-        if "is_constant" in declared and self.is_constant:
+        """Return what the conduct promises. A subclass may quote differently, so it inherits no `quote_pattern`."""
+        if self.has_constant_quotes():
             return QuotePattern.FIXED
-        return self.quote_pattern if "quote_pattern" in declared else QuotePattern.UNKNOWN
+        return self.quote_pattern if "quote_pattern" in vars(type(self)) else QuotePattern.UNKNOWN
 
     def of(self, node: int, name: str | None) -> "Conduct":
         """Return the conduct of the traitor with this node and name. Usually, all traitors have the same one."""

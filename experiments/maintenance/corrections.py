@@ -594,5 +594,10 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         refusal=ONE_WAY_LINKS,
         other_models=("vectors",),
     ),
+    "inherited-quotes": Correction(
+        OWN_CODE,
+        "your subclass of stubborn, extreme or silent is asked for its quote in every step",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

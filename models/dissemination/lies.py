@@ -217,7 +217,9 @@ class Quotes:
 
         if task.statements is None:
             distortions = list_price_changing_conducts(coalition.conduct)
-            self._is_constant = all(type(single) is Misreport or single.is_constant for single in distortions)
+            self._is_constant = all(
+                type(single) is Misreport or single.has_constant_quotes() for single in distortions
+            )
             self.told = np.full((len(self._listeners), len(task.prices)), np.nan)
         else:
             self._is_constant = True

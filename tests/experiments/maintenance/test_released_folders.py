@@ -314,7 +314,14 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     for name in ("nested-entries", "key-types"):  # see test_old_entries.py
         assert "0.7.0" in versions[name]
         newer.add(name)
-    after_080 = ["worst-broadcast", "worst-treaty", "inner-settings", "neighbour-loops", "ledger-indices"]
+    after_080 = [
+        "inherited-quotes",
+        "worst-broadcast",
+        "worst-treaty",
+        "inner-settings",
+        "neighbour-loops",
+        "ledger-indices",
+    ]
     for name in after_080:  # see the other files test_old_*.py
         assert "0.8.0" in versions[name]
         newer.add(name)
