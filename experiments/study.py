@@ -14,11 +14,15 @@ from ..core.text_form import parse_text_form
 from ..models import files
 from ..models.records import Detail
 from .answer import Answer, cell
+from .expected_cautions import check_expected_cautions
 
 if TYPE_CHECKING:
     from .result import Result
 
 __all__ = ["Answer", "Small", "Study", "cell", "is_folder_name", "read_study"]
+
+# the fields that the manifest records beside the plan, because they affect no run
+_DESCRIPTIVE_FIELDS = {"name", "question", "measures", "figures", "answer", "preview", "expected_cautions"}
 
 
 def is_folder_name(name: str) -> bool:
@@ -113,12 +117,30 @@ class Study(Parameters):
     small: Small = Field(Small(), description="the changes for the small version")
     answer: Answer | None = Field(None, description="the answer in words, from cells of the study's tables")
     preview: bool = Field(False, description="whether this is the small version")
+    expected_cautions: Annotated[dict[str, str], AfterValidator(check_expected_cautions)] = Field(
+        {},
+        description="for each kind of caution that follows from the design, such as cut-runs, a sentence with the "
+        "reason; if the study runs unchanged, only its report and result.cautions show these cautions",
+    )
 
     def but(self, **changes: Any) -> Any:
-        """Return a copy with some fields changed. Factors that `changes` does not name keep their levels."""
+        """Return a copy with some fields changed. Factors that `changes` does not name keep their levels.
+
+        A copy with other runs expects no cautions, unless `changes` declares them again.
+        """
         if isinstance(changes.get("factors"), Mapping):
             changes["factors"] = {**self.factors, **changes["factors"]}
+        if self.expected_cautions and self._would_change_runs(changes):
+            changes.setdefault("expected_cautions", {})
         return super().but(**changes)
+
+    def _would_change_runs(self, changes: Mapping[str, Any]) -> bool:
+        fields = dict(self)
+        names = changes.keys() - _DESCRIPTIVE_FIELDS
+        try:
+            return any(changes[name] != fields.get(name) for name in names)
+        except ValueError:  # a comparison with an array or a table has no truth value
+            return True
 
     def at_small_size(self) -> "Study":
         """Return the small version of the study, which is a quick test.
@@ -137,6 +159,7 @@ class Study(Parameters):
             replicates=self.small.replicates or self.replicates,
             points=self.small.points or self.points,
             preview=True,
+            expected_cautions=self.expected_cautions,
         )
         return small
 
@@ -161,8 +184,7 @@ class Study(Parameters):
             where=self.where, control=self.control,
             design=self.design, points=self.points, nested=self.nested, until=self.until, most=self.most,
         )  # fmt: skip
-        kept = {"name", "question", "measures", "figures", "answer", "preview"}
-        record = self.model_dump(include=kept, mode="json")
+        record = self.model_dump(include=_DESCRIPTIVE_FIELDS, mode="json")
         return run_plan(
             plan,
             workers=workers,

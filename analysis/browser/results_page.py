@@ -9,6 +9,7 @@ import solara
 from solara.alias import rv
 
 from ...core.errors import InputError
+from ...experiments.expected_cautions import list_unexpected_cautions
 from ...experiments.result import Result
 from ..figures import figures
 from ..labels import heading, plural
@@ -90,7 +91,7 @@ def About(result: Result, reload: Callable[[], None]) -> None:
         with solara.Row(gap="12px", style="align-items: center"):
             solara.Text(f"{runs} of {result.manifest['identity']['model']}: {counts}")
             solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
-        cautions = solara.use_memo(lambda: result.cautions, [id(result)])
+        cautions = solara.use_memo(lambda: list_unexpected_cautions(result), [id(result)])
         for caution in cautions:
             solara.Warning(format_caution(caution), dense=True)
         for line in result.manifest["plan"].get("networks", ()):

@@ -123,7 +123,7 @@ def _list_study_fields(study: Any) -> Iterator[str]:
 def _collect_study_fields(study: Any) -> dict[str, Any]:
     """Return the fields of a study (a predefined sweep) that are known before it runs."""
     fields = dict(study)
-    del fields["answer"], fields["preview"]
+    del fields["answer"], fields["preview"], fields["expected_cautions"]
     fields["small"] = _describe_small_version(study)
 
     if study.design == _ZIPPED_DESIGN:

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ...core.errors import InputError
+from ...experiments.expected_cautions import list_unexpected_cautions
 from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.result import Result
 from ...experiments.study import Study
@@ -147,7 +148,7 @@ def _complete_findings(
         first_screen,
         figure=all_figures[0] if all_figures else None,
         measure_answers=conclusions,
-        cautions=[*cautions, *result.cautions],
+        cautions=[*cautions, *list_unexpected_cautions(result)],
         notes=notes,
         circumstances=describe_circumstances(result),
     )

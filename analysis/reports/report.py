@@ -15,11 +15,13 @@ from pathlib import Path
 from typing import Any
 
 from ...core.files_in_use import write_text_file
+from ...experiments.expected_cautions import read_expected_cautions
 from ...experiments.folders.links import check_destination
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.stored_files import without_folders
 from ..labels import heading, number, plural
+from ..runs.cautions import format_caution
 from ..statistics.excerpts import select_excerpt
 from .document import Report, write_document
 from .escaping import escape_markdown, format_code
@@ -119,6 +121,7 @@ def write_report(
     # describe the runs
     lines += [Heading("What was run"), "", *describe_design(result), ""]
     lines += _describe_study(study, selected, findings.answer_error)
+    lines += _describe_expected_cautions(selected)
     lines += _write_factor_table(result, folder)
     if not further_figures.has_section:  # the notes would be there, but also apply to the main figure
         lines += figure_notes
@@ -187,6 +190,15 @@ def _describe_study(study: Study, result: Result, answer_error: str) -> Iterator
         yield from _suggest_measures_and_figures(result)
     if answer_error:
         yield from (escape_markdown(f"The study's answer is not shown, because {answer_error}."), "")
+
+
+def _describe_expected_cautions(result: Result) -> Iterator[str]:
+    """Yield the cautions that the first screen leaves out, each kind with the study's reason."""
+    for kind, reason in read_expected_cautions(result).items():
+        cautions = [format_caution(caution) for caution in result.cautions if caution.kind == kind]
+        if cautions:
+            paragraph = " ".join([*cautions, "The study expects this.", reason])
+            yield from (escape_markdown(paragraph), "")
 
 
 def _write_factor_table(result: Result, folder: Path) -> list[str]:

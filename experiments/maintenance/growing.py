@@ -17,6 +17,7 @@ from numpy.typing import NDArray
 
 from ..designs.design import Design
 from ..designs.plan import Plan
+from ..expected_cautions import EXPECTED_CAUTIONS_KEY
 from ..folders.claiming import check_files, with_recorded_meanings
 from ..folders.file_names import shard_numbers
 from ..folders.identities import (
@@ -85,6 +86,9 @@ def grow(folder: Path, plan: Plan) -> bool:
     }
     if not np.array_equal(places, np.arange(len(plan.design))):
         larger.pop("cautions", None)  # the store writes those of the new points
+    larger.pop(
+        EXPECTED_CAUTIONS_KEY, None
+    )  # the larger sweep expects cautions only if its own study declares them
     old = shard_numbers(folder)
     named = replace(
         plan.layout,

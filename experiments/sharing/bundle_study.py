@@ -6,6 +6,7 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form
+from ..expected_cautions import EXPECTED_CAUTIONS_KEY
 from ..user_code.class_labels import rename_label
 from ..user_code.given_classes import list_unlisted_code, read_given_classes
 from ..user_code.stored_files import HERE, renamed
@@ -61,6 +62,7 @@ def _format_header(manifest: Mapping[str, Any]) -> list[str]:
     fields = {name: plan[name] for name in ("replicates", "seed", "record")}
     fields |= {name: about[name] for name in ("measures", "figures") if about.get(name)}
     fields |= {"where": plan["where"] or None, "answer": manifest.get("study_answer")}
+    fields["expected_cautions"] = manifest.get(EXPECTED_CAUTIONS_KEY) or None
     return lines + _format_pairs(fields)
 
 
