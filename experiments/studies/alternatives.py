@@ -65,17 +65,15 @@ alternatives = Study(
     measures=("alternatives", "balanced-outcomes", "stable-prices"),
     figures=("alternatives",),
     answer=Answer(
-        "When buyers hear of rival offers, going from one buyer to three raises the seller's mean gain from {one:.0f} "
-        "to {three:.0f}. Inventing offers raises it to {lying:.0f}, unless offers must be signed. Yet partners "
-        "guarantee little: a kite network's centre has four, and gets only {kite:.1f} of 24 points.",
+        "Alternative buyers are worth a lot to a seller, and lying about them adds a little more. The seller has one "
+        "good, which each buyer values at up to 100, and tells the buyers about each other's offers. It earns "
+        "{one:.0f} on average with one buyer, and {three:.0f} with three. If it also invents rival offers, it earns "
+        "{lying:.0f} with three. This lie gains nothing if offers must carry their bidder's signature.",
         one=cell("gain", buyers=1, rival_offers="told", conduct="honest"),
         three=cell("gain", buyers=3, rival_offers="told", conduct="honest"),
         lying=cell("gain", buyers=3, rival_offers="told", conduct="inventing"),
         signed=cell("change", buyers=3, rival_offers="signed", conduct="inventing"),
-        kite=cell(
-            "gain", table="balanced-outcomes", rival_offers="told", where="network.str.contains('kite')"
-        ),
-        holds="one < three < lying and abs(signed) < 1e-9 and kite < 13",
+        holds="three > 1.25 * one and 0 < lying - three < (three - one) / 2 and abs(signed) < 1e-9",
     ),
     small=Small(factors={"network": ["star(n=2)", "star(n=4)", "path(n=4)", _KITE, _MARKET]}, replicates=3),
 )

@@ -36,4 +36,7 @@ bias = Study(
         holds="constant == two == 1 and plain == others == 0 and sensor > 0.01",
     ),
     small=Small(factors={"network": "petersen", "max_steps": 500}, replicates=2),
+    expected_cautions={
+        "cut-runs": "Under a growing bias, the disagreement of the proportional controller grows without end.",
+    },
 )

@@ -37,9 +37,11 @@ bluffs = Study(
     figures=("incentives",),
     small=Small(factors={"network": "ring(n=3)", "traitors": list(range(4))}, replicates=4),
     answer=Answer(
-        "Yes, against these honest tactics. In three separate games between honesty and one bluff, {small:.0%} choose "
-        "a small bluff, {medium:.0%} a medium one and {large:.0%} a large one. The small bluff costs nothing. The "
-        "others give hawk–dove games, in which deadlocks leave the parties {kept:.0%} and {left:.0%} of their gains.",
+        "Yes, a bluff pays against an honest opponent who concedes gradually. Two parties split a pie, and a bluffer "
+        "refuses less than a fixed share. If this share is 40 %, two bluffers can still agree, so everyone bluffs and "
+        "nothing is lost. If it is 60 %, two bluffers get no deal, so bluffing stops paying once {medium:.0%} of the "
+        "parties bluff, and together the parties keep {kept:.0%} of what they would earn without bluffs. If it is 75 "
+        "%, {large:.0%} bluff, and the parties keep {left:.0%}.",
         first=cell("temptation_low", kind="one more liar", others=0, of_rows="least"),
         small=cell("share", kind="stable", conduct=_SMALL),
         medium=cell("share", kind="stable", conduct=_MEDIUM),
@@ -47,6 +49,6 @@ bluffs = Study(
         whole=cell("welfare", kind="stable", conduct=_SMALL),
         kept=cell("welfare", kind="stable", conduct=_MEDIUM),
         left=cell("welfare", kind="stable", conduct=_LARGE),
-        holds="first > 0 and whole > 0.999 and kept < 1 and left < 1",
+        holds="first > 0 and small == 1 and whole > 0.999 and medium < 1 and kept < 1 and left < 1",
     ),
 )

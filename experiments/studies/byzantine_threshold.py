@@ -79,4 +79,16 @@ byzantine_threshold = Study(
         },
         replicates=5,
     ),
+    expected_cautions={
+        "mild-conduct": (
+            "The study judges each protocol by the most harmful of several conducts, so some of them may do no harm."
+        ),
+        "untested-validity": (
+            "The study tries mixed inputs and lying senders, because these put agreement to the hardest test."
+        ),
+        "unfair-comparison": (
+            "Lying senders are among the attacks, and the study reports violations of safety separately."
+        ),
+        "cut-runs": "Ben-Or's protocol has no fixed duration, and with too few parties it may never decide.",
+    },
 )

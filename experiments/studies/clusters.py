@@ -38,4 +38,9 @@ clusters = Study(
         holds="wide < narrow and wide_pairs < narrow_pairs",
     ),
     small=Small(factors={"network": "complete(n=200)", "rule.epsilon": [0.05, 0.1, 0.2, 0.3]}, replicates=5),
+    expected_cautions={
+        "cut-runs": (
+            "Under the Deffuant rule, opinions come to rest slowly, so the study counts the clusters after 200 steps."
+        ),
+    },
 )

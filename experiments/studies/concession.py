@@ -32,10 +32,11 @@ concession = Study(
     measures=("bargaining",),
     figures=("concession",),
     answer=Answer(
-        "Conceding late can pay, but risks deadlock if one makes the last offer. In 10 rounds against beta=1, the "
-        "first party gets on average {late:.0%} of a deal's surplus with beta=0.05, and {steady:.0%} with beta=1. A "
-        "steady first party reaches a deal in {risky:.0%} of the runs if the last proposer concedes late, and in "
-        "{safe:.0%} if it concedes steadily.",
+        "Conceding late can win a larger share, but it risks the deal if the party that holds out also makes the last "
+        "offer. Two parties alternate offers for 10 rounds. If both concede at a steady pace, they agree in "
+        "{safe:.0%} of the runs, and the party that opens gets on average {steady:.0%} of their joint gain. If this "
+        "party holds out until just before the deadline, its share rises to {late:.0%}. If instead the other party, "
+        "which makes the last offer, holds out, they agree in only {risky:.0%} of the runs.",
         late=cell("share", tactic=_LATE, rivals=_STEADY, deadline=10),
         steady=cell("share", tactic=_STEADY, rivals=_STEADY, deadline=10),
         risky=cell("agreed", tactic=_STEADY, rivals=_LATE, deadline=10),

@@ -39,9 +39,20 @@ deterrence = Study(
     figures=("deterrence",),
     small=Small(factors=_points_to_columns(_FEW), replicates=2),
     answer=Answer(
-        "Partly. The best lie tried gains up to {own:.1f} if victims merely avoid the cheat, and {ban:.1f} if 3 "
-        "accusers can ban it. It gains {deposit:.1f} if each accusation also forfeits a deposit of 1.6, {large:z.1f} "
-        "with a deposit of 3.25 and uncapped accusations, and {escrow:.1f} with escrow.",
+        "Bans alone do not, but a large deposit takes the profit out of cheating. In this market, an honest trader "
+        "earns about {usual:.0f}, and a cheat can steal by not paying or not delivering. The best cheating tried adds "
+        "{own:.1f} to its earnings if victims merely avoid it afterwards, and {ban:.1f} if 3 accusers can ban it. It "
+        "adds {deposit:.1f} if each accusation also costs the accused a deposit of 1.6, and {large:z.1f} if this "
+        "deposit is 3.25, the highest price, and traders may accuse without limit. If a trustee holds the goods and "
+        "money instead (escrow), cheating changes the earnings by {escrow:.1f}.",
+        usual=cell(
+            "honest_gain",
+            table="summary",
+            conduct="honest",
+            reputation="own",
+            escrow=False,
+            of_rows="greatest",
+        ),
         own=cell("profit", rule="Own experience", traitors=1, of_rows="greatest"),
         ban=cell("profit", rule=_BAN, traitors=1, of_rows="greatest"),
         deposit=cell("profit", rule=_DEPOSIT, traitors=1, of_rows="greatest"),

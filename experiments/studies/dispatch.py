@@ -63,4 +63,7 @@ dispatch = Study(
             "placement": ["given(nodes=[0])", "given(nodes=[3])"],
         }
     ),
+    expected_cautions={
+        "cut-runs": "Prices need not settle if units ignore extreme neighbours, which is one of the study's results.",
+    },
 )

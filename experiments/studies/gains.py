@@ -32,9 +32,12 @@ gains = Study(
     record=(),
     figures=("stability-region",),
     answer=Answer(
-        "It is stable if the integral gain b is positive and below the proportional gain a, and {eigenvalue} times "
-        "(2a - b) is below 4, where {eigenvalue} is the largest eigenvalue of the network's Laplacian. The "
-        "disagreement fell at every setting inside this region, and grew at every setting outside it.",
+        "It is stable if the integral gain is below the proportional gain, and the latter is not too large. At each "
+        "step, a party corrects its opinion by two terms: the proportional gain (a) times its present differences "
+        "from its neighbours, and the integral gain (b) times the sum of all past differences. The parties come to "
+        "agree if 0 < b < a and 2a - b < 4/L. The number L tends to be higher if parties have more neighbours; it is "
+        "the largest eigenvalue of the network's Laplacian matrix, here {eigenvalue}. The disagreement fell at every "
+        "tested pair of gains inside this region, and grew at every pair outside it.",
         eigenvalue=cell("largest_eigenvalue", of_rows="greatest"),
         start=cell("initial_disagreement", of_rows="greatest"),
         inside=cell("final_disagreement", where=_STABLE, of_rows="greatest"),
@@ -44,4 +47,9 @@ gains = Study(
     small=Small(
         factors={"controller.proportional": [0.1, 0.3, 0.6], "controller.integral": [0.05, 0.2, 0.5]}
     ),
+    expected_cautions={
+        "cut-runs": (
+            "The study asks only whether the disagreement falls or grows, which it does slowly near the boundary."
+        ),
+    },
 )

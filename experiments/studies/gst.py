@@ -55,4 +55,8 @@ gst = Study(
         factors={"channel": [*(f"{_BEFORE} + stabilisation(at={at}, bound=1)" for at in (0, 30)), _BEFORE]},
         replicates=5,
     ),
+    expected_cautions={
+        "mild-conduct": "The study measures the time to a decision, and does not search for attacks on safety.",
+        "cut-runs": "If the network never stabilises, no decision is guaranteed.",
+    },
 )

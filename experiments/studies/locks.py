@@ -33,14 +33,18 @@ locks = Study(
     measures=("locks",),
     figures=("locks",),
     answer=Answer(
-        "Ticket and MCS locks are both fair, but MCS needs at most {mcs:.1f} cache transfers per turn, whereas the "
-        "ticket lock needs up to {ticket:.0f} with many threads. Test-and-set is unfair: the variance of its waiting "
-        "time reaches {unfair:,.0f}, against {fair} for the fair locks.",
+        "Ticket and MCS locks are both fair, but only MCS keeps its traffic constant. From 2 to {threads} threads, "
+        "the cache transfers per turn rise from {ticket_two:.0f} to {ticket:.0f} with the ticket lock, and stay at "
+        "about {mcs:.0f} with MCS. Test-and-set is unfair: the variance of its waiting time reaches {unfair:,.0f}, "
+        "against {fair} for the fair locks.",
         fair=cell("variance_wait", where="lock in ['ticket', 'mcs']", of_rows="greatest"),
         unfair=cell("variance_wait", lock="test-and-set", of_rows="greatest"),
         mcs=cell("transfers", lock="mcs", of_rows="greatest"),
         ticket=cell("transfers", lock="ticket", of_rows="greatest"),
-        holds="fair == 0 and unfair > 1 and mcs < ticket",
+        mcs_two=cell("transfers", lock="mcs", threads=2),
+        ticket_two=cell("transfers", lock="ticket", threads=2),
+        threads=cell("threads", of_rows="greatest"),
+        holds="fair == 0 and unfair > 1 and mcs < 1.1 * mcs_two and ticket > 2 * ticket_two",
     ),
     small=Small(factors={"threads": [2, 8], "max_steps": 500}, replicates=2),
 )

@@ -11,7 +11,10 @@ from ..study import Answer, Small, Study, cell
 
 __all__ = ["market_liars"]
 
-_TWO_PRICES = {"conduct": "equivocating", "traitors": 3, "valuation": "gode-sunder(market=4)"}
+_FIRST_MARKET = {"valuation": "gode-sunder", "traitors": 3}
+_CALL = {**_FIRST_MARKET, "institution": "call-auction"}
+_SECOND_PRICE = {**_FIRST_MARKET, "institution": "second-price"}
+_MISREPORT = "misreport(factor=1.2)"
 
 market_liars = Study(
     name="market-liars",
@@ -35,17 +38,24 @@ market_liars = Study(
     measures=("liars",),
     figures=("lie-effects",),
     answer=Answer(
-        "With escrow, which leaves a defaulter nothing, liars gain significantly in only {gain} of {settings} settings "
-        "and lose in {loss}, while honest traders lose significantly in {harm}. In market 4, equivocation changes the "
-        "gain of each of three liars by {open:.0f} in a double auction with random traders, but by {sealed:.0f} in a "
-        "call auction with truthful traders. This difference can come from the traders as well as the institution.",
+        "Liars mostly lose, honest traders can lose too, and the auction's rules can make a difference. In the first "
+        "market tested, three of twelve traders overstate their costs or understate their values by a factor of 1.2. "
+        "A liar's mean profit then falls from {call_truth:.0f} to {call_lie:.0f} in a call auction, where everyone "
+        "trades at one price. It goes from {second_truth:.0f} to {second_lie:.0f} in second-price auctions, where the "
+        "highest bidder pays the second-highest bid. If the three break their deals in the call auction instead, they "
+        "earn nothing, because a trustee holds the goods and money, and an honest trader's profit falls from "
+        "{unharmed:.0f} to {harmed:.0f}.",
+        call_truth=cell("traitor_gain", conduct="honest", **_CALL),
+        call_lie=cell("traitor_gain", conduct=_MISREPORT, **_CALL),
+        second_truth=cell("traitor_gain", conduct="honest", **_SECOND_PRICE),
+        second_lie=cell("traitor_gain", conduct=_MISREPORT, **_SECOND_PRICE),
+        defaulter=cell("traitor_gain", conduct="breach", **_CALL),
+        unharmed=cell("honest_gain", conduct="honest", **_CALL),
+        harmed=cell("honest_gain", conduct="breach", **_CALL),
         settings=cell("traitor_change", where="conduct != 'honest'", of_rows="count"),
-        gain=cell("traitor_change", traitor_change_sure=True, where="traitor_change > 0", of_rows="count"),
-        loss=cell("traitor_change", traitor_change_sure=True, where="traitor_change < 0", of_rows="count"),
-        harm=cell("honest_change", honest_change_sure=True, where="honest_change < 0", of_rows="count"),
-        open=cell("traitor_change", institution="continuous-double-auction", **_TWO_PRICES),
-        sealed=cell("traitor_change", institution="call-auction", **_TWO_PRICES),
-        holds="10 * gain < settings and open < 2 * sealed < 0",
+        losses=cell("traitor_change", where="traitor_change < 0", of_rows="count"),
+        holds="2 * losses > settings and call_lie < call_truth and second_lie >= second_truth "
+        "and defaulter == 0 and harmed < unharmed",
     ),
     small=Small(
         factors={

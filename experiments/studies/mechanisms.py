@@ -15,10 +15,11 @@ from ..study import Answer, Small, Study, cell
 
 __all__ = ["mechanisms"]
 
+_TORUS = "torus(rows=6, columns=6)"
 _SCALE_FREE = "barabasi-albert(n=36, m=2)"
 _HUBS = "highest-degree(ties=random)"
-_EXAMPLE = {"network": _SCALE_FREE, "placement": "random", "traitors": 6}
-_LYING_HUBS = {**_EXAMPLE, "placement": _HUBS}
+_EXAMPLE = {"network": _TORUS, "placement": "random", "traitors": 6}
+_LYING_HUBS = {**_EXAMPLE, "network": _SCALE_FREE, "placement": _HUBS}
 
 mechanisms = Study(
     name="mechanisms",
@@ -27,7 +28,7 @@ mechanisms = Study(
     factors={
         "network": [
             "circulant(n=36, offsets=[1, 2])",
-            "torus(rows=6, columns=6)",
+            _TORUS,
             "watts-strogatz(n=36, k=4, p=0.2)",
             _SCALE_FREE,
         ],
@@ -43,12 +44,12 @@ mechanisms = Study(
     record=(),
     measures=("ledger-entries",),
     figures=("ledger-entries",),
-    small=Small(factors={"network": _SCALE_FREE, "traitors": [1, 6]}, replicates=2),
+    small=Small(factors={"network": [_TORUS, _SCALE_FREE], "traitors": [1, 6]}, replicates=2),
     answer=Answer(
         "Merkle proofs, given a trusted root: they recorded no false price, although traitors can cut servers off. "
-        "With 6 random traitors on the scale-free network, the share of true entries is "
-        "{merkle!i:.0%} with proofs, {signed!i:.0%} with a signed quorum, {quorum!i:.0%} with a quorum of neighbours, "
-        "{trimmed!i:.0%} with trimmed averaging and {plain!i:.0%} with averaging. If the traitors are the hubs, it is "
+        "With 6 random traitors on the torus, the share of true entries is {merkle!i:.0%} with proofs, {signed!i:.0%} "
+        "with a signed quorum, {quorum!i:.0%} with a quorum of neighbours, {trimmed!i:.0%} with trimmed averaging and "
+        "{plain!i:.0%} with averaging. If the traitors are the hubs of the scale-free network, it is "
         "{merkle_hubs!i:.0%} with proofs against {signed_hubs!i:.0%} with a signed quorum.",
         forged=cell("false_share", mechanism="merkle", of_rows="greatest"),
         cut_off=cell("missing_share", mechanism="merkle", of_rows="greatest"),

@@ -40,8 +40,8 @@ nemesis = Study(
     question="What do crashes, restarts, partitions and lost disks cost a replicated store, and does safety hold?",
     answer=Answer(
         "Faults cost time, but safety held wherever it is proven. Crashing its leaders raised HotStuff's mean latency "
-        "from {calm:.1f} to {hunted:.1f} rounds. Raft has no guarantee for lost disks, and when each server also "
-        "reached a different majority, only {lost:.0%} of its runs were safe.",
+        "from {calm:.1f} to {hunted:.1f} rounds. Raft has no guarantee for lost disks, and it can indeed violate "
+        "safety: this happened when each server also reached a different majority.",
         calm=cell("latency", protocol="hotstuff", nemesis="Calm"),
         hunted=cell("latency", protocol="hotstuff", nemesis="Leaders hunted"),
         lost=cell("safe", protocol="raft", nemesis="Lost disks, majority ring"),
@@ -78,4 +78,7 @@ nemesis = Study(
     measures=("nemesis",),
     figures=("nemesis",),
     small=Small(replicates=1),
+    expected_cautions={
+        "cut-runs": "Raft has no guarantee for lost disks, and can then stop answering its clients.",
+    },
 )

@@ -55,4 +55,9 @@ opinion_rules = Study(
         holds="resilient == 1 and plain == 0 and pair < 1",
     ),
     small=Small(factors={"traitors": [0, 2], "conduct": ["stubborn(value=2)", "silent"]}, replicates=2),
+    expected_cautions={
+        "cut-runs": (
+            "Under some rules, opinions keep moving. The study counts such runs as undecided, and shows a range."
+        ),
+    },
 )

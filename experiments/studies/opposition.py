@@ -34,7 +34,7 @@ opposition = Study(
     figures=("efficiency",),  # a synonym of negotiation-welfare, so that the files keep their names
     answer=Answer(
         "For parties that concede over time, the loss is largest with many issues and medium opposition. With "
-        "5 issues, a deal's mean share of the possible welfare (with its interval) is {low!i:.0%} at low "
+        "5 issues, a deal's mean share of the possible welfare is {low!i:.0%} at low "
         "opposition (0.05), {medium!i:.0%} at medium (0.35) and {high!i:.0%} at high (0.65). With 2 issues, it is "
         "{few!i:.0%} at medium opposition.",
         low=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=5, levels=5, opposition=0.05)"),

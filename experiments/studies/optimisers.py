@@ -41,4 +41,7 @@ optimisers = Study(
         holds="exact == 1 and 5 * near < far and descent == 0",
     ),
     small=Small(factors={"network": "complete(n=6)", "max_steps": 300}, replicates=3),
+    expected_cautions={
+        "cut-runs": "Without a defence, a traitor can keep gradient tracking from coming to rest.",
+    },
 )

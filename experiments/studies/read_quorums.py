@@ -55,4 +55,10 @@ read_quorums = Study(
     measures=("wrong-reads",),
     figures=("wrong-reads",),
     small=Small(factors={"network.n": [6, 9], "traitors": [0, 2, 5]}, replicates=5),
+    expected_cautions={
+        "mild-conduct": (
+            "The study judges each system by the most harmful of three conducts, so some of them may do no harm."
+        ),
+        "cut-runs": "The study exceeds the proven bounds on purpose, and too many liars can block the clients.",
+    },
 )

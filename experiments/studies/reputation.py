@@ -123,6 +123,7 @@ _POINTS = [
 ]
 _USUAL = [row for row in _POINTS if row["network"] is _POINTS[0]["network"] and row["traitors"] in (4, 12)]
 _FEW = [row for row in _USUAL if row["reputation"] not in ("none", _RULES["three"]["reputation"])]
+_USUAL_MARKET = "20 buyers, 20 sellers, 50 periods, new values in each period"
 _LIMITED = "Ban by 3 accusers, 2 accusations each"
 
 reputation = Study(
@@ -139,13 +140,16 @@ reputation = Study(
     figures=("reputation",),
     small=Small(factors=_points_to_columns(_FEW) | _COMMON, replicates=2),
     answer=Answer(
-        "Partly. Against 12 cheats, honest traders keep at most {escrow:.0%} of their usual gains with escrow, and "
-        "{both:.0%} if bans are added. Without escrow, they keep at most {nine:.0%} if a ban needs 9 accusers, but "
-        "only {limited:.0%} if it needs 3 and each trader's accusations are capped.",
-        escrow=cell("gain", rule="Own experience, with escrow", traitors=12),
-        both=cell("gain", rule=f"{_LIMITED}, with escrow", traitors=12),
-        nine=cell("gain", rule="Ban by 9 accusers, no limit", traitors=12),
+        "Only partly: it copes with a few cheats, but not with many. Cheats steal and falsely accuse others, and a "
+        "trader is banned once enough others accuse it. If a ban needs 3 accusers and each trader may accuse only "
+        "twice, honest traders keep {few:.0%} of their usual profit with 4 cheats among forty traders, but "
+        "{limited:.0%} with 12. Against these 12, they keep {nine:.0%} if a ban needs 9 accusers and accusations are "
+        "unlimited. They keep {escrow:.0%} without any bans if they avoid whoever cheated them and a trustee holds "
+        "the goods and money (escrow). Attacks that were not tried may do more harm.",
+        few=cell("gain", market=_USUAL_MARKET, rule=_LIMITED, traitors=4),
         limited=cell("gain", rule=_LIMITED, traitors=12),
-        holds="limited + 0.1 < nine < escrow < 0.9 and nine < both < 0.9",
+        nine=cell("gain", rule="Ban by 9 accusers, no limit", traitors=12),
+        escrow=cell("gain", rule="Own experience, with escrow", traitors=12),
+        holds="few > 0.75 and limited + 0.1 < nine < 0.5 and nine < escrow < 0.9",
     ),
 )

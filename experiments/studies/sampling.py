@@ -34,4 +34,7 @@ sampling = Study(
         holds="0 < thousand / 1000 < hundred / 100",
     ),
     small=Small(factors={"voters": [100, 1000], "traitors": [0, 30, 75], "max_steps": 100}, replicates=3),
+    expected_cautions={
+        "cut-runs": "A vote that liars stall until the step limit is the result that the study measures.",
+    },
 )

@@ -26,16 +26,18 @@ scaling = Study(
     measures=("scaling",),
     figures=("scaling",),
     answer=Answer(
-        "Sharding scales: it processes {few:.0f} transactions per round with 4 nodes, and up to {many:.0f} with more, "
-        "whereas no other ledger exceeds {other:.0f} with 100 nodes or more. With 100 nodes, a transaction costs "
-        "{cost:.0f} messages with sharding, against {raft:.0f} with Raft, which does not tolerate liars.",
+        "Only sharding scales: it processes {few:.0f} transactions per round with 4 nodes, and {many:.0f} with 1,000, "
+        "where no other ledger exceeds {other:.0f}. At this size, a transaction costs {cost:.0f} messages with "
+        "sharding, against {raft:.0f} with Raft, which does not tolerate liars.",
         few=cell("throughput", ledger="shards", nodes=4),
-        many=cell("throughput", ledger="shards", of_rows="greatest"),
-        other=cell("throughput", where="ledger != 'shards' and nodes >= 100", of_rows="greatest"),
-        cost=cell("messages", ledger="shards", nodes=100),
-        raft=cell("messages", ledger="raft", nodes=100),
-        safe=cell("safe", ledger="raft", nodes=100),
-        holds="few < many and other < many and safe == 0",
+        many=cell("throughput", ledger="shards", nodes=1000),
+        other=cell("throughput", nodes=1000, where="ledger != 'shards'", of_rows="greatest"),
+        cost=cell("messages", ledger="shards", nodes=1000),
+        raft=cell("messages", ledger="raft", nodes=1000),
+        safe=cell("safe", ledger="raft", nodes=1000),
+        holds="other < few and 2 * few < many and safe == 0",
     ),
-    small=Small(factors={"network": ["complete(n=4)", "complete(n=100)"], "max_steps": 5}, replicates=3),
+    small=Small(
+        factors={"network": [f"complete(n={n})" for n in (4, 100, 1000)], "max_steps": 5}, replicates=3
+    ),
 )

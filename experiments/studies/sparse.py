@@ -58,4 +58,14 @@ sparse = Study(
         },
         replicates=2,
     ),
+    expected_cautions={
+        "untested-validity": (
+            "The runs with mixed inputs test agreement, and further runs, in which all inputs are 1, test validity."
+        ),
+        "mild-conduct": (
+            "The study tests whether the required connectivity is enough, and does not claim safety below it."
+        ),
+        "unfair-comparison": "The traitors are in random positions, so the sender is sometimes one of them.",
+        "cut-runs": "Below the required connectivity, Ben-Or's protocol may never decide.",
+    },
 )

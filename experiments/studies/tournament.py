@@ -13,9 +13,9 @@ from ..study import Answer, Small, Study, cell
 
 __all__ = ["tournament"]
 
+_LATE = ["time-dependent(beta=0.1)", "time-dependent(beta=0.3)"]
 _ENTRIES = [
-    "time-dependent(beta=0.1)",
-    "time-dependent(beta=0.3)",
+    *_LATE,
     "time-dependent(beta=1)",
     "time-dependent(beta=3)",
     "time-dependent(beta=0.3, trade_off=0.05)",
@@ -46,15 +46,16 @@ tournament = Study(
     measures=("tournament", "best-responses"),
     figures=("tournament",),
     answer=Answer(
-        "Among these tactics, and with a deadline of 100 rounds, {winner} earns the highest mean utility, "
-        "{utility:.2f}, but it is not a best response to itself. "
-        "The only pure equilibrium is for both parties to play MiCRO, which concedes only in reply to a new "
-        "offer and gives each of them {micro:.2f}.",
+        "Of the tactics tried, holding out until late in the 100 rounds does best on average; the tables call it "
+        "{winner}. It earns {utility:.2f}, on a scale where a party's ideal deal is worth 1 and failing to agree is "
+        "worth 0.1. But if both parties use it, either can earn more by switching. In the only pairing in which "
+        "neither gains by switching, both use MiCRO, a tactic that concedes one small step for each new offer of the "
+        "opponent. Each then earns {micro:.2f}.",
         winner=cell("entry", rank=1),
         utility=cell("utility", rank=1),
         micro=cell("itself", entry="micro"),
         stable=cell("entry", table="best-responses", equilibrium=True),
-        holds="stable == 'micro' and winner != stable",
+        holds=f"stable == 'micro' and winner in {_LATE}",
     ),
     small=Small(
         factors={

@@ -36,17 +36,23 @@ traitors = Study(
     measures=("tolerance", "conservation", "contraction", "capture", "validity", "robustness"),
     figures=("tolerance-map", "disagreement", "trajectories", "opinion-network"),
     answer=Answer(
-        "None under plain averaging. If parties ignore their most extreme neighbours (W-MSR), the random networks "
-        "tolerated between {least} and {most} traitors in every run, whereas each real network already had failures "
-        "with one. Traitors in other positions may do more harm.",
+        "None under plain averaging. If parties ignore their most extreme neighbours (W-MSR), it depends on the "
+        "network. A random network of 20 parties with 10 neighbours each tolerated {dense} traitors in every run (up "
+        "to {tried} were tried), whereas the social network of a karate club already had failures with one. Traitors "
+        "in other positions may do more harm.",
         plain=cell("tolerated", rule="linear", traitors=1, of_rows="greatest"),
-        least=cell("most_traitors", rule="w-msr", where=f"network in {_RANDOM}", of_rows="least"),
-        most=cell("most_traitors", rule="w-msr", where=f"network in {_RANDOM}", of_rows="greatest"),
-        real=cell("first_failure", placement="random", where=f"network in {_REAL}", of_rows="greatest"),
-        holds="plain == 0 and least > 1 and real == 1",
+        dense=cell("most_traitors", rule="w-msr", network=_RANDOM[0], of_rows="least"),
+        tried=cell("traitors", of_rows="greatest"),
+        karate=cell("first_failure", placement="random", network="karate"),
+        holds="plain == 0 and dense > 1 and karate == 1",
     ),
     small=Small(
         factors={"network": ["karate", "random-regular(n=20, d=10, seed=1)"], "traitors": [0, 1, 4]},
         replicates=3,
     ),
+    expected_cautions={
+        "cut-runs": (
+            "Traitors can delay agreement for very long. The study does not count an undecided run as tolerated."
+        ),
+    },
 )

@@ -64,4 +64,9 @@ treaty = Study(
         },
         replicates=5,
     ),
+    expected_cautions={
+        "mild-conduct": (
+            "Silent and forging traitors only block or support a treaty. The colluding ones attack its safety."
+        ),
+    },
 )

@@ -43,4 +43,9 @@ truncation = Study(
     measures=("false-accepts",),
     figures=("false-accepts",),
     small=Small(factors={"protocol.bits": [2, 4, 6], "keys": [2, 64]}, replicates=100),
+    expected_cautions={
+        "mild-conduct": (
+            "The study measures how often one false block passes by chance, which is rare with longer hashes."
+        ),
+    },
 )

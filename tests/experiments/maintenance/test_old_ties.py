@@ -25,7 +25,7 @@ def folder(tmp_path):
 
 def test_the_study_continues_with_the_old_placement(folder, caplog):
     result = STUDY.but(replicates=3).run(out=folder)
-    assert result.counts == {"ok": 60}
+    assert result.counts == {"ok": 90}  # the folder has also grown by the torus
     assert set(result.runs["placement"]) == {"random", "highest-degree"}
     assert "the study now uses ties=random" in caplog.text
 

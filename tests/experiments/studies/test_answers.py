@@ -14,15 +14,15 @@ from accord.analysis.measures import measures
 from accord.analysis.reports.overview import build_overview
 from accord.analysis.reports.study_answer import fill_in_answer
 from accord.analysis.runs.headlines import find_headlines
+from accord.experiments.expected_cautions import list_unexpected_cautions
 from accord.experiments.studies import studies
 from accord.experiments.studies._run_counts import RUN_COUNTS
 
 _NUMBER = re.compile(r"(?<![\w.])[-+]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?")
 _COUNT = re.compile(r"\bin (\d+)|(\d+) significant|\[(\d+) runs?\]")
 
-# these small versions take long, so only the settings that their answers name are run
+# this small version takes long, so only the settings that its answer names are run
 _NAMED = {
-    "reputation": "traitors == 12",
     "settlement": "traitors in [0, 4] and rule == 'w-msr(f=21)' and quorum and proofs",
 }
 _SWEEPS = {
@@ -68,7 +68,7 @@ def test_a_pooled_mean_is_noticed() -> None:
 
 
 @pytest.mark.parametrize("name", studies)
-def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> None:
+def test_the_first_screen_of_a_study_has_an_answer_of_cells_and_no_caution(name: str, small) -> None:
     study, answer = studies[name], studies[name].answer
     if name in _NAMED:
         where = " and ".join(f"({condition})" for condition in (study.where, _NAMED[name]) if condition)
@@ -77,11 +77,16 @@ def test_the_answer_of_a_study_holds_and_has_only_cells(name: str, small) -> Non
         result = small(name)
         _, announced_runs = RUN_COUNTS[name]
         assert len(result.runs) == announced_runs
+    # a first screen also cautions if the answer or a measure's check fails, which is tested below
+    assert list_unexpected_cautions(result) == []
+
     tables = {measure: measures[measure].of(result) for measure in study.measures}
     text = fill_in_answer(answer, result, tables)
     counted = [key for key, cell in answer.cells.items() if cell.of_rows == "count"]
     counts = [int(fill_in_answer(answer.but(text=f"{{{key}}}"), result, tables)) for key in counted]
-    cells = _numbers([*tables.values()] or [result.summary([cell.column for cell in answer.cells.values()])])
+    summarised = [cell.column for cell in answer.cells.values() if cell.table == "summary" or not tables]
+    summaries = [result.summary(summarised)] if summarised else []
+    cells = _numbers([*tables.values(), *summaries])
     # the author may write out only levels, and the limits of conditions
     conditions = (
         f"{study.factors} {answer.holds} {[(cell.row, cell.where) for cell in answer.cells.values()]}"

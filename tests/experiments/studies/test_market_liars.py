@@ -3,6 +3,7 @@
 import pytest
 from accord.analysis.figures import figures
 from accord.analysis.measures.liars import liars
+from accord.analysis.reports.study_answer import fill_in_answer
 from accord.experiments.studies import studies
 
 STUDY = studies["market-liars"]
@@ -30,6 +31,16 @@ def test_its_small_size_shows_the_effect_of_each_lie(small) -> None:
     heard = lied[lied["conduct"] == "equivocating"].groupby("institution")["caught"].mean()
     assert heard[["continuous-double-auction", "posted-prices"]].eq(1).all()
     assert heard["call-auction"] == 0
+
+
+def test_its_answer_quotes_the_mean_profits_with_and_without_lies(small) -> None:
+    result = small("market-liars")
+    answer = fill_in_answer(STUDY.answer, result, {"liars": liars.of(result)})
+    runs = result.runs.query("valuation == 'gode-sunder' and institution == 'call-auction'")
+    liar = runs.groupby("conduct")["traitor_gain"].mean()
+    other = runs.groupby("conduct")["honest_gain"].mean()
+    assert f"from {liar['honest']:.0f} to {liar['misreport(factor=1.2)']:.0f} in a call auction" in answer
+    assert f"an honest trader's profit falls from {other['honest']:.0f} to {other['breach']:.0f}" in answer
 
 
 def test_its_figure_shows_the_mean_changes_of_the_table(small) -> None:

@@ -57,11 +57,13 @@ def test_the_terminal_shows_the_answer_and_a_small_table(small, tmp_path, capsys
 
 
 def test_the_answer_quotes_random_traitors_and_lying_hubs_with_intervals():
-    result = STUDY.at_small_size().but(factors={"traitors": 6}, replicates=8).run()
+    quoted = "network.str.contains('torus') == (placement == 'random')"
+    result = STUDY.at_small_size().but(factors={"traitors": 6}, where=quoted, replicates=8).run()
     answer = fill_in_answer(STUDY.answer, result, {"entries": measures["ledger-entries"].of(result)})
+    assert "With 6 random traitors on the torus" in answer
     random, hubs = STUDY.factors["placement"]
     for mechanism, placement, words in (
-        ("averaging", random, "with averaging. If the traitors are the hubs"),
+        ("averaging", random, "with averaging. If the traitors are the hubs of the scale-free network"),
         ("merkle", hubs, "with proofs against"),
         ("signed-quorum", hubs, "with a signed quorum."),
     ):
