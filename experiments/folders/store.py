@@ -67,7 +67,7 @@ class StorageError(InputError, OSError):
     """Results could not be written to the folder. All results that were written before can still be read."""
 
 
-_BESIDE_STUDY = ("answer", "preview")
+_BESIDE_STUDY = ("answer", "preview", "expected_cautions")
 
 
 class Store:
