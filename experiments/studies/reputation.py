@@ -49,11 +49,12 @@ def _points_to_columns(points: list[dict[str, Any]]) -> dict[str, Any]:
 
 
 _COMMON = {"institution": "call-auction(price_rule=pairs)", "trader": "truthful", "accidents": 0.01}
+_MAIN_MARKET = _market()
 _MARKETS = {
-    "usual": _market(),
+    "usual": _MAIN_MARKET,
     "fixed values": _ranked_market(),
     "one seller": _market(sellers=1),
-    "free names": _market(),
+    "free names": _MAIN_MARKET,  # the same graph, so that both share their control runs
     "long": _market(periods=400),
 }
 _RULES: dict[str, dict[str, Any]] = {
@@ -122,8 +123,12 @@ _POINTS = [
     for traitors in counts
 ]
 _USUAL = [row for row in _POINTS if row["network"] is _POINTS[0]["network"] and row["traitors"] in (4, 12)]
-_FEW = [row for row in _USUAL if row["reputation"] not in ("none", _RULES["three"]["reputation"])]
-_USUAL_MARKET = "20 buyers, 20 sellers, 50 periods, new values in each period"
+_FEW = [
+    row
+    for row in _USUAL
+    if row["reputation"] not in ("none", _RULES["three"]["reputation"]) and "rename" not in row["conduct"]
+]
+_MAIN_MARKET_LABEL = "20 buyers, 20 sellers, 50 periods, new values in each period"
 _LIMITED = "Ban by 3 accusers, 2 accusations each"
 
 reputation = Study(
@@ -146,7 +151,7 @@ reputation = Study(
         "{limited:.0%} with 12. Against these 12, they keep {nine:.0%} if a ban needs 9 accusers and accusations are "
         "unlimited. They keep {escrow:.0%} without any bans if they avoid whoever cheated them and a trustee holds "
         "the goods and money (escrow). Attacks that were not tried may do more harm.",
-        few=cell("gain", market=_USUAL_MARKET, rule=_LIMITED, traitors=4),
+        few=cell("gain", market=_MAIN_MARKET_LABEL, rule=_LIMITED, traitors=4),
         limited=cell("gain", rule=_LIMITED, traitors=12),
         nine=cell("gain", rule="Ban by 9 accusers, no limit", traitors=12),
         escrow=cell("gain", rule="Own experience, with escrow", traitors=12),
