@@ -110,11 +110,10 @@ def _tabulate_conducts(model: type[AgreementModel], result: Result) -> pd.DataFr
         cells = attacks = pd.Series(str(default), index=runs.index)
 
     built_in = cells.mask(cells.isin(_list_own_labels(result, "conduct")))
-    original = set(model.Scenario.standard_attacks) - LATER_ATTACKS
-    # a later attack that the user has listed keeps its own row
-    is_standard = built_in.isin([*original, *result.manifest.get("later_attacks", ())])
+    standard = result._list_pooled_attacks(model.Scenario.standard_attacks)
+    is_standard = built_in.isin(standard)
     tried = attacks[is_standard].unique()
-    pool = BYZANTINE if original <= set(built_in) else ", ".join(tried)
+    pool = BYZANTINE if standard - LATER_ATTACKS <= set(built_in) else ", ".join(tried)
     conducts = pd.DataFrame({"attack": attacks, "group": attacks.mask(is_standard, pool)})
     return conducts[built_in != "honest"]
 

@@ -12,12 +12,14 @@ if TYPE_CHECKING:
 
 __all__ = ["mark_drifting_runs"]
 
+_STEPS_TO_LEAVE_RANGE = 100  # for the default rate, and opinions from 0 to 1
+
 
 def mark_drifting_runs(runs: "pd.DataFrame") -> "pd.Series[bool]":
     """Mark the runs that a drift keeps going, if they have not ended."""
     import pandas as pd
 
-    if runs.empty or not {"model", "conduct", "traitor_nodes", "validity"} <= set(runs.columns):
+    if runs.empty or not {"model", "conduct", "traitor_nodes", "validity", "steps"} <= set(runs.columns):
         return pd.Series(False, index=runs.index)
 
     drifts = [level for level in runs["conduct"].unique() if _is_moving_drift(str(level))]
@@ -29,9 +31,12 @@ def mark_drifting_runs(runs: "pd.DataFrame") -> "pd.Series[bool]":
     texts = runs.reindex(columns=["rule", "mechanism"], fill_value="").astype(str)
     if model is None or "rule" not in model.Scenario.model_fields:
         return has_drift & texts["mechanism"].str.contains("averaging", na=False)
-    # a resilient rule discards the quote once it has left the honest range, so such a run may only be slow
-    has_resisted = texts["rule"].str.match("w-msr|trimmed-mean", na=False) & runs["validity"].isin(["held"])
-    return has_drift & ~has_resisted
+
+    # A resilient rule discards a quote outside the honest range, and other nonlinear rules can lose it on the way.
+    is_resilient = texts["rule"].str.match("w-msr|trimmed-mean", na=False)
+    may_escape = ~texts["rule"].isin(["", "linear"]) & runs["steps"].lt(_STEPS_TO_LEAVE_RANGE)
+    may_be_slow = runs["validity"].isin(["held"]) & (is_resilient | may_escape.isin([True]))
+    return has_drift & ~may_be_slow
 
 
 def _is_moving_drift(level: str) -> bool:

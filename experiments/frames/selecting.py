@@ -38,7 +38,7 @@ def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np
     runs = result.runs
     wanted = {factor: _resolve_level_names(result, factor, choice) for factor, choice in given.items()}
     if model is not None:
-        wanted = _expand_shorthands(model.Scenario, result.design, wanted)
+        wanted = _expand_shorthands(model.Scenario, result, wanted)
 
     # if other levels played than those of the design, the column decides
     factors = {factor: shown for factor, shown in result.factors.items() if factor in wanted}
@@ -54,17 +54,17 @@ def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np
 
 
 def _expand_shorthands(
-    scenario_class: type[Scenario], design: Design, wanted: dict[str, Any]
+    scenario_class: type[Scenario], result: "Result", wanted: dict[str, Any]
 ) -> dict[str, Any]:
     """Return the wanted levels with the standard attacks and placements in the place of their shorthands."""
     # a user's class `Byzantine` is a level of its own
     expandable = {
         factor: wanted[factor]
         for factor, word in SHORTHANDS.items()
-        if factor in wanted and word not in design.levels.get(factor, ())
+        if factor in wanted and word not in result.design.levels.get(factor, ())
     }
-    untried = LATER_ATTACKS.difference(map(str, design.levels.get("conduct", ())))
-    return {**wanted, **expand_attacks(scenario_class, expandable, without=untried)}
+    separate = LATER_ATTACKS - result._list_pooled_attacks(scenario_class.standard_attacks)
+    return {**wanted, **expand_attacks(scenario_class, expandable, without=separate)}
 
 
 def _resolve_level_names(result: "Result", factor: str, given: Any) -> Any:

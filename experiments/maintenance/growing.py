@@ -86,9 +86,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     }
     if not np.array_equal(places, np.arange(len(plan.design))):
         larger.pop("cautions", None)  # the store writes those of the new points
-    larger.pop(
-        EXPECTED_CAUTIONS_KEY, None
-    )  # the larger sweep expects cautions only if its own study declares them
+    larger.pop(EXPECTED_CAUTIONS_KEY, None)  # the larger sweep needs its own study to declare them
     old = shard_numbers(folder)
     named = replace(
         plan.layout,

@@ -38,7 +38,8 @@ bluffs = Study(
     small=Small(factors={"network": "ring(n=3)", "traitors": list(range(4))}, replicates=4),
     answer=Answer(
         "Yes, a bluff pays against an honest opponent who concedes gradually. Two parties split a pie, and a bluffer "
-        "refuses less than a fixed share. If this share is 40 %, two bluffers can still agree, so everyone bluffs and "
+        "refuses any offer below a fixed share. "
+        "If this share is 40 %, two bluffers can still agree, so everyone bluffs and "
         "nothing is lost. If it is 60 %, two bluffers get no deal, so bluffing stops paying once {medium:.0%} of the "
         "parties bluff, and together the parties keep {kept:.0%} of what they would earn without bluffs. If it is 75 "
         "%, {large:.0%} bluff, and the parties keep {left:.0%}.",

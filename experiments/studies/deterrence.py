@@ -41,9 +41,9 @@ deterrence = Study(
     answer=Answer(
         "Bans alone do not, but a large deposit takes the profit out of cheating. In this market, an honest trader "
         "earns about {usual:.0f}, and a cheat can steal by not paying or not delivering. The best cheating tried adds "
-        "{own:.1f} to its earnings if victims merely avoid it afterwards, and {ban:.1f} if 3 accusers can ban it. It "
-        "adds {deposit:.1f} if each accusation also costs the accused a deposit of 1.6, and {large:z.1f} if this "
-        "deposit is 3.25, the highest price, and traders may accuse without limit. If a trustee holds the goods and "
+        "{own:.1f} to a cheat's earnings if victims merely avoid it later, and {ban:.1f} if 3 accusers can ban it. "
+        "Cheating adds {deposit:.1f} if each accusation also costs the accused a deposit of 1.6, and {large:z.1f} if "
+        "this deposit equals the highest price (3.25) and accusations are unlimited. If a trustee holds the goods and "
         "money instead (escrow), cheating changes the earnings by {escrow:.1f}.",
         usual=cell(
             "honest_gain",

@@ -38,11 +38,12 @@ market_liars = Study(
     measures=("liars",),
     figures=("lie-effects",),
     answer=Answer(
-        "Liars mostly lose, honest traders can lose too, and the auction's rules can make a difference. In the first "
-        "market tested, three of twelve traders overstate their costs or understate their values by a factor of 1.2. "
+        "Liars mostly lose, honest traders can lose too, and the auction's rules can make a difference. In one of "
+        "the markets, three of twelve traders overstate their costs or understate their values by a factor of 1.2. "
         "A liar's mean profit then falls from {call_truth:.0f} to {call_lie:.0f} in a call auction, where everyone "
-        "trades at one price. It goes from {second_truth:.0f} to {second_lie:.0f} in second-price auctions, where the "
-        "highest bidder pays the second-highest bid. If the three break their deals in the call auction instead, they "
+        "trades at one price. An exception is the same lie in second-price auctions, where the highest bidder pays "
+        "the second-highest bid: the profit goes from {second_truth:.0f} to {second_lie:.0f}. "
+        "If the three break their deals in the call auction instead, they "
         "earn nothing, because a trustee holds the goods and money, and an honest trader's profit falls from "
         "{unharmed:.0f} to {harmed:.0f}.",
         call_truth=cell("traitor_gain", conduct="honest", **_CALL),

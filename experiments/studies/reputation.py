@@ -147,7 +147,7 @@ reputation = Study(
     answer=Answer(
         "Only partly: it copes with a few cheats, but not with many. Cheats steal and falsely accuse others, and a "
         "trader is banned once enough others accuse it. If a ban needs 3 accusers and each trader may accuse only "
-        "twice, honest traders keep {few:.0%} of their usual profit with 4 cheats among forty traders, but "
+        "twice, honest traders keep {few:.0%} of their usual profit with 4 cheats among forty traders, but only "
         "{limited:.0%} with 12. Against these 12, they keep {nine:.0%} if a ban needs 9 accusers and accusations are "
         "unlimited. They keep {escrow:.0%} without any bans if they avoid whoever cheated them and a trustee holds "
         "the goods and money (escrow). Attacks that were not tried may do more harm.",

@@ -47,7 +47,8 @@ tournament = Study(
     figures=("tournament",),
     answer=Answer(
         "Of the tactics tried, holding out until late in the 100 rounds does best on average; the tables call it "
-        "{winner}. It earns {utility:.2f}, on a scale where a party's ideal deal is worth 1 and failing to agree is "
+        "{winner}. Averaged over all opponents, it earns {utility:.2f}, on a scale "
+        "where a party's ideal deal is worth 1 and failing to agree is "
         "worth 0.1. But if both parties use it, either can earn more by switching. In the only pairing in which "
         "neither gains by switching, both use MiCRO, a tactic that concedes one small step for each new offer of the "
         "opponent. Each then earns {micro:.2f}.",

@@ -53,5 +53,5 @@ class MarketAssumptions(Assumptions[MarketScenario]):
     def explain_conduct(self, conduct: str) -> str:
         """Say that colluding traders are not a cartel."""
         if conduct == "colluding":
-            return "Colluders quote extremes even at a loss; a cartel is `ring`."
+            return "Colluders quote extremes even at a loss; a cartel is `conduct=ring`."
         return ""

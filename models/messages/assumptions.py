@@ -48,7 +48,7 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         """Say that a crash is milder than in the textbooks, unless it has a `reach`."""
         name, _, parameters = conduct.partition("(")
         if name == "crash" and "reach=" not in parameters:
-            return "Without `reach`, a `crash` never interrupts a broadcast."
+            return "A plain `crash` never interrupts a broadcast, unlike `crash(reach=0.5)`."
         return ""
 
     def count_tolerated_faults(self, scenario: MessageScenario) -> int:

@@ -136,7 +136,7 @@ def test_only_unchanged_numbers_keep_their_printed_form(quorums):
 def test_a_lying_sender_does_not_make_a_ring_look_perfect():
     table = sweep(network="ring(n=7)", traitors=[0, 1], placement="first", conduct="equivocating").tolerance()
     assert table["tolerated"].tolist() == [0]
-    assert "the weak spots were not tried" in read_text(table)
+    assert "some weak spots were not tried" in read_text(table)
 
 
 @pytest.mark.parametrize(

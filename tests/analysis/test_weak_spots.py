@@ -93,8 +93,9 @@ def test_merkle_proofs_tolerate_as_many_traitors_as_at_all_placements(seed, dire
     [
         ("averaging", "complete(n=5)", "random", ""),
         ("averaging", "erdos-renyi(n=5, p=1, directed=true)", "random", ""),
-        ("averaging", "ring(n=5)", ["worst", "cut"], "weak spots"),
-        ("price-ledger", "complete(n=5)", "random", "witnesses"),
+        ("averaging", "ring(n=5)", ["worst", "cut"], "some weak spots"),
+        ("generals", "ring(n=5)", ["spare-witnesses(of=cut)", "around"], ""),
+        ("price-ledger", "complete(n=5)", "random", "the witnesses"),
         ("price-ledger", "complete(n=5)", "witnesses", ""),
     ],
 )
@@ -103,7 +104,7 @@ def test_a_complete_network_has_no_weak_spot_but_its_witnesses(model, network, p
         sweep(model, 1, network=network, placement=placement, traitors=1, conduct="silent").tolerance()
     )
     assert ("too high" in text) == bool(untried)
-    assert (f"the {untried} were not tried" in text) == bool(untried)
+    assert (f"because {untried} were not tried" in text) == bool(untried)
 
 
 def test_the_witnesses_are_blamed_before_a_cut():

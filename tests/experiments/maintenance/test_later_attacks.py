@@ -58,7 +58,15 @@ def test_old_nested_attacks_grow(released):
 
 @pytest.mark.parametrize("out", ["listed", "new"])
 def test_a_listed_drift_keeps_its_row(released, out):
-    assert sweep(**SWEEPS["listed"], out=out).tolerance()["conduct"].tolist() == ["byzantine", "drift"]
+    result = sweep(**SWEEPS["listed"], out=out)
+    assert result.tolerance()["conduct"].tolist() == ["byzantine", "drift"]
+    assert set(result.select(conduct="byzantine").runs["conduct"]) == FORMER
+
+
+def test_the_five_names_give_the_table_of_the_word():
+    """A bundle repeats its sweep with these names."""
+    result = sweep()
+    assert sweep(conduct=result.factors["conduct"]).tolerance().equals(result.tolerance())
 
 
 @pytest.mark.parametrize(("out", "attacks"), [("sample", FORMER), ("new", FORMER | {"drift"})])
@@ -85,7 +93,9 @@ def test_all_parts_have_the_attacks_of_the_first(released, out, safe):
         ("averaging", {"traitors": [0, 1]}, True),
         ("averaging", {"conduct": "drift(rate=0)"}, True),
         ("averaging", {"conduct.rate": [0, 0.1]}, True),
-        ("averaging", {"rule": "w-msr"}, True),
+        ("averaging", {"rule": "w-msr", "max_steps": 100}, True),
+        ("averaging", {"rule": "hegselmann-krause"}, True),
+        ("averaging", {"rule": "median", "max_steps": 100}, False),
     ],
 )
 def test_more_steps_are_not_advised_against_a_drift(model, factors, is_advised):
