@@ -202,16 +202,16 @@ class Conduct(Parameters, ABC):
         """Return the quotes of the traitors at the nodes `speakers`, one for each entry of the view."""
         return self.quote(view)
 
-    def has_constant_quotes(self) -> bool:
+    def _has_constant_quotes(self) -> bool:
         """Return `is_constant`, unless this class has inherited it from a built-in conduct with other quotes."""
         if not self.is_constant:
             return False
         promiser: Any = next(base for base in type(self).__mro__ if "is_constant" in vars(base))
         return type(self).quote is promiser.quote or not is_of_accord(promiser)
 
-    def find_quote_pattern(self) -> QuotePattern:
+    def _find_quote_pattern(self) -> QuotePattern:
         """Return what the conduct promises. A subclass may quote differently, so it inherits no `quote_pattern`."""
-        if self.has_constant_quotes():
+        if self._has_constant_quotes():
             return QuotePattern.FIXED
         return self.quote_pattern if "quote_pattern" in vars(type(self)) else QuotePattern.UNKNOWN
 

@@ -85,9 +85,9 @@ class Several(PerParty, Conduct):
     def quotes(self) -> bool:
         return not self._kinds or any(each.quotes for each in self._kinds)
 
-    def find_quote_pattern(self) -> QuotePattern:
+    def _find_quote_pattern(self) -> QuotePattern:
         """Return the weakest promise among the conducts."""
-        return min((conduct.find_quote_pattern() for conduct in self._kinds), default=QuotePattern.FIXED)
+        return min((conduct._find_quote_pattern() for conduct in self._kinds), default=QuotePattern.FIXED)
 
     def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
         """Return the quotes of all traitors. Each conduct sees only the entries of its own traitors."""

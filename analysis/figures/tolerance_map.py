@@ -5,6 +5,7 @@ from functools import partial
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
+from ...experiments.frames.outcomes import decide_properties
 from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, get_field_name
@@ -101,5 +102,10 @@ def _read_tolerated(runs: DataFrame) -> Outcome:
     if model is None or not can_judge_withstanding(model, runs.columns):
         return read_outcome(runs, "tolerated")
     judged = judge_withstanding(model, runs)
-    values = judged.is_tolerated.astype(float).mask(judged.is_undecided)
-    return Outcome(values, is_share=True, gaps={"inconclusive": judged.is_undecided}, bounds=(0, 1))
+    is_untested = judged.is_tolerated  # a success that tested no property at all
+    for name in runs.columns.intersection([claim.name for claim in model.properties]):
+        is_untested = is_untested & decide_properties(runs, [name])[0].isna()
+
+    values = judged.is_tolerated.astype(float).mask(judged.is_undecided | is_untested)
+    gaps = {"inconclusive": judged.is_undecided, "untested": is_untested}
+    return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))

@@ -218,7 +218,7 @@ class Quotes:
         if task.statements is None:
             distortions = list_price_changing_conducts(coalition.conduct)
             self._is_constant = all(
-                type(single) is Misreport or single.has_constant_quotes() for single in distortions
+                type(single) is Misreport or single._has_constant_quotes() for single in distortions
             )
             self.told = np.full((len(self._listeners), len(task.prices)), np.nan)
         else:

@@ -180,7 +180,7 @@ def has_no_plan_for_later_rounds(part: Mechanism | Conduct) -> bool:
         return bool(part.settles)
     if isinstance(part, Mechanism):
         return is_of_accord(part.learn) and is_of_accord(part.relay)
-    return part.has_constant_quotes() or not has_own_code(part)
+    return part._has_constant_quotes() or not has_own_code(part)
 
 
 def has_converged(earlier: float, latest: float, tolerance: float) -> bool:

@@ -98,7 +98,7 @@ class Opinions:
         self._settings = list(settings)
         self._rule = rule
         self._conduct = conduct.under(str(rule)) if conduct.needs_briefing else conduct
-        self._quote_pattern = self._conduct.find_quote_pattern()
+        self._quote_pattern = self._conduct._find_quote_pattern()
         self.is_joined = joined
         self._needs = rule.needs()
 

@@ -56,8 +56,9 @@ def test_the_guide_names_the_current_wheel() -> None:
 
 
 def test_the_study_on_a_page_can_be_read(tmp_path: Path) -> None:
-    (study,) = blocks("docs/study-file.md", "toml")
-    (tmp_path / "rings.toml").write_text(study)
+    study, cautions = blocks("docs/study-file.md", "toml")
+    (tmp_path / "rings.toml").write_text(f"{study}\n{cautions}")
+    assert list(read_study(tmp_path / "rings.toml").expected_cautions) == ["cut-runs"]
     assert read_study(tmp_path / "rings.toml").question == "How much slower is a longer ring?"
 
 

@@ -75,7 +75,7 @@ def _is_constant(conduct: Conduct, are_lies_fixed: bool) -> bool:
     if any(isinstance(single, Crash) for single in conduct.singles):
         return False
     return are_lies_fixed or all(
-        type(single) in (Misreport, Equivocating) or single.has_constant_quotes()
+        type(single) in (Misreport, Equivocating) or single._has_constant_quotes()
         for single in list_price_changing_conducts(conduct)
     )
 

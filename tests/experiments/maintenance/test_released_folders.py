@@ -314,14 +314,7 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     for name in ("nested-entries", "key-types"):  # see test_old_entries.py
         assert "0.7.0" in versions[name]
         newer.add(name)
-    after_080 = [
-        "inherited-quotes",
-        "worst-broadcast",
-        "worst-treaty",
-        "inner-settings",
-        "neighbour-loops",
-        "ledger-indices",
-    ]
+    after_080 = ["worst-broadcast", "worst-treaty", "inner-settings", "neighbour-loops", "ledger-indices"]
     for name in after_080:  # see the other files test_old_*.py
         assert "0.8.0" in versions[name]
         newer.add(name)
@@ -337,6 +330,8 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     ):  # see test_old_links.py
         assert "0.8.0" in versions[name]
         newer.add(name)
+    assert "0.9.0" in versions["inherited-quotes"]  # see test_old_quotes.py
+    newer.add("inherited-quotes")
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]
