@@ -1,16 +1,13 @@
 """Negotiators with their own `step`, compared with the same model in plain Mesa."""
 
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import accord
 import mesa
 from accord.models import Averaging
 
-STEPS = 200
-CASES = {"karate": 3.0, "random-regular(n=1000, d=4, seed=1)": 1.5}
-"""The networks, and the greatest ratio of the times that is aimed at."""
+from ._turns import Work, compare_times
 
 
 class Haggler(accord.Negotiator):
@@ -59,25 +56,18 @@ class Plain(mesa.Model):
             self.step()
 
 
-def seconds(work: Callable[..., Any], *arguments: Any) -> float:
-    start = time.process_time()
-    work(*arguments)
-    return time.process_time() - start
+def _create_model() -> Averaging:
+    network = "random-regular(n=1000, d=4, seed=1)"
+    return Averaging(rule=Haggler, network=network, traitors=1, tolerance=1e-300, max_steps=200, rng=1)
 
 
 def measure() -> Iterator[str]:
-    yield f"one stubborn traitor, up to {STEPS} steps with their statistics, Mesa {mesa.__version__}; best of 7"
-    for network, target in CASES.items():
-        ours, theirs = [], []
-        for _ in range(7):
-            given = {"network": network, "traitors": 1, "tolerance": 1e-300}
-            model = Averaging(rule=Haggler, max_steps=STEPS, rng=1, **given)
-            plain = Plain(model)
-            ours.append(seconds(model.run))
-            theirs.append(seconds(plain.run, model.clock))
-            assert all(plain.people[each.node].opinion == each.opinion for each in model.agents)
-        mine, other = (1e6 * min(each) / model.clock for each in (ours, theirs))
-        yield (
-            f"n = {model.network.n:,}: accord {mine:.0f} µs, plain Mesa {other:.0f} µs a step: "
-            f"{mine / other:.2f} times as long (target {target})"
-        )
+    model = _create_model()
+    plain = Plain(model)
+    steps = model.run().clock
+    plain.run(steps)
+    assert all(plain.people[each.node].opinion == each.opinion for each in model.agents)
+
+    ours = Work(Averaging.run, _create_model, units=steps)
+    theirs = Work(lambda peer: peer.run(steps), lambda: Plain(_create_model()), units=steps)
+    yield compare_times("a step of 1,000 negotiators, with one stubborn traitor", ours, theirs)

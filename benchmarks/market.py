@@ -1,122 +1,46 @@
 """A continuous double auction with 1,000 traders. Zero-intelligence traders are compared with plain Mesa agents.
 
 The Mesa model is written in the usual way. Each agent has a method `shout`, which quotes a price. Open quotes are in
-two heaps. The quotes of traders that have already traded are removed when they reach the top of a heap. Either all
-agents shout in each round, in a new random order, or one random agent shouts at a time. Mesa's generator draws the
-prices. In both programs, the values of the units are the same, and a trader stops after its deal. A deal leaves other
-quotes valid, except in accord's open outcry. Rates are shouts per second of processor time, as medians of several runs.
-
-After each shout, traders of the type ZIP need two random numbers each. The time that numpy takes to draw them shows how
-fast the machine is. The last benchmark compares many small markets with the same number of Mesa models in
-`mesa.batch_run`.
+two heaps. The quotes of traders that have already traded are removed when they reach the top of a heap. All agents
+shout in each round, in a new random order. In both programs, the values of the units are the same, a trader stops after
+its deal, and a deal leaves the other quotes valid. The times leave out the creation of the models.
 """
 
-from collections.abc import Callable, Iterator
-from functools import partial
+from collections.abc import Iterator
 from heapq import heappop, heappush
-from itertools import product
-from math import ceil
-from statistics import median
-from time import process_time
 
 import mesa
-import numpy as np
-from accord.experiments import sweep
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
-from ._batch_run import run_batch
-from ._timing import fastest
+from ._turns import Work, compare_times
 
-TRADERS, HIGH, SHOUTS, REPEATS = 1000, 200, 100_000, 5
-LEARNING = 20_000  # shouts of traders that learn from each quote
-RUNS, ROUNDS = 1000, 10  # small markets, and the number of shouts of each trader
-SIZES = (100, 22)  # numbers of traders in small markets
+TRADERS, HIGH, SHOUTS = 1000, 200, 100_000
+LIMITS = [(37 * number) % (HIGH + 1) for number in range(TRADERS)]
 
 
 def measure() -> Iterator[str]:
-    """Yield the rates and their ratios."""
-    peers = {name: _median(lambda turn=turn: _plain(turn)) for name, turn in TURNS.items()}
-    for name, (rate, deals) in peers.items():
-        yield f"Mesa, {name}: {rate:,.0f} shouts per second, {deals:.0f} deals"
-    best = max(rate for rate, _ in peers.values())
-    # compiles, because these traders need much time otherwise
-    _own("continuous-double-auction", "zip", LEARNING)
-    for name, institution in (
-        ("order book", "continuous-double-auction(clear=false)"),
-        ("open outcry", "continuous-double-auction"),
-    ):
-        rate, deals = _median(lambda institution=institution: _own(institution))
-        yield (
-            f"accord, {name}: {rate:,.0f} shouts per second (target 100,000), {deals:.0f} deals; {rate / best:.1f} "
-            "times as fast as the faster Mesa model (target 3)"
-        )
+    market = _create_market().run()
+    plain = _Plain()
+    plain.run()
+    yield f"deals: {len(market.deals)} in accord, and {len(plain.deals)} in plain Mesa"
 
-    rng = np.random.default_rng(1)
-    for trader in ("zip", "gjerstad-dickhaut"):
-        rate, deals = _median(lambda trader=trader: _own("continuous-double-auction", trader, LEARNING))
-        [drawn] = fastest(REPEATS, lambda: [rng.random(2 * TRADERS) for _ in range(1000)])
-        yield (
-            f"accord, traders {trader}: {rate:,.0f} shouts per second (target 100,000), {deals:.0f} deals; a shout "
-            f"takes {1e6 / rate:.1f} us, and numpy's {2 * TRADERS:,} random numbers {drawn * 1e3:.1f} us"
-        )
-    yield from small_markets()
+    ours = Work(Market.run, _create_market, units=market.session.shouted)
+    theirs = Work(_Plain.run, _Plain, units=plain.shouts)
+    yield compare_times("a shout", ours, theirs)
 
 
-def small_markets() -> Iterator[str]:
-    """Yield the times of many small markets."""
-    kinds = (("zip", _Learning, 2), ("zero-intelligence", _Plain, 50))
-    for (trader, peer, runs), size in product(kinds, SIZES):
-        _many(trader, size)  # compiles
-        own, theirs = [], []
-        for _ in range(REPEATS):
-            ours, peers = fastest(1, partial(_many, trader, size), partial(_many_of_mesa, peer, size, runs))
-            own.append(ours / RUNS)
-            theirs.append(peers / runs)
-        yield (
-            f"{RUNS:,} markets with {size} traders {trader}: {median(own) * 1e3:.2f} ms for each run, and "
-            f"{median(theirs) * 1e3:.2f} ms in mesa.batch_run; {median(theirs) / median(own):.1f} times as fast "
-            "(target 10)"
-        )
-
-
-def _many(trader: str, size: int) -> None:
-    valuation = f"uniform(buyers={size // 2}, sellers={size // 2}, low=0, high={HIGH})"
-    settings = {"valuation": valuation, "trader": trader, "periods": 1, "shouts": size * ROUNDS, "tick": 1}
-    sweep("market", settings, replicates=RUNS)
-
-
-def _many_of_mesa(model: type[mesa.Model], size: int, runs: int) -> None:
-    run_batch(lambda run: model(traders=size), runs, ROUNDS)
-
-
-def _median(run: Callable[[], tuple[float, int]]) -> tuple[float, float]:
-    runs = [run() for _ in range(REPEATS)]
-    return median(rate for rate, _ in runs), median(deals for _, deals in runs)
-
-
-def _limits(traders: int = TRADERS) -> list[int]:
-    return [(37 * number) % (HIGH + 1) for number in range(traders)]
-
-
-def _own(institution: str, trader: str = "zero-intelligence", shouts: int = SHOUTS) -> tuple[float, int]:
-    limits, half = _limits(), TRADERS // 2
-    schedules = Schedules(
-        tuple((each,) for each in limits[:half]), tuple((each,) for each in limits[half:]), 0, HIGH
+def _create_market() -> Market:
+    units = tuple((limit,) for limit in LIMITS)
+    return Market(
+        valuation=Schedules(units[: TRADERS // 2], units[TRADERS // 2 :], 0, HIGH),
+        institution="continuous-double-auction(clear=false)",
+        trader="zero-intelligence",
+        periods=1,
+        shouts=SHOUTS,
+        tick=1,
+        rng=1,
     )
-    settings = {"periods": 1, "shouts": shouts, "tick": 1, "rng": 1}
-    model = Market(valuation=schedules, institution=institution, trader=trader, **settings)
-    start = process_time()
-    model.run()
-    return model.session.shouted / (process_time() - start), len(model.deals)
-
-
-def _plain(turn: "Callable[[_Plain], None]") -> tuple[float, int]:
-    model = _Plain()
-    start = process_time()
-    while model.shouts < SHOUTS:
-        turn(model)
-    return model.shouts / (process_time() - start), len(model.deals)
 
 
 class _Trader(mesa.Agent):  # type: ignore[misc]
@@ -150,83 +74,16 @@ class _Trader(mesa.Agent):  # type: ignore[misc]
 
 
 class _Plain(mesa.Model):  # type: ignore[misc]
-    trader = _Trader
-
-    def __init__(self, traders: int = TRADERS, rng: int = 1) -> None:
-        super().__init__(rng=rng)
+    def __init__(self) -> None:
+        super().__init__(rng=1)
         self.shouts, self.bids, self.asks, self.deals = 0, [], [], []
-        self.traders = [
-            self.trader(self, limit, at < traders // 2) for at, limit in enumerate(_limits(traders))
-        ]
-        self.datacollector = mesa.DataCollector(model_reporters={"deals": lambda model: len(model.deals)})
+        for number, limit in enumerate(LIMITS):
+            _Trader(self, limit, buys=number < TRADERS // 2)
 
-    def step(self) -> None:
-        _shuffled(self)
-        self.datacollector.collect(self)
+    def run(self) -> None:
+        while self.shouts < SHOUTS:
+            self.agents.shuffle_do("shout")
 
     def trade(self, buyer: _Trader, seller: _Trader, price: int) -> None:
         buyer.done = seller.done = True
         self.deals.append((buyer.unique_id, seller.unique_id, price))
-
-
-class _Learner(_Trader):
-    """A trader of the type ZIP in open outcry. It learns by the rules of `accord.agents.market.traders.zip`."""
-
-    def __init__(self, model: "_Learning", limit: int, buys: bool) -> None:
-        super().__init__(model, limit, buys)
-        self.sign = -1 if buys else 1
-        self.margin = self.sign * model.random.uniform(0.05, 0.35)
-        self.rate, self.momentum = model.random.uniform(0.1, 0.5), model.random.uniform(0, 0.1)
-        self.moving = 0.0
-
-    def shout(self) -> None:
-        if self.done:
-            return
-        model = self.model
-        model.shouts += 1
-        price = self.sign * ceil(self.sign * self.limit * (1 + self.margin))
-        standing, rival = model.best[not self.buys], model.best[self.buys]
-        taken = standing is not None and self.sign * (standing[0] - price) >= 0
-        if taken:
-            price, other = standing
-            model.trade(self, other, price)
-            model.best = [None, None]
-        elif rival is None or self.sign * (rival[0] - price) > 0:
-            model.best[self.buys] = price, self
-        bid = self.buys != taken
-        for each in model.traders:
-            each.hear(price, bid, taken)
-
-    def hear(self, price: int, bid: bool, taken: bool) -> None:
-        sign, own = self.sign, self.limit * (1 + self.margin)
-        more = sign * (own - price)
-        if taken and more <= 0:
-            up = sign
-        elif (self.buys == bid) != taken and more >= 0 and not self.done:
-            up = -sign
-        else:
-            return
-        draw = self.model.random.random
-        target = price * (1 + up * 0.05 * draw()) + up * 0.05 * draw()
-        self.moving = self.momentum * self.moving + (1 - self.momentum) * self.rate * (target - own)
-        margin = (own + self.moving) / max(self.limit, 1) - 1
-        self.margin = max(margin, 0.0) if sign > 0 else min(max(margin, -1.0), 0.0)
-
-
-class _Learning(_Plain):
-    trader = _Learner
-
-    def __init__(self, traders: int = TRADERS, rng: int = 1) -> None:
-        super().__init__(traders, rng)
-        self.best = [None, None]  # the best ask and the best bid, with their owners
-
-
-def _shuffled(model: _Plain) -> None:
-    model.agents.shuffle_do("shout")
-
-
-def _drawn(model: _Plain) -> None:
-    model.random.choice(model.traders).shout()
-
-
-TURNS = {"rounds in random order": _shuffled, "one random agent at a time": _drawn}

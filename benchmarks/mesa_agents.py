@@ -1,6 +1,5 @@
 """A synchronous averaging step, compared with plain Mesa agents."""
 
-import time
 from collections.abc import Iterator
 
 import mesa
@@ -8,6 +7,9 @@ import numpy as np
 from accord.models import Averaging
 from accord.models.networks import network, weights
 
+from ._turns import Work, compare_times
+
+STEPS = 50
 SPEC = "random-regular(n=10000, d=8, seed=1)"
 
 
@@ -42,18 +44,16 @@ class Crowd(mesa.Model):
         self.agents.do("move")
 
 
+def _create_model() -> Averaging:
+    return Averaging(network=SPEC, tolerance=1e-300, max_steps=100_000, rng=1)
+
+
+def _make_steps(model: Averaging) -> None:
+    for _ in range(STEPS):
+        model.step()
+    assert model.running
+
+
 def measure() -> Iterator[str]:
-    crowd, model = Crowd(), Averaging(network=SPEC, tolerance=1e-300, max_steps=100_000, rng=1)
-    theirs, ours = [], []
-    for _ in range(7):
-        start = time.perf_counter()
-        crowd.step()
-        middle = time.perf_counter()
-        for _ in range(10):
-            model.step()
-        ours.append((time.perf_counter() - middle) / 10)
-        theirs.append(middle - start)
-    agents, arrays = sorted(theirs)[3], sorted(ours)[3]
-    yield f"n = 10,000, degree 8, Mesa {mesa.__version__}; medians of 7 measurements"
-    times = agents / arrays
-    yield f"agents {agents * 1e3:.1f} ms, accord {arrays * 1e3:.3f} ms a step: {times:.0f} times faster (target 50)"
+    ours = Work(_make_steps, _create_model, units=STEPS)
+    yield compare_times("a step of 10,000 parties with 8 neighbours", ours, Work(Crowd().step))

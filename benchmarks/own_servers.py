@@ -5,7 +5,6 @@ compares `accord.sweep(...).to_pandas()` with `mesa.batch_run`, without imports 
 stops after one silent round, whereas accord waits for `patience` rounds unless the class `settles`.
 """
 
-import gc
 from collections.abc import Iterator
 from math import isclose
 from typing import Any
@@ -18,7 +17,7 @@ from accord.core.compiled import is_fast
 
 from ._batch_run import run_batch
 from ._plain_servers import LIE, PlainAverager, PlainLedger, PlainSceptic, PlainServer, PlainTown
-from ._timing import fastest
+from ._turns import Work, compare_times
 
 CONDUCT = f"misreport(factor={LIE})"
 
@@ -108,16 +107,13 @@ def _compare_sweeps(own: type, graph: Any, *, traitors: int, runs: int, rounds: 
         steps = rounds - 1  # the liars' head start is no step here
         pd.DataFrame(run_batch(lambda run: model(**parameters, seed=run), runs, steps))
 
-    gc.collect()
-    gc.freeze()  # otherwise, a collection of all imported objects hits either side by chance
-    ours, plain = fastest(4, sweep_in_accord, sweep_in_mesa)
-    case = f"{own.__name__}, {len(graph):,} agents"
-    return f"{case}: {ours / plain:.1f} times the {plain / runs * 1e3:.1f} ms a run of plain Mesa"
+    case = f"a run of {own.__name__} with {len(graph):,} agents"
+    return compare_times(case, Work(sweep_in_accord, units=runs), Work(sweep_in_mesa, units=runs))
 
 
 def _compare_idle_rounds(graph: Any, *, traitors: int) -> str:
     model = accord.models.PriceLedger(
-        network=graph, mechanism=Sceptic, traitors=traitors, patience=1000, rng=1
+        network=graph, mechanism=Sceptic, traitors=traitors, patience=10**7, max_steps=10**7, rng=1
     )
     stage = model.stage
     assert stage is not None
@@ -135,11 +131,11 @@ def _compare_idle_rounds(graph: Any, *, traitors: int) -> str:
 
     for _ in range(40):
         model.step()
-    rounds, steps = fastest(5, play_rounds, call_steps)
+    case = f"an idle round of Sceptic with {len(graph):,} agents, against its calls of step"
+    line = compare_times(case, Work(play_rounds, units=40), Work(call_steps, units=40))
     assert model.running
     assert model.outcome()["rounds"] < 40
-    case = f"An idle round of Sceptic, {len(graph):,} agents"
-    return f"{case}: {rounds / steps:.1f} times the {steps / 40 * 1e6:.0f} µs of its steps"
+    return line
 
 
 def measure() -> Iterator[str]:

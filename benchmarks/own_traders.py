@@ -1,6 +1,5 @@
 """A call auction of traders with their own `name_price`, compared with the same market in plain Mesa."""
 
-import time
 from collections.abc import Iterator
 from math import ceil, floor
 from typing import Any
@@ -9,7 +8,9 @@ import mesa
 from accord.agents import Dealer
 from accord.models import Market
 
-PERIODS, TRADERS, TARGET = 50, (100, 1000), 1.5
+from ._turns import Work, compare_times
+
+PERIODS = 50
 SHARE, TICK = 0.1, 0.01
 
 
@@ -71,29 +72,18 @@ class Plain(mesa.Model):
             self.step()
 
 
-def seconds(model: Any) -> float:
-    start = time.process_time()
-    model.run()
-    return time.process_time() - start
+def _create_market() -> Market:
+    valuation = "uniform(buyers=500, sellers=500)"
+    return Market(valuation=valuation, institution="call-auction", trader=Shader, periods=PERIODS, rng=1)
 
 
 def measure() -> Iterator[str]:
-    yield f"call auction, {PERIODS} periods, one unit for each trader, Mesa {mesa.__version__}; best of 15"
-    for n in TRADERS:
-        ours, theirs = [], []
-        for _ in range(15):
-            valuation = f"uniform(buyers={n // 2}, sellers={n // 2})"
-            market = Market(
-                valuation=valuation, institution="call-auction", trader=Shader, periods=PERIODS, rng=1
-            )
-            plain = Plain(market)
-            ours.append(seconds(market))
-            theirs.append(seconds(plain))
-            assert [round(deal.outcome, 6) for deal in market.deals] == [
-                round(deal[2], 6) for deal in plain.deals
-            ]
-        mine, other = (1e6 * min(times) / PERIODS for times in (ours, theirs))
-        yield (
-            f"n = {n:,}: accord {mine:.0f} µs, plain Mesa {other:.0f} µs a period: {mine / other:.2f} times as long "
-            f"(target {TARGET})"
-        )
+    market = _create_market()
+    plain = Plain(market)
+    market.run()
+    plain.run()
+    assert [round(deal.outcome, 6) for deal in market.deals] == [round(deal[2], 6) for deal in plain.deals]
+
+    ours = Work(Market.run, _create_market, units=PERIODS)
+    theirs = Work(Plain.run, lambda: Plain(_create_market()), units=PERIODS)
+    yield compare_times("a period of 1,000 traders", ours, theirs)

@@ -7,9 +7,9 @@ from typing import Any
 import accord
 import mesa
 
-from ._timing import fastest
+from ._turns import Work, compare_times
 
-STEPS = 100
+NETWORK, TRAITORS, STEPS = "ring(n=1000)", 70, 100
 
 
 class Naming(accord.Society):
@@ -51,17 +51,6 @@ class Plain(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
         self.datacollector.collect(self)
 
 
-class Gossip(accord.Society):
-    def __init__(self, **settings: Any) -> None:
-        super().__init__(**settings)
-        for agent in self.at:
-            agent.opinion = self.random.random()
-
-    def step(self) -> None:
-        for listener, speaker in self.meetings():
-            listener.opinion += 0.3 * (self.hear(listener, speaker, "opinion") - listener.opinion)
-
-
 def _old(model: Any) -> float:
     return sum(agent.words == (0,) and not agent.is_traitor for agent in model.at) / len(model.at)
 
@@ -74,18 +63,9 @@ def _run(kind: Any, **settings: Any) -> Any:
 
 
 def measure() -> Iterator[str]:
-    for network in ("complete(n=300)", "complete(n=1000)", "ring(n=1000)"):
-        links = accord.models.networks.network(network)
-        lists, traitors = [links.neighbours(node).tolist() for node in range(links.n)], 7 * links.n // 100
-        own = partial(_run, Naming, network=network, traitors=traitors)
-        plain = partial(_run, Plain, lists=lists, traitors=traitors)
-        assert own() == plain()
-        society, peer = fastest(9, own, plain)
-        yield f"{network}: {society / peer:.2f} times the {peer * 1e3:.0f} ms of plain Mesa (target 1.5)"
-
-    for conduct in ("plausible", "colluding"):
-        models = [
-            Gossip(network=f"ring(n={n})", traitors=n // 10, conduct=conduct, rng=1) for n in (1000, 10_000)
-        ]
-        small, large = fastest(5, *(model.step for model in models))
-        yield f"{conduct}: a step of 10,000 agents takes {large / small:.0f} times the {small * 1e3:.1f} ms of 1,000"
+    links = accord.models.networks.network(NETWORK)
+    lists = [links.neighbours(node).tolist() for node in range(links.n)]
+    own = partial(_run, Naming, network=NETWORK, traitors=TRAITORS)
+    plain = partial(_run, Plain, lists=lists, traitors=TRAITORS)
+    assert own() == plain()
+    yield compare_times(f"a run on {NETWORK}", Work(own), Work(plain))
