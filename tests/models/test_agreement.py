@@ -21,6 +21,7 @@ from accord.models.records import Column
 from accord.models.scenario import Scenario
 from accord.models.seeds import Purpose, Seed
 from accord.models.verdict import Judgement, Kind, Property, Status
+from packaging.version import Version
 from pydantic import Field
 
 
@@ -214,7 +215,7 @@ def test_it_runs_under_mesas_own_batch_run() -> None:
                 display_progress=False,
                 data_collection_period=1,
             )
-            if mesa.__version__ < "3.4"
+            if Version(mesa.__version__) < Version("3.4")
             else mesa.batch_run(
                 Peopled,
                 {"top": [3, 4]},

@@ -1,5 +1,6 @@
 """Hubs first, equals by id or at random."""
 
+import networkx as nx
 import numpy as np
 import pytest
 from accord.models import PriceLedger, Settlement
@@ -12,6 +13,15 @@ from accord.models.placements.highest_degree import HighestDegree
 def test_hubs_first_equals_by_id() -> None:
     tail = Network.from_edges(5, [2, 2, 2, 3], [0, 1, 3, 4])  # degrees 1, 1, 3, 2, 1
     assert HighestDegree().candidates(tail, 4, np.random.default_rng(1)).tolist() == [[2, 3, 0, 1]]
+
+
+@pytest.mark.parametrize("ties", ["first", "random"])
+def test_on_arcs_the_hubs_are_the_nodes_that_most_others_hear(ties) -> None:
+    arcs = nx.cycle_graph(6, create_using=nx.DiGraph)
+    # Three nodes hear node 3. Node 1 has more arcs, but it mostly listens.
+    arcs.add_edges_from([(3, 1), (3, 0), (2, 1), (4, 1), (5, 1)])
+    model = PriceLedger(network=arcs, traitors=1, placement=HighestDegree(ties=ties), rng=1)
+    assert [node for node in arcs if model.party(node).is_traitor] == [3]
 
 
 def test_random_ties_are_uniform_and_a_further_traitor_moves_no_other() -> None:

@@ -1,4 +1,4 @@
-"""The verdicts on three servers whose decisions follow a script. Node 0 is the only witness."""
+"""The verdicts on a few servers whose decisions are known in advance."""
 
 import accord
 import pytest
@@ -65,3 +65,20 @@ def test_a_server_that_waits_longer_than_the_patience_may_still_learn():
     assert waited.termination == cut.termination == "inconclusive"
     assert waited["termination"].reason.startswith("2 of the 2 servers")
     assert ["raise patience" in verdict["termination"].reason for verdict in (waited, cut)] == [True, False]
+
+
+@pytest.mark.parametrize("has_agents", [False, True])
+@pytest.mark.parametrize(("witnesses", "agreement"), [([0, 1], "violated"), ([1], "held")])
+def test_one_honest_witness_makes_a_common_false_price_a_disagreement(witnesses, agreement, has_agents):
+    """All learners believe the lying witness on node 1."""
+    model = accord.models.PriceLedger(
+        network="path(n=4)",
+        mechanism="quorum(size=1)",
+        witnesses=witnesses,
+        conduct={1: "misreport(factor=1.3)"},
+        rng=1,
+    )
+    if has_agents:
+        model.party(0)  # a model whose agents exist lets them act
+    outcome = model.run().outcome()
+    assert (outcome["false_share"], outcome["agreement"]) == (1, agreement)
