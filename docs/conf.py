@@ -45,21 +45,28 @@ html_search_scorer = str(ROOT / "docs/site/scorer.js")
 html_copy_source = html_use_index = False
 
 
+def group_pages(contents):
+    """Return the entries of the navigation, with a group for each heading of the list of all pages."""
+    groups = {}
+    section, caption = "", ""
+    pattern = r"^(##+) (.+)|^- \[([^]\n]+)\]\(([\w./-]+)\.md\)"
+    for level, heading, title, target in re.findall(pattern, contents, re.MULTILINE):
+        if level:
+            section = heading if level == "##" else section
+            caption = heading if level == "##" else f"{section}: {heading}"
+        else:
+            groups.setdefault(caption, []).append(f"{title} <{target}>")
+    groups.setdefault("Reference", []).append("contents")
+    return groups
+
+
 def add_navigation(app, page, source):
-    """Append a hidden table of contents to an index page. The front page has a group for each heading's list."""
+    """Append a hidden table of contents to the front page, or to the index of a folder."""
     groups = {}
     if folder := FOLDERS.get(page.removeprefix("docs/")):
         groups[""] = dict.fromkeys(re.findall(rf"\]\(({folder}/[\w-]+)\.md", source[0]))
     elif page == root_doc:
-        section, caption, listed = "", "", set()
-        pattern = r"^(##+) (.+)|^ *(?:[-*]|\d+\.) [^[\n]*\[([^]\n]+)\]\(([\w./-]+)\.md[#)]"
-        for level, heading, title, target in re.findall(pattern, source[0], re.MULTILINE):
-            if level:
-                section = heading if level == "##" else section
-                caption = heading if level == "##" else f"{section}: {heading}"
-            elif caption and target not in listed and target.rpartition("/")[0] not in FOLDERS.values():
-                listed.add(target)
-                groups.setdefault(caption, []).append(f"{title.replace('`', '')} <{target}>")
+        groups = group_pages(Path(app.srcdir, "docs/contents.md").read_text(encoding="utf-8"))
     for caption, entries in groups.items():
         options = [":hidden:", f":caption: {json.dumps(caption)}"] if caption else [":hidden:"]
         source[0] += "\n".join(["\n\n```{toctree}", *options, "", *entries, "```\n"])

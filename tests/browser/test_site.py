@@ -54,6 +54,14 @@ def test_the_index_opens_the_front_page(phone: Any) -> None:
     assert phone.locator("nav[aria-label=Manual] a[href='tutorial.html']").count() == 1
 
 
+def test_the_navigation_has_every_page(phone: Any) -> None:
+    phone.goto((SITE / "docs/README.html").as_uri())
+    links = phone.locator("nav[aria-label=Manual] a").evaluate_all(
+        "all => all.map(a => a.getAttribute('href'))"
+    )
+    assert {page.name for page in SITE.glob("docs/*.html")} - set(links) == {"README.html"}
+
+
 @pytest.mark.parametrize("word", SEARCHES)
 def test_a_search_finds_the_right_page_among_the_first_three(phone: Any, word: str) -> None:
     phone.goto(f"{(SITE / 'search.html').as_uri()}?q={word}")

@@ -29,6 +29,7 @@ def test_equations_become_mathml_and_prices_stay_text(tmp_path: Path) -> None:
         pytest.importorskip(package)
     (tmp_path / "docs").mkdir()
     (tmp_path / "docs/README.md").write_text(PAGE)
+    (tmp_path / "docs/contents.md").write_text("# All pages\n")
     command = [sys.executable, "-m", "sphinx", "--quiet", "-c", ROOT / "docs", tmp_path, tmp_path / "build"]
     warnings = subprocess.run(command, capture_output=True, text=True, check=True).stderr
     page = (tmp_path / "build/docs/README.html").read_text(encoding="utf-8")

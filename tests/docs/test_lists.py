@@ -65,10 +65,10 @@ TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
 # page, pattern of the passages with the names, pattern of a name, the names
 PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
     (
-        "README.md",
+        "contents.md",
         r"(?s).*",
         r"\]\(([\w-]+)\.md\)",
-        lambda: {page.stem for page in ROOT.glob("docs/*.md")} - {"README"},
+        lambda: {page.stem for page in ROOT.glob("docs/*.md")} - {"README", "contents"},
     ),
     (
         "adversaries.md",

@@ -12,12 +12,24 @@ WITH_EXAMPLES = {
     for page in PAGES
     if EXAMPLE.search(page.read_text(encoding="utf-8"))
 }
-WITH_OWN_TESTS = ("README.md", "docs/tutorial.md", "docs/market-tutorial.md", "docs/models-compared.md")
+WITH_OWN_TESTS = (
+    "README.md",
+    "docs/tutorial.md",
+    "docs/market-tutorial.md",
+    "docs/models-compared.md",
+    "docs/spread.md",
+)
 
 
 @pytest.mark.parametrize("name", [name for name in WITH_EXAMPLES if name not in WITH_OWN_TESTS])
 def test_a_page_shows_the_outputs_of_its_examples(name, check_outputs):
     check_outputs(name)
+
+
+def test_false_ledgers_make_the_buyers_of_the_town_overpay(check_outputs):
+    gains = check_outputs("docs/spread.md").names["runs"].groupby("mechanism").honest_gain
+    assert gains.mean()["quorum"] < 0
+    assert gains.min()["merkle"] >= 0  # only false entries cause losses
 
 
 def test_the_six_compared_models_have_at_most_eight_lines_of_notes(check_outputs, monkeypatch):

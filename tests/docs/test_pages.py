@@ -88,7 +88,10 @@ def test_each_figure_is_on_a_page():
 
 def test_a_guide_begins_with_its_example():
     guides = (
-        (ROOT / "docs/README.md").read_text().partition("## How-to guides")[2].partition("## Explanations")[0]
+        (ROOT / "docs/contents.md")
+        .read_text()
+        .partition("## How-to guides")[2]
+        .partition("## Explanations")[0]
     )
     starts = {
         name: (ROOT / "docs" / name).read_text().partition("```")[0]
