@@ -80,5 +80,5 @@ def test_one_honest_witness_makes_a_common_false_price_a_disagreement(witnesses,
     )
     if has_agents:
         model.party(0)  # a model whose agents exist lets them act
-    outcome = model.run().outcome()
-    assert (outcome["false_share"], outcome["agreement"]) == (1, agreement)
+    assert model.run().outcome()["false_share"] == 1
+    assert model.recorded().run["agreement"] == agreement
