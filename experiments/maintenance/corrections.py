@@ -599,5 +599,20 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "your subclass of stubborn, extreme or silent is asked for its quote in every step",
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
+    "worst-in-classes": Correction(
+        OWN_CODE,
+        "in a Society with several classes, the placement worst measures the harm within each class",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "equivocation-in-classes": Correction(
+        OWN_CODE,
+        "in a Society with several classes, an equivocating traitor tells each class both low and high values",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "table-flags": Correction(
+        OWN_CODE,
+        "in a column of a table that has only true and false, the value false no longer counts as true",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""
