@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import numpy as np
 import pyarrow as pa
@@ -13,7 +13,7 @@ from ..designs.design import Design
 from ..designs.levels import level_to_label
 from ..designs.parts import Needed, Part
 
-__all__ = ["ARROW", "Layout"]
+__all__ = ["ARROW", "Growth", "Layout"]
 
 ARROW: Final = {
     "int64": pa.int64(),
@@ -24,6 +24,13 @@ ARROW: Final = {
     "str": pa.string(),
 }
 """The type of the columns in the files for each dtype of a column."""
+
+
+class Growth(NamedTuple):
+    """The layout that a folder has now, and the numbers of those runs in it that belong to an earlier layout."""
+
+    layout: "Layout"
+    earlier_runs: NDArray[np.int64]
 
 
 @dataclass(frozen=True)
@@ -48,6 +55,8 @@ class Layout:
         The texts of levels in the frames, if they differ from those of the design. They have no absolute paths.
     listed_seeds
         The seed of each replicate, if the user has listed them.
+    growth
+        Set if runs have been appended to the folder since this layout was read. They are left out of its frames.
     """
 
     design: Design
@@ -59,6 +68,7 @@ class Layout:
     model_name: str = ""
     names: Mapping[Any, str] = field(default_factory=dict)
     listed_seeds: tuple[int, ...] = ()
+    growth: Growth | None = field(default=None, compare=False)
 
     def shown(self, level: Any) -> Any:
         """Return a level as the frames show it."""

@@ -5,14 +5,20 @@ exists until the last of them is gone. A pickle contains the files, because it c
 """
 
 import weakref
+from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 from shutil import rmtree
 from tempfile import mkdtemp
 from typing import Any, Self
 
+import numpy as np
+
 from ...core.errors import InputError
+from ..maintenance.growing import keeps_run_numbers
 from .file_names import MANIFEST
 from .kept_path import KeptPath
+from .layout import Growth, Layout
 from .manifest import read_manifest_and_layout
 from .sessions import has_same_first_session
 
@@ -50,7 +56,7 @@ class OpenFolder:
         """Return the attributes, and the files of a temporary folder."""
         files = {}
         if self.is_temporary and self._owner is None:
-            for path in self._require_folder().rglob("*"):
+            for path in self._require_folder(reads_runs=False).rglob("*"):
                 if path.is_file():
                     files[path.relative_to(self.folder).as_posix()] = path.read_bytes()
         return {**vars(self), "_written": None}, files
@@ -71,8 +77,11 @@ class OpenFolder:
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / name).write_bytes(content)
 
-    def _require_folder(self) -> Path:
-        """Return the folder, or raise InputError if it no longer has these results."""
+    def _require_folder(self, *, reads_runs: bool = True) -> Path:
+        """Return the folder, or raise InputError if it no longer has these results.
+
+        A caller that reads runs must take `_layout` after this call, because it then leaves out appended runs.
+        """
         folder: Path = self.folder
         remedy = "open them in their new place with Result.open, or repeat the sweep"
         if not (folder / MANIFEST).exists():
@@ -80,7 +89,31 @@ class OpenFolder:
 
         written = (folder / MANIFEST).stat().st_mtime_ns
         if written != self._written:
-            if not has_same_first_session(self.manifest, read_manifest_and_layout(folder)[0]):
+            manifest, layout = read_manifest_and_layout(folder)
+            if not has_same_first_session(self.manifest, manifest):
                 raise InputError(f"another sweep has replaced the results in {folder.absolute()}; {remedy}")
-            self._written = written
+            if reads_runs:
+                self._follow_growth(manifest, layout)
+                self._written = written
         return folder
+
+    def _follow_growth(self, manifest: Mapping[str, Any], layout: Layout) -> None:
+        """Leave out the runs that were appended to the folder. Raise InputError if the others have new numbers."""
+        before = self.manifest["identity"]
+        now = manifest["identity"]
+        has_same_size = (layout.total, layout.part) == (self._layout.total, self._layout.part)
+        # a pickle moves a temporary folder, which changes the paths in its levels
+        if has_same_size and (self.is_temporary or before == now):
+            return
+
+        if not keeps_run_numbers(self._layout, before["factors"], layout, now["factors"]):
+            raise InputError(
+                f"a later sweep has given the runs in {self.folder.absolute()} other numbers, so this result can no "
+                "longer read them; open the folder again with Result.open"
+            )
+
+        is_own = self._layout.wanted
+        for session in self.manifest["sessions"]:  # with `until`, a folder can have more runs than it needs
+            for first, last in session.get("runs", ()):
+                is_own[first : last + 1] = True
+        self._layout = replace(self._layout, growth=Growth(layout, np.flatnonzero(is_own)))

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from hashlib import sha256
 from io import BytesIO
-from itertools import chain
+from itertools import chain, compress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -116,8 +116,9 @@ def read_frame(
     import pandas as pd
 
     table, declared = read_table(folder, frame, layout, kept, columns), layout.columns[frame]
-    if "results_folder" in declared and table.num_columns:
-        # the levels can name files, whose paths have changed if the folder has moved
+    # the paths in levels change if the folder moves, and further levels can change the type of a factor's column
+    has_other_labels = "results_folder" in declared or (frame == "runs" and layout.growth is not None)
+    if has_other_labels and table.num_columns:
         table = layout.replace_levels(table)
     # shards do not store the model and the folder, because they are the same for all runs
     same = {"model": layout.model_name or layout.model} if frame == "runs" else {}
@@ -157,6 +158,10 @@ def read_table(
     columns: Collection[str] | None = None,
 ) -> pa.Table:
     """Return the stored columns of a frame, sorted by run. The arguments are those of `read_frame`."""
+    if layout.growth is not None:
+        layout, earlier_runs = layout.growth
+        kept = earlier_runs if kept is None else np.intersect1d(kept, earlier_runs)
+
     numbers = None if kept is None else pa.array(kept)
     tables = (each for each in _tables(folder, frame, layout, numbers, columns) if each.num_columns)
     if numbers is not None:  # filter each shard at once, so that the other runs never fill the memory
@@ -306,6 +311,11 @@ def _agree(column: pa.ChunkedArray, expected: pa.Array) -> bool:
 
 def read_run_numbers_and_statuses(folder: Path, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
     """Return the numbers and statuses of the finished runs, in the order in which they were written."""
+    if layout.growth is not None:
+        all_numbers, all_statuses = read_run_numbers_and_statuses(folder, layout.growth.layout)
+        is_earlier = np.isin(all_numbers, layout.growth.earlier_runs)
+        return all_numbers[is_earlier], list(compress(all_statuses, is_earlier))
+
     runs: list[NDArray[np.int64]] = [np.zeros(0, dtype=np.int64)]
     statuses: list[str] = []
     for number in shard_numbers(folder):

@@ -171,7 +171,7 @@ class StoredFrames(OpenFolder):
 
         Mesa models declare no columns for their reporters. The meaning of such a column is its name.
         """
-        others = find_undeclared_columns(self._require_folder(), self._layout)
+        others = find_undeclared_columns(self._require_folder(reads_runs=False), self._layout)
         return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
 
     def _read_detail_frame(

@@ -38,7 +38,7 @@ from ..user_code.origins import with_current_code
 from .rewriting import rewritten
 from .verifying import mend
 
-__all__ = ["grow", "locate_points_in_larger_plan"]
+__all__ = ["grow", "keeps_run_numbers", "locate_points_in_larger_plan"]
 
 _LOG = getLogger(__name__)
 
@@ -131,6 +131,25 @@ def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] 
         return None  # other points of the sample have these seeds now
     check_files(folder, stored, stored.original_text(plan.inputs.hash_files()))
     return places
+
+
+def keeps_run_numbers(
+    old: Layout, old_levels: Mapping[str, Any], new: Layout, new_levels: Mapping[str, Any]
+) -> bool:
+    """Return whether each run of a folder has kept its number and its control run while the folder grew.
+
+    The levels are those in the identities of the two manifests.
+    """
+    points = np.arange(len(old.design))
+    if len(points) > 1 and old.replicates != new.replicates:
+        return False
+
+    places = _places(old.design, old_levels, new.design, new_levels)
+    if places is None or not np.array_equal(places, points) or old.design.control != new.design.control:
+        return False
+    if not old.design.control:
+        return True
+    return np.array_equal(old.design.find_control_points(points), new.design.find_control_points(points))
 
 
 def _places(

@@ -109,3 +109,38 @@ def test_a_refused_sweep_removes_no_damaged_runs(walk: Any, tmp_path: Path) -> N
     with pytest.raises(InputError, match="seed was 0"):
         sweep(walk, SMALL, replicates=3, seed=1, out=tmp_path)
     assert (tmp_path / "runs-00000.parquet").exists()
+
+
+def test_an_earlier_result_keeps_its_rows_if_runs_are_appended(walk: Any, tmp_path: Path) -> None:
+    expected = sweep(walk, SMALL, replicates=2, out=tmp_path)
+    assert len(expected.steps) > len(expected.runs) == 8
+    earlier = Result.open(tmp_path)
+    selection = Result.open(tmp_path).only([1, 6, 9])
+
+    sweep(walk, {**SMALL, "drift": [0, 1, 0.5]}, replicates=2, out=tmp_path)
+    assert selection.steps["run"].unique().tolist() == [1, 6]
+    assert_equal(earlier, expected)
+    assert earlier.counts == {"ok": 8}
+    assert [session["runs"] for session in earlier.sessions] == [[[0, 7]], []]
+
+
+def test_more_replicates_of_one_setting_are_appended(walk: Any, tmp_path: Path) -> None:
+    earlier = sweep(walk, replicates=2, out=tmp_path)
+    sweep(walk, replicates=3, out=tmp_path)
+    assert earlier.steps["run"].unique().tolist() == [0, 1]
+
+
+@pytest.mark.parametrize("change", [{"replicates": 3}, {"length": [2, 3, 4]}, {"drift": [1, 0]}])
+def test_an_earlier_result_refuses_runs_with_other_numbers(
+    walk: Any, tmp_path: Path, change: dict[str, Any]
+) -> None:
+    settings = {**SMALL, "replicates": 2, "out": tmp_path}
+    earlier = sweep(walk, **settings)
+    runs = earlier.runs.copy()
+    sweep(walk, **settings | change)
+
+    for read in (lambda: earlier.steps, lambda: earlier.only([3]).steps, lambda: earlier.replay(3)):
+        with pytest.raises(InputError, match=r"other numbers.*Result\.open"):
+            read()
+    assert earlier.runs.equals(runs)
+    assert earlier.select(drift=1).to_pandas()["run"].tolist() == [4, 5, 6, 7]
