@@ -7,8 +7,11 @@ from pathlib import Path
 from typing import Any
 
 from ...agents.language.records import recorded_in
+from ...core.by_party import walk_named_parts
 from ...core.errors import InputError
+from ...core.parameters import Parameters
 from ...models.agreement import AgreementModel
+from ...models.networks.topologies._function import FromFunction, is_function
 from ..designs.design import Design
 from ..designs.levels import restore_level
 from ..designs.plan import Plan
@@ -19,7 +22,9 @@ from ..user_code.class_loading import ClassLoader
 from ..user_code.given_classes import describe_unlisted_code
 from ..user_code.loading import get_model_address
 from ..user_code.model_source import ModelSource
+from ..user_code.origins import VALUE
 from ..user_code.own_parts import import_trusted_parts, select_named_parts
+from ..user_code.read_values import ReadValues
 
 __all__ = ["StoredRun", "read_point_levels"]
 
@@ -80,6 +85,7 @@ class StoredRun:
         code = (sweep_plan or plan).hash_code()
         identity = files.restore_original_paths(json.loads(json.dumps({**plan.identity(), "code": code})))
         self._check_identity(identity, contents, seed)
+        self._check_network_functions(plan)
         return replace(plan, constants=get_original_defaults(self.manifest)), identity
 
     def _rebuild_plan(self, model: type[AgreementModel] | str | None, design: Design, seed: int) -> Plan:
@@ -106,6 +112,26 @@ class StoredRun:
             raise InputError(
                 f"run {self.number} cannot be repeated from the settings in its folder: {error}; {advice}"
             ) from None
+
+    def _check_network_functions(self, plan: Plan) -> None:
+        """Raise InputError if a function draws other networks now, as it can after a global variable has changed."""
+        for factor, level in plan.design.point(0).items():
+            if isinstance(level, Parameters):
+                parts = [level, *(part for _, part in walk_named_parts(level))]
+                has_changed = any(part.has_changed() for part in parts if isinstance(part, FromFunction))
+            elif factor.startswith("network.") and is_function(level):  # it has no recorded examples
+                recorded = self.manifest["identity"]["code"]
+                values = ReadValues(plan.model, [level], []).code
+                names = [name for name in values if name.startswith(VALUE) and name in recorded]
+                has_changed = any(values[name] != recorded[name] for name in names)
+            else:
+                continue
+
+            if has_changed:
+                raise InputError(
+                    f"run {self.number} cannot be repeated, because the function in {factor} no longer draws the "
+                    "networks of the sweep; restore the variables that it reads, and take its random numbers from seed"
+                )
 
     def _check_identity(self, identity: Mapping[str, Any], levels: Mapping[str, Any], seed: int) -> None:
         """Raise InputError if an identity is not that of a sweep with only the recorded levels of this run."""

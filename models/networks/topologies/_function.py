@@ -84,6 +84,13 @@ class FromFunction(RandomTopology):
 
     @cached_property
     def _examples(self) -> list[_Example]:
+        return self._draw_examples()
+
+    def has_changed(self) -> bool:
+        """Return whether the function now draws other graphs than those that identify it in a folder."""
+        return self._draw_examples() != self._examples
+
+    def _draw_examples(self) -> list[_Example]:
         networks = map(self._call_function, range(_EXAMPLES))
         return [_Example(network.n, network.m, network.digest) for network in networks]
 
