@@ -583,7 +583,7 @@ class Network:
         kind, giant = ("strong components", "giant-strong") if strong else ("components", "giant")
         raise InputError(
             f"{self.name}: the network has {len(sizes)} {kind}, and the largest one has {sizes.max()} of {self.n} "
-            f"nodes; use connected='{giant}' to keep only this one, or connected='any' to keep all"
+            f"nodes; use network.connected='{giant}' to keep only this one, or network.connected='any' to keep all"
         )
 
     def giant_component(self, *, strong: bool = False) -> "Network":

@@ -260,7 +260,7 @@ class RandomTopology(Topology):
                 raise InputError(
                     f"{self}: no {kind}connected network in {tries} draw{'s'[: tries > 1]} (the last one has "
                     f"{len(components)} components, and the largest component has {components.max()} nodes); "
-                    f"{self.way_out}, or use connected='{giant}' or connected='any'"
+                    f"{self.way_out}, or use network.connected='{giant}' or network.connected='any'"
                 )
             network = self.draw(rng)
             tries += 1

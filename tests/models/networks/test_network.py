@@ -110,8 +110,8 @@ def test_components() -> None:
 
 def test_a_disconnected_network_is_refused_with_the_way_out() -> None:
     told = (
-        "network: the network has 2 components, and the largest one has 3 of 5 nodes; use connected='giant' to "
-        "keep only this one, or connected='any' to keep all"
+        "network: the network has 2 components, and the largest one has 3 of 5 nodes; use network.connected='giant' to "
+        "keep only this one, or network.connected='any' to keep all"
     )
     with pytest.raises(InputError) as refused:
         TWO_PARTS.require_connected()
