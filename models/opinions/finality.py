@@ -10,6 +10,8 @@ ignores or trims all members of other clusters that it could ever hear, so it st
 **A period of rest.** There are no traitors, the rule is not random, and the links repeat. Nobody has moved for a whole
 period, so all later periods are the same.
 
+If the links follow the opinions, the final network is a result too. The run then goes on while a link can still break.
+
 A range includes the earlier opinions that can still arrive on links with delays. The arguments rest on the promises
 `Rule.is_convex`, `Scheme.convex_up_to` and `ChangingTopology.foresee_links`. A subclass may break the promise of its
 base, so a promise counts only if the class itself makes it.
@@ -77,10 +79,15 @@ class Finality:
         if not can_become_final(self._rule, traitors):
             return False
         if traitors:
-            return self._is_agreement_protected(column)
+            if not self._is_agreement_protected(column):
+                return False
+            return not self._has_adaptive_links(column) or self._are_links_final_with_traitors(column)
 
         clusters = self._find_clusters(column)
         links, period = self._foresee_links(column, clusters)
+        if period is None and self._has_adaptive_links(column):
+            return False
+
         has_rested = period is not None and still_steps >= period + self._engine.memories[column]
         if has_rested and _is_known_to_repeat(self._rule):
             return True
@@ -88,6 +95,30 @@ class Finality:
         if self._rule.has_groups:  # groups form without regard to links
             links = None
         return self._is_update_convex(column, links) and self._are_closed(clusters, links)
+
+    def _has_adaptive_links(self, column: int) -> bool:
+        changes = self._engine.get_setting(column).network.changes
+        return changes is not None and bool(changes.needs_opinions)
+
+    def _are_links_final_with_traitors(self, column: int) -> bool:
+        """Return whether the links stay if the honest parties keep their agreement.
+
+        Links follow a traitor's own opinion, which obeys the rule and so stays within the range of its component.
+        """
+        engine = self._engine
+        if engine.is_joined:  # the links of vectors follow the first coordinate
+            column = 0
+        network = engine.get_setting(column).network
+        audible = engine.list_audible_opinions(column)
+        is_honest = engine.honest[:, column]
+
+        low = np.full(network.n, audible[:, is_honest].min())
+        high = np.full(network.n, audible[:, is_honest].max())
+        for component in np.unique(network.components[~is_honest]):
+            is_member = network.components == component
+            low[is_member & ~is_honest] = audible[:, is_member].min()
+            high[is_member & ~is_honest] = audible[:, is_member].max()
+        return foresee_links(network, low, high).period is not None
 
     def _foresee_links(self, column: int, clusters: _Clusters) -> Outlook:
         """Return what is certain about the links as long as all parties stay in their clusters."""

@@ -31,7 +31,6 @@ from ....agents.opinions.rules import within
 from ....core.errors import InputError
 from ..changing import ChangingTopology, Outlook
 from ..network import Network
-from ..routes import is_complete
 from ..sampling import free
 
 __all__ = ["Adaptive"]
@@ -66,10 +65,12 @@ class Adaptive(ChangingTopology):
         self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
     ) -> Outlook:
         """Return that the present ties stay if none can be replaced. Otherwise, any tie can form."""
-        if self.p == 0 or is_complete(now):
+        if self.p == 0:
             return Outlook(now, period=1)
         distances = np.maximum(high[now.rows] - low[now.indices], high[now.indices] - low[now.rows])
-        return Outlook(now, period=1) if (distances <= within(self.epsilon)).all() else Outlook()
+        hears_everybody = np.diff(now.indptr) == now.n - 1  # such a party cannot find a new neighbour
+        stays = (distances <= within(self.epsilon)) | hears_everybody[now.rows]
+        return Outlook(now, period=1) if stays.all() else Outlook()
 
     def step(
         self,

@@ -6,6 +6,7 @@ from accord import sweep
 from accord.agents.opinions.rules import rules
 from accord.models import Averaging, Vectors
 from accord.models.networks.schemes.metropolis import Metropolis
+from accord.models.networks.topologies.adaptive import Adaptive
 from accord.models.networks.topologies.switching import Switching
 
 FAILING = "failing(of=complete(n=6), p=0.3)"
@@ -94,7 +95,8 @@ def test_only_slow_runs_get_the_advice_to_raise_the_limit():
         ("failing(of=ring(n=6))", "w-msr(f=1)"),
         ("failing(of=ring(n=6))", "majority"),
         ("failing(of=ring(n=6), p=1)", "voter"),
-        ("adaptive(of=ring(n=6))", "deffuant"),
+        ("adaptive(of=ring(n=6), p=0)", "deffuant"),
+        ("adaptive(of=complete(n=6))", "deffuant"),
         ("adaptive(of=ring(n=6), epsilon=0.8)", "median"),
         ("switching(of=ring(n=6), parts=3)", "friedkin-johnsen(stubbornness=1)"),
     ],
@@ -131,3 +133,32 @@ def test_a_run_waits_for_the_opinions_in_transit(rule, traitors, opinions):
     model = Averaging(network=network, rule=rule, traitors=traitors, rng=1)
     model.opinions[:] = opinions
     assert model.run().clock == 3  # the initial opinions are audible until then
+
+
+def count_links_between_camps(model):
+    parties = model.agents
+    return sum(one.opinion - other.opinion > 0.5 for one in parties for other in one.neighbours)
+
+
+@pytest.mark.parametrize("rule", ["deffuant", "hegselmann-krause", "quantised(quantum=1)"])
+def test_an_adaptive_network_ends_with_the_last_link_between_the_camps(rule):
+    model = Averaging(network="adaptive(of=path(n=6), p=0.4)", rule=rule, initial=CAMPS, rng=1)
+    while count_links_between_camps(model):
+        assert model.running
+        model.step()
+    assert model.clock > 1
+    assert not model.running
+    assert (model.verdict.agreement, model.verdict.termination) == ("violated", "held")
+
+
+def test_agreement_waits_for_the_link_to_a_distant_traitor():
+    settings = {"rule": "w-msr", "traitors": 1, "placement": "first", "initial": [0.9] + [0.1] * 5}
+    model = Averaging(network="adaptive(of=path(n=6), p=0.2)", **settings, rng=1).run()
+    assert count_links_between_camps(model) == 0
+    assert model.verdict.termination == "held"
+
+
+def test_a_link_cannot_break_if_both_ends_hear_everybody():
+    network = Adaptive(of=[(0, 1), (0, 2), (0, 3), (1, 2), (1, 3)], epsilon=0.5)
+    model = Averaging(network=network, rule="deffuant(epsilon=0.1)", initial=[0, 0.7, 0.3, 0.3], rng=1)
+    assert model.run().clock == 1
