@@ -7,6 +7,7 @@ import numpy as np
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.silent import Silent
 from ...agents.messages.protocols import Problem
+from ...agents.stores.registers.base import QuorumProtocol
 from ..chains.cuts import groups_without
 from ..messages.base import MessageModel
 
@@ -24,7 +25,8 @@ def explain_blockage(model: MessageModel, waiting: Sequence[int]) -> str:
     sizes = np.bincount(np.delete(groups, silent), minlength=network.n)
     quorum = protocol.count_quorum(network.n, model.party_setup.f)
     for client in waiting:
-        near = sizes[np.unique(groups[list(model.neighbours(client))])]
+        near_groups = np.unique(groups[list(model.neighbours(client))])
+        near = sizes[near_groups]
         # the servers of a ledger must reach each other, whereas other clients collect the answers themselves
         reached = near.max() if protocol.problem is Problem.LEDGER else near.sum()
         if reached < quorum:
@@ -32,6 +34,11 @@ def explain_blockage(model: MessageModel, waiting: Sequence[int]) -> str:
                 f"silent servers leave no connected quorum for {model.label(client)}, whose writes need {quorum} "
                 f"servers but reach only {reached}"
             )
+
+        if isinstance(protocol, QuorumProtocol) and protocol.quorums is not None:
+            answering = set(np.flatnonzero(np.isin(groups, near_groups)).tolist()) - set(silent)
+            if not any(answering.issuperset(protocol.find_ids(listed)) for listed in protocol.quorums):
+                return f"silent servers cut {model.label(client)} off from each of the listed quorums"
     return ""
 
 

@@ -156,3 +156,15 @@ def test_countries_abstain_but_forward_the_votes_of_others():
             Treaty(network="path(n=6)", domain=domain, draft="selfish", relay=True, rng=rng).run().outcome()
         )
         assert [path[name] for name in ("ended", "votes")] == [complete[name] for name in ("ended", "votes")]
+
+
+@pytest.mark.parametrize(
+    ("quorums", "is_lost"), [("[[0, 1], [0, 2, 3]]", True), ("[[0, 1], [1, 2, 3]]", False)]
+)
+def test_the_quorum_is_lost_if_each_listed_one_has_a_silent_server(quorums, is_lost):
+    faults = {"traitors": 1, "conduct": "silent", "placement": "first", "allow_below_bound": True}
+    run = Registers(
+        network="complete(n=4)", protocol=f"abd(quorums={quorums})", max_steps=2, **faults, rng=1
+    ).run()
+    assert run.verdict.termination == "inconclusive"
+    assert run.outcome()["quorum_lost"] == is_lost
