@@ -203,7 +203,8 @@ class Plan:
 
     def format_levels_for_manifest(self, factor: str) -> tuple[Any, ...]:
         """Return the levels of a factor as the manifest stores them."""
-        return tuple(levels_to_labels(self.design.levels[factor], level_to_manifest))
+        levels = self.history.list_recorded_forms(self.design.levels[factor])
+        return tuple(levels_to_labels(levels, level_to_manifest))
 
     def start(self, run: int) -> AgreementModel:
         """Return the model of a run before its first step."""
@@ -229,7 +230,10 @@ class Plan:
         so that no other sweep can write to the folder.
         """
         to_json = partial(level_to_json, sorts_sets=self.history.sorts_sets)
-        factors = {factor: list(map(to_json, levels)) for factor, levels in self.design.levels.items()}
+        factors = {
+            factor: list(map(to_json, self.history.list_recorded_forms(levels)))
+            for factor, levels in self.design.levels.items()
+        }
         return {
             "model": get_public_name(self.model),
             "factors": factors,

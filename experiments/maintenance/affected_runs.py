@@ -10,14 +10,17 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from ...agents.bargaining.solutions import solve
+from ...agents.conducts.crash import Crash
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.random import Random
 from ...agents.conducts.replaying import Replaying
+from ...agents.conducts.silent import Silent
 from ...agents.messages.protocols import Faults, Problem
 from ...agents.opinions.resilient import ResilientRule
-from ...agents.opinions.rules import Contact
+from ...agents.opinions.rules import Contact, Rule
 from ...agents.party.parts import Agents
 from ...agents.stores.protocols.raft import Raft
+from ...agents.stores.registers.base import QuorumProtocol
 from ...core.by_party import walk_named_parts
 from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code, list_changed_parameters
@@ -52,6 +55,7 @@ if TYPE_CHECKING:
     from ...models.catalogue.generals import GeneralsScenario
     from ...models.catalogue.ledgers import LedgersScenario
     from ...models.catalogue.optimisation import OptimisationScenario
+    from ...models.catalogue.registers import RegistersScenario
     from ...models.catalogue.treaty import TreatyScenario
     from ...models.market.scenario import MarketScenario
     from ...models.stores.ledgers.scenario import ServersScenario
@@ -63,6 +67,7 @@ __all__ = [
     "has_cut_opinions",
     "has_delays",
     "has_dropped_parameters",
+    "has_early_ending",
     "has_file_note",
     "has_fixed_steps",
     "has_ignored_entries",
@@ -72,6 +77,7 @@ __all__ = [
     "has_merged_delays",
     "has_own_weights",
     "has_ties",
+    "has_unexplained_stall",
     "has_untested_attack",
     "has_untested_broadcast",
     "has_violated_average",
@@ -83,12 +89,14 @@ __all__ = [
     "may_break_ledger",
     "may_catch_other_traitors",
     "may_depend_on_batch",
+    "may_end_before_links_settle",
     "may_end_earlier",
     "may_flip_in_unison",
     "may_have_lying_pairs",
     "may_have_lying_sender",
     "may_have_missed_a_stall",
     "may_have_preferred_the_sender",
+    "may_lose_listed_quorums",
     "may_skip_rule",
     "may_split_votes",
     "misreports_a_limit",
@@ -265,6 +273,46 @@ def may_end_earlier(scenario: "AveragingScenario") -> bool:
     """Return whether the links change, and the result of a run can be certain before the step limit."""
     rule = scenario.rule.facing(scenario.traitors)
     return isinstance(scenario.network, ChangingTopology) and can_become_final(rule, scenario.traitors)
+
+
+def may_end_before_links_settle(scenario: "AveragingScenario") -> bool:
+    """Return whether the opinions can be final while links that follow them still break."""
+    parts = [part for _, part in walk_named_parts(scenario) if isinstance(part, ChangingTopology)]
+    rule = scenario.rule.facing(scenario.traitors)
+    if not any(part.needs_opinions for part in parts):
+        return False
+    if not (rule.promises_convexity() and can_become_final(rule, scenario.traitors)):
+        return False
+    # under a rule that heeds all opinions, camps were final only when no link could break
+    if not scenario.traitors and type(rule).heeds_distance is Rule.heeds_distance:
+        return False
+
+    network = build(scenario.topology, np.random.default_rng(0), changing=True)
+    return foresee_links(network).period is None
+
+
+def has_early_ending(runs: Any) -> bool:
+    """Return whether a run ended with traitors or without agreement, as none did on changing links before 0.9.0."""
+    has_traitors = runs["traitor_nodes"].fillna("") != ""
+    return bool((runs["termination"].eq("held") & (has_traitors | runs["agreement"].ne("held"))).any())
+
+
+def may_lose_listed_quorums(scenario: "RegistersScenario") -> bool:
+    """Return whether the protocol lists its quorums, and a server can fall silent for good."""
+    protocol = scenario.protocol
+    if not (scenario.traitors and isinstance(protocol, QuorumProtocol) and protocol.quorums):
+        return False
+    return any(
+        isinstance(part, Silent) or (isinstance(part, Crash) and part.recover is None)
+        for _, part in walk_named_parts(scenario)
+    )
+
+
+def has_unexplained_stall(runs: Any) -> bool:
+    """Return whether a run did not terminate, although its column `quorum_lost` is false."""
+    return "quorum_lost" in runs and bool(
+        (runs["termination"].ne("held") & runs["quorum_lost"].eq(False)).any()
+    )
 
 
 def has_cut_opinions(runs: Any) -> bool:

@@ -3,8 +3,8 @@
 A folder can contain runs from before a correction. accord still opens it, but adds no runs, because the results would
 be a mixture. The manifest of a folder lists the corrections that all its runs include.
 
-This file is the table. `affected_runs.py` has its longer conditions. `outdated.py` applies the table when a folder is
-opened, and `mixtures.py` when runs are added.
+This file is the table. `affected_runs.py` and `stored_parts.py` have its longer conditions. `outdated.py` applies the
+table when a folder is opened, and `mixtures.py` when runs are added.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -26,7 +26,7 @@ from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
-from . import affected_runs
+from . import affected_runs, stored_parts
 from .affected_runs import has_lost_control_seats
 
 if TYPE_CHECKING:
@@ -76,6 +76,10 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     If a `symptom` is given, a folder is affected only if this function also finds it in the stored frame `runs`.
     If the affected scenarios are no longer valid, `refusal` is a phrase of their error message.
     `other_models` names further models that had the same fault.
+
+    Two fields help if the scenarios cannot be rebuilt without the user's code. `fits_levels` is False if the stored
+    levels rule out the correction. `ignores_conduct` says that the traitors' conduct and placement and the initial
+    opinions matter neither to `concerns` nor to `refusal`.
     """
 
     model: str
@@ -85,6 +89,8 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     symptom: Callable[[Any], bool] | None = None
     refusal: str = ""
     other_models: tuple[str, ...] = ()
+    fits_levels: Callable[[Mapping[str, Any]], bool] | None = None
+    ignores_conduct: bool = False
 
     def covers_any(self, models: Collection[str]) -> bool:
         """Return whether the correction applies to one of these models."""
@@ -550,35 +556,47 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "a party without working links still applies its rule",
         affected_runs.may_skip_rule,
         other_models=("vectors",),
+        fits_levels=stored_parts.may_change_links,
+        ignores_conduct=True,
     ),
     "delayed-mass": Correction(
         "averaging",
         "push-sum keeps the mass that is in transit on links with delays",
         affected_runs.delays_mass,
         other_models=("vectors",),
+        fits_levels=stored_parts.may_delay_links,
+        ignores_conduct=True,
     ),
     "batched-delays": Correction(
         "averaging",
         "a run with random delays no longer depends on the other runs",
         affected_runs.may_depend_on_batch,
+        fits_levels=stored_parts.may_delay_links,
+        ignores_conduct=True,
     ),
     "delayed-average": Correction(
         "vectors",
         "the property average is inconclusive on links with delays",
         affected_runs.has_delays,
         symptom=affected_runs.has_violated_average,
+        fits_levels=stored_parts.may_delay_links,
+        ignores_conduct=True,
     ),
     "unison-flips": Correction(
         "averaging",
         "parties that flip in unison on links with delays are not at rest",
         affected_runs.may_flip_in_unison,
         other_models=("vectors",),
+        fits_levels=stored_parts.may_delay_links,
+        ignores_conduct=True,
     ),
     "rule-parameters": Correction(
         "averaging",
         "a subclass of a resilient rule keeps its parameters if f is not given",
         affected_runs.has_dropped_parameters,
         other_models=("vectors", "dispatch", "optimisation", "settlement"),
+        fits_levels=stored_parts.may_derive_f,
+        ignores_conduct=True,
     ),
     "final-opinions": Correction(
         "averaging",
@@ -586,6 +604,8 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         affected_runs.may_end_earlier,
         symptom=affected_runs.has_cut_opinions,
         other_models=("vectors",),
+        fits_levels=stored_parts.may_change_links,
+        ignores_conduct=True,
     ),
     "one-way-pairs": Correction(
         "averaging",
@@ -593,6 +613,8 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         lambda scenario: False,  # such a scenario is now refused: see `refusal`
         refusal=ONE_WAY_LINKS,
         other_models=("vectors",),
+        fits_levels=stored_parts.may_wrap_network,
+        ignores_conduct=True,
     ),
     "inherited-quotes": Correction(
         OWN_CODE,
@@ -613,6 +635,22 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         OWN_CODE,
         "in a column of a table that has only true and false, the value false no longer counts as true",
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "adaptive-endings": Correction(
+        "averaging",
+        "a run on an adaptive network goes on while a link can still break",
+        affected_runs.may_end_before_links_settle,
+        symptom=affected_runs.has_early_ending,
+        other_models=("vectors",),
+        fits_levels=stored_parts.may_adapt_links,
+        ignores_conduct=True,
+    ),
+    "listed-quorums": Correction(
+        "registers",
+        "quorum_lost is true if each of the listed quorums has a silent server",
+        affected_runs.may_lose_listed_quorums,
+        symptom=affected_runs.has_unexplained_stall,
+        fits_levels=stored_parts.may_list_quorums,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -19,6 +19,7 @@ from ..folders.identities import level_text
 from ..folders.manifest import read_manifest_and_layout
 from ..folders.questions import QUESTION, read_search_file
 from .corrections import has_lost_control_seats
+from .filled_caches import find_filled_copies
 
 __all__ = ["keep_earlier_checksums_of_search", "keep_earlier_ties_of_study", "keep_plan_of_earlier_version"]
 
@@ -37,7 +38,12 @@ def keep_plan_of_earlier_version(folder: Path, plan: Plan) -> Plan:
         plan = adapt_plan(folder, plan)
     for path in _list_begun_folders(folder, plan)[:1]:  # all parts of a sweep have the same checksums
         with suppress(InputError):  # a damaged manifest is reported when its folder is opened
-            plan = _keep_earlier_checksums(plan, read_manifest_and_layout(path)[0]["identity"]["factors"])
+            manifest, _ = read_manifest_and_layout(path)
+            recorded = manifest["identity"]["factors"]
+            if "inner-settings" not in manifest.get("corrections", ()):
+                copies = find_filled_copies(plan.design, recorded)
+                plan = replace(plan, history=replace(plan.history, filled_copies=copies))
+            plan = _keep_earlier_checksums(plan, recorded)
     return plan
 
 
@@ -61,7 +67,7 @@ def _keep_earlier_checksums(plan: Plan, recorded: Mapping[str, Sequence[Any]]) -
         if not objects:
             continue
         stored = set(map(level_text, recorded.get(factor, ())))
-        for level in objects.values():
+        for level in plan.history.list_recorded_forms([*objects.values()]):
             earlier = level_text(level_to_json(level, sorts_sets=False))
             if earlier in stored and earlier != level_text(level_to_json(level)):
                 return replace(plan, history=replace(plan.history, sorts_sets=False))

@@ -68,7 +68,9 @@ def check_same_corrections(
         reason, _, remedy = str(error).partition("; ")
         raise CannotContinueError(reason, remedy, folder) from error
     kept = sum(status not in retry for status in statuses)
-    if not kept or (kept >= plan.layout.wanted.sum() and not overwrite):
+    is_complete = kept >= plan.layout.wanted.sum()
+    # only repeated runs show whether the recorded objects differ from the given ones by a harmless cache
+    if not kept or (is_complete and not overwrite and not plan.history.filled_copies):
         return
     if is_unseated:
         raise _refusal(folder, CORRECTIONS["control-seats"])

@@ -13,6 +13,8 @@ from typing import Any
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...models.catalogue import models
+from ...models.shares import SHARE
+from ..designs.design import Design
 from ..designs.levels import restore_level
 from ..designs.plan import Plan
 from ..folders.layout import Layout
@@ -61,7 +63,7 @@ def _examine_folder(
             certain, possible = [name for name, fix in own.items() if any(map(fix.concerns, scenarios))], []
     except InputError as error:
         certain = [name for name, fix in own.items() if fix.refusal and fix.refusal in str(error)]
-        possible = [] if certain else [*own]
+        possible = [] if certain else _list_possible_corrections(folder, manifest, layout, own)
     if has_lost_control_seats(manifest):
         certain.append("control-seats")
     if has_ignored_entries(manifest):
@@ -85,6 +87,31 @@ def _examine_folder(
     )
 
 
+def _list_possible_corrections(
+    folder: Path, manifest: Mapping[str, Any], layout: Layout, corrections: Mapping[str, Correction[Any]]
+) -> list[str]:
+    """Return the corrections that cannot be ruled out, for a folder whose scenarios need missing code or files."""
+    factors = manifest["identity"]["factors"]
+    possible = {
+        name: fix for name, fix in corrections.items() if not fix.fits_levels or fix.fits_levels(factors)
+    }
+    # without these factors, the conduct or the placement can decide the number of traitors
+    states_traitors = "traitors" in factors or SHARE in factors
+    if not states_traitors or not any(fix.ignores_conduct for fix in possible.values()):
+        return [*possible]
+
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            scenarios = _build_scenarios_without_conduct(folder, manifest, layout)
+            return [
+                name
+                for name, fix in possible.items()
+                if not fix.ignores_conduct or any(map(fix.concerns, scenarios))
+            ]
+    except InputError:
+        return [*possible]
+
+
 def _has_file(content: Any) -> bool:
     """Return whether stored levels have a part with the name `file`, at any depth."""
     if isinstance(content, Mapping):
@@ -94,6 +121,23 @@ def _has_file(content: Any) -> bool:
 
 def _scenarios(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Any]:
     """Return the scenarios of the runs. Raise InputError if they need code that is not imported, or lost files."""
+    design = _restore_design(folder, manifest, layout)
+    return list(scenarios_of(Plan.of(models[layout.model], design, 1, 0, ())))
+
+
+def _build_scenarios_without_conduct(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Any]:
+    """Return the scenarios of the runs, but with the default conduct, placement and initial opinions."""
+    design = _restore_design(folder, manifest, layout)
+    kept = [
+        factor
+        for factor in design.levels
+        if factor.partition(".")[0] not in ("conduct", "placement", "initial")
+    ]
+    points = map(design.point, range(len(design)))
+    return [models[layout.model].Scenario(**{factor: point[factor] for factor in kept}) for point in points]
+
+
+def _restore_design(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Design:
     files, contents = get_stored_files(folder, manifest), manifest["identity"]["factors"]
     levels = {
         factor: files.replace_changed_files_by_copies(
@@ -101,4 +145,4 @@ def _scenarios(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> lis
         )
         for factor, stored in layout.design.levels.items()
     }
-    return list(scenarios_of(Plan.of(models[layout.model], replace(layout.design, levels=levels), 1, 0, ())))
+    return replace(layout.design, levels=levels)

@@ -44,6 +44,7 @@ from ..networks.schemes import Scheme, schemes
 from ..networks.schemes.trust import Trust
 from ..networks.stored import remember_network
 from ..networks.topologies import Topology, find_innermost_topology, topologies
+from ..networks.topologies.erdos_renyi import ErdosRenyi
 from ..networks.topologies.given import Given
 from ..networks.wrappers import list_delay_wrappers, remove_wrappers
 from ..openings import Opening, openings
@@ -244,6 +245,10 @@ class AveragingScenario(PartyScenario):
     def _check_pairs(self, fixed: Network | None, *, has_matrix: bool) -> None:
         """Raise InputError unless all neighbours in a directed network hear each other. It is None if it is random."""
         if fixed is not None and fixed.is_mutual and fixed.changes is None:
+            return
+        inner = remove_wrappers(self.network)
+        has_all_arcs = isinstance(inner, ErdosRenyi) and inner.p == 1
+        if has_all_arcs and self.weights.keeps_directions and not isinstance(self.network, ChangingTopology):
             return
 
         # push-sum is the usual rule for directed networks, but it cannot use weights

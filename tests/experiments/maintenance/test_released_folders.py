@@ -330,8 +330,11 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
     ):  # see test_old_links.py
         assert "0.8.0" in versions[name]
         newer.add(name)
-    assert "0.9.0" in versions["inherited-quotes"]  # see test_old_quotes.py
-    newer.add("inherited-quotes")
+    after_090 = ["inherited-quotes", "adaptive-endings", "listed-quorums"]
+    after_090 += ["worst-in-classes", "equivocation-in-classes", "table-flags"]
+    for name in after_090:  # see the other files test_old_*.py
+        assert "0.9.0" in versions[name]
+        newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]
     assert [name for name in older if not re.search(r"0\.[12]\.0(?!-[AB])", versions[name])] == included
     included = Result.open(released("pairs", tmp_path)).manifest["corrections"]

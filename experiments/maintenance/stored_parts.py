@@ -1,0 +1,71 @@
+"""Stored parts: what the levels in a manifest show without the user's code.
+
+Each function takes the recorded levels by factor, and returns False only if they rule out the part in question.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ...models.networks.changing import ChangingTopology
+from ...models.networks.topologies import topologies
+
+__all__ = [
+    "may_adapt_links",
+    "may_change_links",
+    "may_delay_links",
+    "may_derive_f",
+    "may_list_quorums",
+    "may_wrap_network",
+]
+
+
+def may_change_links(factors: Mapping[str, Any]) -> bool:
+    """Return whether the links of some network may change during a run."""
+    return any(
+        name not in topologies or ChangingTopology.is_named_by(name) for name in _list_networks(factors)
+    )
+
+
+def may_adapt_links(factors: Mapping[str, Any]) -> bool:
+    """Return whether the links of some network may follow the opinions."""
+    return any(name not in topologies or name == "adaptive" for name in _list_networks(factors))
+
+
+def may_delay_links(factors: Mapping[str, Any]) -> bool:
+    """Return whether some network may be wrapped in `delayed`."""
+    return any(name not in topologies or name == "delayed" for name in _list_networks(factors))
+
+
+def may_wrap_network(factors: Mapping[str, Any]) -> bool:
+    """Return whether some network may have delays or changing links."""
+    return may_delay_links(factors) or may_change_links(factors)
+
+
+def may_derive_f(factors: Mapping[str, Any]) -> bool:
+    """Return whether a rule with further parameters may take `f` from the number of traitors."""
+    rules = [rule for rule in factors.get("rule", ()) if isinstance(rule, Mapping) and "f" in rule]
+    can_unset_f = None in factors.get("rule.f", ())
+    return any((rule["f"] is None or can_unset_f) and rule.keys() > {"name", "f"} for rule in rules)
+
+
+def may_list_quorums(factors: Mapping[str, Any]) -> bool:
+    """Return whether some protocol may have a list of quorums."""
+    protocols = [protocol for protocol in factors.get("protocol", ()) if isinstance(protocol, Mapping)]
+    return "protocol.quorums" in factors or any(protocol.get("quorums") for protocol in protocols)
+
+
+def _list_networks(factors: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the names of all wrappers, and of the networks in a factor such as `network.of`."""
+    for factor, levels in factors.items():
+        if factor == "network" or (factor.startswith("network.") and factor.endswith(".of")):
+            for level in levels:
+                yield from _list_wrappers(level)
+
+
+def _list_wrappers(level: Any) -> Iterator[str]:
+    """Yield the names of the wrappers in a level. A text with parameters counts as an unknown wrapper."""
+    if isinstance(level, str):
+        yield level
+    elif isinstance(level, Mapping) and "of" in level:
+        yield str(level.get("name"))
+        yield from _list_wrappers(level["of"])
