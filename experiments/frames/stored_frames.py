@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Self
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...models.records import Column, Detail
 from ..folders.file_names import FRAMES
@@ -23,6 +24,7 @@ from ..folders.shards import (
     read_frame,
     read_run_numbers_and_statuses,
 )
+from ..folders.stored_cautions import read_run_cautions
 from ..maintenance.verifying import report_lost_runs, report_stray_shard_files
 from .bounds import declare_shares
 from .completing import complete_runs_frame, needs_legacy_witnesses_column
@@ -75,6 +77,8 @@ class StoredFrames(OpenFolder):
             runs = complete_runs_frame(runs, self.manifest, self._layout)
             report_stray_shard_files(self.folder)
             report_lost_runs(self.folder, self.manifest, len(runs))
+            if not self.is_temporary:  # summaries need these too, and a later sweep can renumber the runs
+                _ = self.counts, self._run_cautions
         if ":" in self._layout.model:  # a user's model, which this process may never import
             declare_shares(runs, self._layout.columns["runs"])
         return runs
@@ -173,6 +177,13 @@ class StoredFrames(OpenFolder):
         """
         others = find_undeclared_columns(self._require_folder(reads_runs=False), self._layout)
         return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
+
+    @cached_property
+    def _run_cautions(self) -> dict[Caution, set[int]]:
+        """The cautions that arose during the runs of the whole folder, each with the numbers of its runs."""
+        if self._whole is not None:
+            return self._whole._run_cautions
+        return read_run_cautions(self._require_folder(), self._layout)
 
     def _read_detail_frame(
         self, frame: str, details: set[Detail], columns: Collection[str] | None = None

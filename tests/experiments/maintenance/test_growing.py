@@ -144,3 +144,5 @@ def test_an_earlier_result_refuses_runs_with_other_numbers(
             read()
     assert earlier.runs.equals(runs)
     assert earlier.select(drift=1).to_pandas()["run"].tolist() == [4, 5, 6, 7]
+    assert len(earlier.summary()) == 4
+    assert earlier.counts == {"ok": 8}

@@ -52,7 +52,7 @@ def test_new_runs_with_another_meaning_are_announced(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, model: Any, factors: dict[str, Any], told: str
 ) -> None:
     out = tmp_path / "out"
-    first = sweep(model, factors, out=out)
+    assert len(sweep(model, factors, out=out).runs) > 0
     aged(out)
     sweep(model, factors, out=out)
     assert "earlier version" not in caplog.text  # no new runs
@@ -63,7 +63,6 @@ def test_new_runs_with_another_meaning_are_announced(
     caplog.clear()
     sweep(model, factors, out=out, replicates=3)
     assert "earlier version" not in caplog.text  # the user knows
-    assert len(first.runs) > 0
 
 
 def test_the_recorded_meanings_stay_until_runs_are_added(
