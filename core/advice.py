@@ -317,6 +317,8 @@ def _format_new_and_old(
     varied = {*several, *kept.values()} - (new.keys() - kept.values())
     # a parameter joins the text of its part, because a name with a dot cannot be an argument in Python
     inner = [name for name in new if "." in name and not varied & {name, name.partition(".")[0]}]
+    # the text of a graph from Python has only its checksum, and cannot replace it
+    inner = [name for name in inner if not _is_given_object(kind, name.partition(".")[0], given)]
     owners = dict.fromkeys(name.partition(".")[0] for name in inner)
     replaced = [*fixes, *(name for name in given if name.partition(".")[0] in {*owners, *new} - {*fixes})]
     replaced = [name for name in replaced if name in fixes or name not in varied]
@@ -332,6 +334,12 @@ def _format_new_and_old(
     if any(name in several and name not in kept for name in replaced):
         old_text += ", and likewise for the other levels"
     return new_text, old_text
+
+
+def _is_given_object(kind: type[ScenarioLike], field: str, given: Mapping[str, Any]) -> bool:
+    """Return whether a part contains an object that its text names only by a checksum, as in "given(given#e113)"."""
+    text = str(find_part(kind, field, given))
+    return text.startswith("given(") and "#" in text
 
 
 def _format_setting(name: str, value: Any, is_varied: bool) -> str:
