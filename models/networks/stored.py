@@ -21,6 +21,7 @@ import numpy as np
 from scipy.sparse import save_npz
 
 from .. import files
+from ..spreadsheets.flags import Flag, mark_flags
 from .formats.matrix import matrix_in
 from .network import Network
 from .roster import Roster
@@ -84,6 +85,9 @@ def _content(network: Network) -> bytes:
         "mean_weights": None if network.mean_weights is None else network.mean_weights.tolist(),
         "has_zero_entries": network.has_zero_entries,
     }
+    flags = [name for name, column in (network.attributes or {}).items() if Flag in map(type, column)]
+    if flags:  # JSON turns them into plain strings
+        details["flags"] = flags
     stream = BytesIO()
     save_npz(stream, network.adjacency)
     arrays: dict[str, Any] = dict(np.load(BytesIO(stream.getvalue())))
@@ -106,6 +110,8 @@ def _read(file: Path, name: str) -> Network | None:
         with np.load(file, allow_pickle=False) as arrays:
             details = json.loads(arrays[_DETAILS].tobytes())
         attributes = {key: tuple(each) for key, each in (details["attributes"] or {}).items()}
+        for column in details.get("flags", ()):
+            attributes[column] = mark_flags(attributes[column])
         labels = details["labels"] and tuple(details["labels"])
         network = Network.from_adjacency(adjacency, name=name, directed=details["directed"])
         positions = details["positions"] and np.array(details["positions"], dtype=np.float64)

@@ -1,0 +1,57 @@
+"""Columns of true and false in a table of people."""
+
+import pickle
+
+import accord
+import numpy as np
+import pandas as pd
+import pytest
+from accord.models.networks.stored import _read
+
+
+def build_village(answers, **settings):
+    return accord.Society(parties=pd.DataFrame({"name": [*"abcd"], "insured": answers}), rng=1, **settings)
+
+
+def read_answers(society):
+    return [agent.data["insured"] for agent in society.at]
+
+
+@pytest.mark.parametrize(
+    "answers",
+    [
+        [False, True, False, False],
+        pd.array([False, True, None, False], dtype="boolean"),
+        [False, True, np.nan, False],
+        ["FALSE", "tRue", "NA", "false"],
+    ],
+)
+def test_only_true_is_true(answers):
+    village = build_village(answers, traitors=1, placement="among(True, attribute=insured)")
+    assert [bool(answer) for answer in read_answers(village)] == [False, True, False, False]
+    assert [agent.label for agent in village.at if agent.is_traitor] == ["b"]
+
+
+def test_a_flag_equals_both_its_truth_value_and_its_string(tmp_path):
+    file = tmp_path / "people.csv"
+    file.write_text("name,insured\na,FALSE\nb,true\nc,\nd,false\n", encoding="utf-8")
+    answers = read_answers(accord.Society(parties=file, rng=1))
+    no, yes, missing, other_no = pickle.loads(pickle.dumps(answers))
+
+    for same in (False, np.False_, 0, "FALSE", other_no):
+        assert (no == same, no != same) == (True, False)
+    for different in (True, 2, "false", "", None, yes):
+        assert (no == different, no != different) == (False, True)
+    assert {"FALSE": 3, "true": 5}[no] == 3
+    assert missing is None
+
+
+def test_a_column_with_other_words_has_plain_strings():
+    assert {*map(type, read_answers(build_village(["true", "false", "maybe", "true"])))} == {str}
+
+
+def test_a_stored_network_keeps_its_flags(tmp_path):
+    network = build_village([False, True, False, False], network="path(n=4)").initial_network
+    result = accord.sweep("averaging", network=network, max_steps=500, seed=1, out=tmp_path)
+    (file,) = (result.folder / "networks").iterdir()
+    assert _read(file, "stored").attributes["insured"] == (False, True, False, False)
