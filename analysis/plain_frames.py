@@ -70,7 +70,7 @@ def _list_headline_columns(result: Result) -> list[str]:
     """Return the columns with the numbers of the headline results."""
     return [
         f"{name}_held" if f"{name}_held" in result.runs else name
-        for name in find_frame_headlines(result).names
+        for name in find_frame_headlines(result, keeps_honest_gain=True).names
     ]
 
 

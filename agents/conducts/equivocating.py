@@ -10,6 +10,7 @@ sends to half of the servers and half of the clients, and receives requests only
 leader therefore receive different requests, and propose them to different audiences. The copies differ only in their
 inputs. A party that only repeats what it was told therefore never lies, such as the server of a disk, or a party other
 than the sender of a broadcast. The conduct `corrupting` changes the messages of such a party.
+In a `Society` with several classes, the listeners are interleaved, so that each class hears low and high values.
 **Effect.** The honest parties do not agree. With linear averaging, their opinions converge to different values. In a
 protocol with thresholds that are too low, they decide different values. The lie needs point-to-point links, and is
 impossible on a broadcast medium.

@@ -18,6 +18,7 @@ from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
+from ...models.mesa_model.class_gains import list_class_gains, list_leading_class_gains
 from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
@@ -88,11 +89,14 @@ def _has_replaced_headlines(model_class: type[AgreementModel]) -> bool:
     return model_class.headlines != getattr(owner, "headlines", model_class.headlines)
 
 
-def find_frame_headlines(result: Result) -> Headlines:
+def find_frame_headlines(result: Result, *, keeps_honest_gain: bool = False) -> Headlines:
     """Return the headline outcomes in the order of a frame's columns.
 
     Without a declaration, these are the model's columns with numbers. An outcome is left out if no run has a value,
     such as the gain of traitors in a sweep without any.
+
+    In a society with several classes, the gains of the classes replace `honest_gain`. With `keeps_honest_gain`, they
+    come last instead, so that a DataFrame begins with the same columns for any number of classes.
     """
     declared = _list_declared_names(result)
     lacking = [name for name in declared if not _is_available(result, name)]
@@ -100,6 +104,12 @@ def find_frame_headlines(result: Result) -> Headlines:
     usable = [name for name in available if not _is_taken_by_reporter(result, name)]
 
     names = usable or _choose_default_names(result)
+    class_gains = [] if usable else list_leading_class_gains(result.runs)
+    if class_gains and keeps_honest_gain:
+        names = [*names, *class_gains]
+    elif class_gains:
+        names = [*class_gains, *(name for name in names if name != "honest_gain")]
+
     names_with_values = [name for name in names if not _is_empty_column(result, name)]
     if names_with_values:  # if all columns are empty, they all stay
         names = names_with_values
@@ -174,6 +184,7 @@ def _is_taken_by_reporter(result: Result, name: str) -> bool:
 def _order_society_results(result: Result, names: list[str]) -> list[str]:
     """Put the gains first, or drop them if they are all zero. Drop `nodes` and `edges`, which describe the network."""
     gains = ["honest_gain", "traitor_gain"]
-    others = [name for name in names if name not in (*gains, "nodes", "edges")]
+    excluded = {*gains, *list_class_gains(result.runs), "nodes", "edges"}
+    others = [name for name in names if name not in excluded]
     has_gains = result.runs.filter(gains).fillna(0).to_numpy().any()
     return [*gains, *others] if has_gains else others

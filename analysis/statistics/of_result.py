@@ -66,10 +66,13 @@ def summarise_result(
     columns: Sequence[str | Sequence[str]] = (),
     against: Mapping[str, Any] | None = None,
     versus: Mapping[str, Any] | None = None,
+    *,
+    keeps_honest_gain: bool = False,
 ) -> pd.DataFrame:
     """Return the summary of the results in `columns`, or of the model's main results if there are none.
 
     The table's `attrs` can have a `note` for readers, and the levels of the baselines `against` and `versus`.
+    `find_frame_headlines` explains `keeps_honest_gain`.
     """
     require_rows_and_columns(result.runs, (), "a summary")
     if versus is not None and against is None:
@@ -84,7 +87,7 @@ def summarise_result(
         names = requested
         headline_note = ""
     else:
-        names, headline_note = find_frame_headlines(result)
+        names, headline_note = find_frame_headlines(result, keeps_honest_gain=keeps_honest_gain)
     outcomes = _read_outcomes(result, runs, names)
 
     # if an interval is widened ("padded") to allow for rare extreme runs, `padding.note` says so

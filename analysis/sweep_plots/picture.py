@@ -15,6 +15,7 @@ from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names, add_trade_names
 from ...experiments.result import Result
+from ...models.mesa_model.class_gains import list_leading_class_gains
 from ...models.records import choose_unused_column_names
 from ..figures import figures
 from ..labels import heading, plural
@@ -134,7 +135,14 @@ def draw(
         if is_factor:
             choice = choice._replace(x=names.pop())
 
-    picture = _plan_picture(result, names, choice, against, has_one_panel=ax is not None)
+    picture = _plan_picture(
+        result,
+        names,
+        choice,
+        against,
+        has_one_panel=ax is not None,
+        wraps_columns=bool(options.get("col_wrap")),
+    )
     cautions = list_caption_cautions(result, picture.estimates) if shows_cautions else []
     with style():
         drawn = _draw_picture(picture, cautions, ax=ax, width=width, options=options)
@@ -195,6 +203,7 @@ def _plan_picture(
     against: Mapping[str, Any] | None,
     *,
     has_one_panel: bool,
+    wraps_columns: bool,
 ) -> _Picture:
     """Choose the results and the roles of the factors that the user has left open, and compute the estimates."""
     pairs = None if against is None else pair_with_baseline(original, against).drop_unpaired()
@@ -210,6 +219,10 @@ def _plan_picture(
     factors = _list_shown_factors(result, shown.runs, choice, pairs)
     first, note = (given_names[0], "") if given_names else _default(result, choice.x)
     names = [first, *given_names[1:]]
+    if not (given_names or has_one_panel or wraps_columns):
+        class_gains = list_leading_class_gains(result.runs)
+        if first in class_gains:  # one class can profit from the loss of another
+            names = class_gains
     if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
         _require_steps(result, names)
         choice = choice._replace(x=STEP)

@@ -9,6 +9,7 @@ from ...core.debugging import interrupt_on_quit
 from ...core.generator_states import STATE_COLUMNS
 from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
+from ...models.mesa_model.class_gains import CLASSES_COLUMN
 from ...models.mesa_model.values import is_same
 from ..executors.block import one_line, status_of
 from ..executors.packet import CAUTIONS_COLUMN, Outcome, Packet, RunStatus, unpack
@@ -117,6 +118,7 @@ def _known_to_both(
     If that version has added runs, the old ones have None in its new columns. Missing decimals are NaN.
     """
     never_none = {name for name, each in found.items() if isinstance(each, float)}
+    never_none.add(CLASSES_COLUMN)
     if model is not None and "vacuous" in row and "vacuous" in found:
         new = {each.name for each in model.properties if row.get(each.name) is None}
         never_none |= new | {

@@ -287,8 +287,11 @@ def _compare(
     first = results()
     ignored = _list_ignored_columns(manifest, layout, follows_edit=follows_edit)
     added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()
+    may_lack_classes = "worst-in-classes" not in manifest.get("corrections", ())  # their columns came with it
     end = perf_counter() + _SECONDS
-    found.run, found.difference = find_difference(stored, first, ignored, added)
+    found.run, found.difference = find_difference(
+        stored, first, ignored, added, may_lack_classes=may_lack_classes
+    )
     for number in range(tries):
         if found.difference and found.is_reproducible and (number == 0 or perf_counter() < end):
             found.is_reproducible = not find_difference(first, results(), ignored)[1]

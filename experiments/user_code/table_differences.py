@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 import pyarrow as pa
 
 from ...core.errors import shorten_text
+from ...models.mesa_model.class_gains import is_class_column
 from ..designs.levels import make_repr_stable
 from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
@@ -27,11 +28,17 @@ class _CellPair(NamedTuple):
 
 
 def find_difference(
-    recorded: Tables, current: Tables, ignored: Collection[str], added: Collection[str] = ()
+    recorded: Tables,
+    current: Tables,
+    ignored: Collection[str],
+    added: Collection[str] = (),
+    *,
+    may_lack_classes: bool = False,
 ) -> tuple[int, str]:
     """Return a run and a text for a value that differs by more than rounding; an empty text if there is none.
 
-    Recorded runs may lack a decimal in the columns `added`.
+    Recorded runs may lack a decimal in the columns `added`. With `may_lack_classes`, they may also lack the columns on
+    the classes of a society.
     """
     for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
         if len(old) != len(new):
@@ -41,7 +48,8 @@ def find_difference(
         for name, run, before, now in _pair_cells_of_unequal_columns(old, new, ignored):
             is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
             lacks_time = frame != "runs" and name in _MESA_TIMES and (before is None or now is None)
-            if is_new or lacks_time or _is_close(before, now):
+            lacks_class = may_lack_classes and before is None and is_class_column(name)
+            if is_new or lacks_time or lacks_class or _is_close(before, now):
                 continue
             if name == CAUTIONS_COLUMN:
                 return run, f"the cautions of run {run} have changed"

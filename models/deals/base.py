@@ -288,7 +288,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
             rng = self.seed.stream(Purpose.PLACEMENT)
             return placement.draw_nodes(self.node_roles, self.scenario.traitors, rng)
         return choose_traitor_nodes(
-            self, self.network, placement, self.scenario.traitors, DealingModel._measure_harm
+            self, self.network, placement, self.scenario.traitors, type(self)._measure_harm
         )
 
     def _measure_harm(self) -> tuple[float]:

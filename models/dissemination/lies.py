@@ -24,6 +24,7 @@ from ...agents.messages.mail import Mail
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code, is_of_accord, list_changed_parameters
+from ..deals.interleaving import interleave_classes
 from .audit import Audit
 from .evidence import EVIDENCE, Evidence
 from .task import Coalition, Task, tells_lies
@@ -107,11 +108,20 @@ class Insight:
             "honest_mean": honest.mean(axis=0),
         }
 
+    def _place_listeners(self, speakers: Nodes, listeners: Nodes) -> Nodes:
+        """Return the place of each link among those of its speaker."""
+        classes = self.task.classes
+        if not classes:
+            return np.arange(len(speakers)) - np.searchsorted(speakers, speakers)
+        audiences = np.split(listeners, np.flatnonzero(np.diff(speakers)) + 1)
+        places = [interleave_classes([classes[node] for node in audience]) for audience in audiences]
+        return np.concatenate(places)
+
     def build_view(self, speakers: Nodes, listeners: Nodes, own: Values) -> View:
         """Return what a conduct sees, with one entry for each link and deal. The links are sorted by their speakers."""
         task = self.task
         degrees = task.network.out_degrees[speakers]
-        places = np.arange(len(speakers)) - np.searchsorted(speakers, speakers)
+        places = self._place_listeners(speakers, listeners)
         # an even number of turns, because the middle one of an odd number would stand for the true price
         last_places = degrees + degrees % 2 - 1
         turns = np.where(places == last_places, 1.0, places * (1 / last_places))

@@ -1,6 +1,6 @@
 """The task of a dissemination: which prices must spread, over which network, and against which faults."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from math import ceil
@@ -71,6 +71,8 @@ class Task:
     statements
         The prices that each liar tells in all rounds, by node, (listeners, deals); NaN means silence. With None, the
         conducts choose their prices during the rounds.
+    classes
+        The name of each node's class in a society with several classes; otherwise empty.
     """
 
     network: Network
@@ -93,6 +95,7 @@ class Task:
     lies_use_channel: bool = False
     audits_followers: bool = False
     statements: Mapping[int, Values] | None = None
+    classes: Sequence[str] = ()
 
     @property
     def first_honest_round(self) -> int:

@@ -76,6 +76,8 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
     if TYPE_CHECKING:  # `Society` defines these members
         at: list[_Member_co]
         _kinds_of_accord: list[type[mesa.Agent]]  # the class that `kind` gives each node, even a traitor's
+        _class_names_of_accord: list[str]  # the names of these classes
+        _has_several_classes: bool
         _classes: list[type[Traitor]]  # the user's classes of traitors
         _luck: np.random.Generator  # for the conducts
         _acts_of_accord: Acts
@@ -92,6 +94,10 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
     def _has_own_quote(self, agent: Member) -> bool:
         """Return whether an agent has a class of traitors with a method `quote`."""
         return any(isinstance(agent, kind) and kind.defines("quote") for kind in self._classes)
+
+    def _name_class_of_agent(self, agent: object) -> str:
+        """Return the name of the class that `kind` has given an agent's node; empty for an observer."""
+        return self._class_names_of_accord[agent.node] if self._is_agent_on_a_node(agent) else ""
 
     def _is_agent_on_a_node(self, agent: object) -> TypeGuard[_Member_co]:
         """Return whether an object is the agent of one of the nodes."""

@@ -95,6 +95,7 @@ def spread_price(
         conduct_rng=society._luck,
         channel_rng=society._channel_luck,
         audits_followers=True,
+        classes=society._class_names_of_accord if society._has_several_classes else (),
     )
     _check_commitment(task)
     if isinstance(witnesses, Mapping) and not observations:

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts.colluding import Colluding
@@ -12,6 +13,7 @@ from ...agents.conducts.plausible import Plausible
 from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
 from ...core.parameters import is_of_accord
 from ..deals import quotes
+from ..deals.interleaving import interleave_classes
 from ..dissemination.lies import list_price_changing_conducts
 from ..mesa_bridge.versions import count_steps_begun
 from .acts import keeps_silent
@@ -49,6 +51,8 @@ class Topic(ABC):
         self._society = society
         self._agents: list[Member] = society.at
         self._latest_without_misreport: Conduct | None = None  # saves the search for most speakers
+        self._places_of_nodes = interleave_classes(society._class_names_of_accord)
+        self._audiences: dict[int, tuple[list[Member], NDArray[np.intp]]] = {}  # by the speaker's node
 
     def make_statement(self, listener: Member, speaker: Member) -> Any:
         """Return what the speaker tells the listener; None for silence."""
@@ -147,8 +151,23 @@ class Topic(ABC):
         """Return the listener's place from 0 to 1 among the speaker's neighbours, or else among all agents."""
         neighbours: list[Member] = speaker.neighbours
         if listener in neighbours:
-            return neighbours.index(listener) / max(len(neighbours) - 1, 1)
+            place = neighbours.index(listener)
+            if self._society._has_several_classes:
+                place = int(self._interleave_neighbours(speaker)[place])
+            return place / max(len(neighbours) - 1, 1)
         node = getattr(listener, "node", None)
         if isinstance(node, int) and listener in self._agents[node : node + 1]:
-            return node / max(len(self._agents) - 1, 1)
+            return int(self._places_of_nodes[node]) / max(len(self._agents) - 1, 1)
         return 0.0
+
+    def _interleave_neighbours(self, speaker: Member) -> NDArray[np.intp]:
+        """Return the place of each neighbour. The places are kept until the speaker's links change."""
+        society = self._society
+        known = self._audiences.get(speaker.node)
+        if known is not None and known[0] == speaker.neighbours:
+            return known[1]
+
+        neighbours = list(speaker.neighbours)
+        places = interleave_classes([society._name_class_of_agent(agent) for agent in neighbours])
+        self._audiences[speaker.node] = neighbours, places
+        return places
