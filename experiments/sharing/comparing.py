@@ -14,6 +14,7 @@ import numpy as np
 from ...core.errors import InputError
 from ...core.generator_states import STATE_COLUMNS
 from ...core.shell import format_shell_command
+from ...models.mesa_model.class_gains import CLASSES_COLUMN, list_class_gains
 from ...models.records import choose_unused_column_names
 from ..designs.levels import level_to_label
 from ..folders.identities import common, get_seed_argument
@@ -209,9 +210,12 @@ def _shared_runs(results: Sequence[Result]) -> list["pd.DataFrame"]:
     # derived columns would only repeat the differences of the stored ones
     runs = [result.runs.loc[:, result.runs.columns.isin([*result.columns["runs"]])] for result in results]
     kind = find_known_model(results[0].model)
-    if kind is None:
-        return runs
-    own = {*kind.outcomes, *(each.name + end for each in kind.properties for end in ("", "_step"))}
+    own: set[str] = set()
+    if kind is not None:
+        own = {*kind.outcomes, *(each.name + end for each in kind.properties for end in ("", "_step"))}
+    for frame in runs:
+        if class_gains := list_class_gains(frame):
+            own |= {CLASSES_COLUMN, *class_gains}
     if "outcome_count" in own:  # a negotiation has a column for each numeric issue
         own |= {name for frame in runs for name in frame.columns if name.startswith("issue_")}
     later = sorted(own & (set(runs[0].columns) ^ set(runs[1].columns)))

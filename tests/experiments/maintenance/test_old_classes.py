@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
-from accord import sweep
+from accord import compare, sweep
 from accord.analysis.runs.headlines import find_headlines
 from accord.core.errors import SettingWarning
 from accord.experiments import VersionWarning
@@ -34,6 +34,10 @@ def test_a_folder_without_the_gains_of_classes_grows_without_a_caution():
     assert find_headlines(grown).names == ("honest_gain", "traitor_gain")
     with pytest.warns(VersionWarning, match="it ended as recorded"):
         grown.replay(0)
+
+
+def test_the_gains_of_classes_are_not_a_difference_from_an_old_folder():
+    assert compare("gains", sweep("shop.py:Shop", LIAR, **SETTINGS, replicates=2)).empty
 
 
 def test_a_folder_that_compares_flags_with_strings_grows_without_a_caution():
