@@ -77,9 +77,15 @@ def serve(
     tell(address)
     if show:
         threading.Thread(target=webbrowser.open, args=(address,), daemon=True).start()
-    # without the timeout, an open page would prevent the server from stopping
     own = own_names(host, listener.getsockname()[0])
-    config = uvicorn.Config(guarded(app, own, given), log_level="critical", timeout_graceful_shutdown=1)
+    config = uvicorn.Config(
+        guarded(app, own, given),
+        log_level="critical",
+        timeout_graceful_shutdown=1,  # otherwise, an open page would prevent the server from stopping
+        # While Solara builds a page, the browser's reply to a ping stays unread. On a busy machine, a time limit would
+        # close the connection, and the page would show a JavaScript error in place of the widgets that were lost.
+        ws_ping_timeout=None,
+    )
     with (
         only_from(*filter(None, [site.results])),
         also_checked(require_watchable),

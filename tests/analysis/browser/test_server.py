@@ -51,6 +51,19 @@ def test_windows_does_not_share_the_port(
         assert bool(listener.getsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR)) == is_reused
 
 
+def test_a_slow_page_keeps_its_connection() -> None:
+    """uvicorn's default would close it after 40 seconds, which is too long for a test to wait."""
+    script = """
+import uvicorn
+from accord.analysis.browser.server import serve
+from accord.analysis.browser.site import Site
+
+uvicorn.Server.run = lambda server, sockets: print(f"time limit: {server.config.ws_ping_timeout}")
+serve(Site(), tell=print, host="127.0.0.1", port=0, show=False)
+"""
+    assert "time limit: None" in subprocess.check_output([sys.executable, "-c", script], text=True)
+
+
 BROKEN_SERVER = """
 import sys
 from accord.analysis.browser.server import serve
