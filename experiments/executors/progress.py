@@ -18,6 +18,9 @@ __all__ = ["Clock", "open_progress_bar"]
 
 _MINUTE = 60.0
 _BLINK = 0.2  # seconds between two pictures of the bar in a notebook
+_WARM_UP_SHARE = 0.05  # of the missing runs
+_MAX_WARM_UP_SECONDS = 30.0
+_MIN_MEASURED_SECONDS = 1.0  # several workers can deliver their runs at almost the same time
 _TROUBLE = {each: each for each in ("failed", "invalid", "refused", "filtered", "timeout", "crashed")}
 _TROUBLE["timeout"] = "timed out"
 
@@ -27,6 +30,33 @@ class Clock:
 
     def __init__(self) -> None:
         self.due = monotonic() + _MINUTE
+
+
+class _Pace:
+    """The speed of a sweep after its first runs, which also wait for workers to start and for loops to compile.
+
+    The measurement begins at the time `start`, when `done_at_start` runs had finished.
+    """
+
+    def __init__(self, total: int, found: int) -> None:
+        self.start = monotonic()
+        self.done_at_start = found
+        self._total = total
+        self._last_warm_up_run = found + _WARM_UP_SHARE * (total - found)
+        self._warm_up_deadline = self.start + _MAX_WARM_UP_SECONDS
+
+    def record_progress(self, done: int) -> None:
+        """Begin the measurement again if the sweep is still warming up."""
+        if done <= self._last_warm_up_run and monotonic() <= self._warm_up_deadline:
+            self.start = monotonic()
+            self.done_at_start = done
+
+    def describe_time_left(self, done: int) -> str:
+        """Return a text such as "about 3 min left", which is empty at the end and while the speed is unknown."""
+        elapsed = monotonic() - self.start
+        if elapsed < _MIN_MEASURED_SECONDS or not self.done_at_start < done < self._total:
+            return ""
+        return _describe_time_left(_estimate_seconds_left(self._total, self.done_at_start, done, elapsed))
 
 
 @contextmanager
@@ -79,18 +109,16 @@ def _in_notebook(name: str, total: int, found: int) -> Iterator[Callable[[Mappin
         return ipython.HTML(f"{escape(name)} {bar} {done:,}/{total:,} {escape(remark)}")
 
     shown = ipython.display(drawn(found), display_id=True)
-    start = monotonic()
-    latest = start
+    pace = _Pace(total, found)
+    latest = monotonic()
 
     def show(counts: Mapping[str, int]) -> None:
         nonlocal latest
+        done = sum(counts.values())
+        pace.record_progress(done)
         if monotonic() - latest > _BLINK:
             latest = monotonic()
-            done = sum(counts.values())
-            remarks = [_trouble(counts)]
-            if found < done < total:
-                seconds = _estimate_seconds_left(total, found, done, latest - start)
-                remarks.append(_describe_time_left(seconds))
+            remarks = [_trouble(counts), pace.describe_time_left(done)]
             shown.update(drawn(done, ", ".join(filter(None, remarks))))
 
     try:
@@ -102,33 +130,52 @@ def _in_notebook(name: str, total: int, found: int) -> Iterator[Callable[[Mappin
 @contextmanager
 def _bar(name: str, total: int, found: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
     from rich.console import Console
-    from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
+    from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
     columns = (
         TextColumn("{task.description}", markup=False),
         BarColumn(),
         MofNCompleteColumn(),
         TextColumn("{task.fields[trouble]}"),
-        TimeRemainingColumn(elapsed_when_finished=True),
+        TimeElapsedColumn(),
+        TextColumn("{task.fields[left]}"),
     )
     with Progress(*columns, console=Console(stderr=True)) as progress:
-        task = progress.add_task(name, total=total, completed=found, trouble="")
-        yield lambda counts: progress.update(task, completed=sum(counts.values()), trouble=_trouble(counts))
+        task = progress.add_task(name, total=total, completed=found, trouble="", left="")
+        pace = _Pace(total, found)
+
+        def show(counts: Mapping[str, int]) -> None:
+            done = sum(counts.values())
+            pace.record_progress(done)
+            progress.update(
+                task, completed=done, trouble=_trouble(counts), left=pace.describe_time_left(done)
+            )
+
+        yield show
 
 
 @contextmanager
 def _lines(name: str, total: int, found: int, clock: Clock) -> Iterator[Callable[[Mapping[str, int]], None]]:
-    start, ended, latest = monotonic(), Event(), {"ok": found}
+    start = monotonic()
+    pace = _Pace(total, found)
+    ended = Event()
+    latest = {"ok": found}
+
+    def build_line() -> str:
+        if sum(latest.values()) > pace.done_at_start:
+            return line(name, total, pace.done_at_start, latest, monotonic() - pace.start)
+        return line(name, total, found, latest, monotonic() - start)  # no run has finished since the warm-up
 
     def write() -> None:
         while not ended.wait(max(clock.due - monotonic(), 0)):
             clock.due = monotonic() + _MINUTE
             with suppress(OSError, ValueError):  # somebody has closed the stream
-                sys.stderr.write(f"{line(name, total, found, latest, monotonic() - start)}\n")
+                sys.stderr.write(f"{build_line()}\n")
                 sys.stderr.flush()
 
     def show(counts: Mapping[str, int]) -> None:
         nonlocal latest
+        pace.record_progress(sum(counts.values()))
         latest = dict(counts)
 
     thread = Thread(target=write, daemon=True)  # a line also appears if no run finishes

@@ -9,6 +9,8 @@ from accord.experiments import sweep
 from accord.experiments.executors import progress
 from accord.experiments.executors.progress import open_progress_bar
 
+from ...waiting import wait_until
+
 
 @pytest.mark.parametrize("shown", [None, False])
 def test_it_is_silent_without_a_terminal(capfd: Any, shown: bool | None) -> None:
@@ -72,3 +74,38 @@ def test_a_notebook_shows_the_remaining_time(monkeypatch: pytest.MonkeyPatch) ->
         monkeypatch.setattr(progress, "monotonic", lambda: 108.0)
         show({"ok": 6, "failed": 1})
     assert bars[0].data.endswith("7/20 1 failed, about 26 s left")
+
+
+COMPILING = [(12, 1030), (20, 1120)]  # seconds since the start, and finished runs
+
+
+def report_progress(show: Any, updates: list[tuple[float, int]], monkeypatch: pytest.MonkeyPatch) -> None:
+    for seconds, done in updates:
+        monkeypatch.setattr(progress, "monotonic", lambda now=seconds: now)
+        show({"ok": done})
+
+
+@pytest.mark.parametrize(
+    ("updates", "left"),
+    [
+        (COMPILING, ""),
+        ([*COMPILING, (20.1, 1620)], ""),
+        ([*COMPILING, (22, 1620)], "22 s left"),  # 5,380 runs at 250 per second
+        ([*COMPILING, (40, 1140)], "1 h 38 min left"),  # a slow sweep does not wait for 5 % of its runs
+    ],
+)
+def test_the_bar_does_not_extrapolate_the_compilation(
+    capfd: Any, monkeypatch: pytest.MonkeyPatch, updates: list[tuple[float, int]], left: str
+) -> None:
+    monkeypatch.setattr(progress, "monotonic", lambda: 0)
+    with open_progress_bar("walk", 7000, 1000, True) as show:
+        report_progress(show, updates, monkeypatch)
+    assert capfd.readouterr().err.partition("about")[2].strip() == left
+
+
+def test_a_line_does_not_extrapolate_the_compilation(capsys: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(progress, "_MINUTE", 0.01)
+    monkeypatch.setattr(progress, "monotonic", lambda: 0)
+    with open_progress_bar("walk", 7000, 1000, None) as show:
+        report_progress(show, [*COMPILING, (60, 1160)], monkeypatch)
+        wait_until(lambda: "1,160 of 7,000 runs finished; about 1 h 37 min left" in capsys.readouterr().err)
