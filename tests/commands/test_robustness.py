@@ -33,3 +33,11 @@ def test_nothing_is_offered_without_an_alternative(
     assert "robustness" not in capsys.readouterr().out
     assert called("plot", "all", "--robustness", "steps", "--out", "report") != 0
     assert "writes no report" in capsys.readouterr().err
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_a_study_offers_no_further_runs(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
+    study = 'question = "How long?"\nmodel = "averaging"\n[factors]\nnetwork = "star"\n"network.n" = [3, 4]\n'
+    Path("stars.toml").write_text(study)
+    assert called("run", "stars.toml") == 0
+    assert "--robustness" not in capsys.readouterr().out
