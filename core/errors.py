@@ -89,7 +89,7 @@ def escape_control_characters(message: str) -> str:
 class InputError(ValueError):
     r"""An error in the user's input, with a one-line message that suggests a fix.
 
-    A notebook shows only the message and your own lines. ``traceback.print_last()`` then prints all frames.
+    A notebook shows only the message and your own lines. After ``%xmode Verbose``, it shows all frames.
 
     Because a message can quote the input, line breaks and other terminal control characters in it are made harmless.
 
@@ -130,7 +130,8 @@ class MissingPackageError(InputError):
     """The user needs an optional package that is not installed.
 
     >>> print(MissingPackageError("sweeps on a cluster need Dask", "cluster"))
-    sweeps on a cluster need Dask; install it with: ... pip install 'dask>=2025.1' 'distributed>=2025.1'...
+    sweeps on a cluster need Dask; install accord's extra `cluster` with:
+    ... pip install 'dask>=2025.1' 'distributed>=2025.1'...
 
     Parameters
     ----------
@@ -141,7 +142,9 @@ class MissingPackageError(InputError):
     """
 
     def __init__(self, need: str, extra: str) -> None:
-        super().__init__(f"{need}; install it with: {format_install_command(*EXTRAS[extra])}")
+        # a list of packages works in any folder, whether accord came from a clone, a wheel or a git address
+        command = format_install_command(*EXTRAS[extra])
+        super().__init__(f"{need}; install accord's extra `{extra}` with: {command}")
 
     def __reduce__(self) -> tuple[object, ...]:
         """Pickle as an `InputError` with the same message, so that a worker process can return it."""

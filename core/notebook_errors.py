@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
 from traceback import walk_tb
+from typing import Any
 
 from .code_owners import is_user_code
 
@@ -44,8 +45,17 @@ def shorten_tracebacks() -> Iterator[None]:
 
 
 def render_refusal(error: BaseException) -> list[str]:
-    """Return what IPython shows in place of a traceback. Some of its modes put no line break between entries."""
-    return ["\n".join(_format_refusal(error))]
+    """Return what IPython shows in place of a traceback, which is the full traceback after ``%xmode Verbose``."""
+    formatter = getattr(_get_shell(), "InteractiveTB", None)
+    if formatter is not None and formatter.mode == "Verbose":
+        return list(formatter.structured_traceback(type(error), error, error.__traceback__))
+    return ["\n".join(_format_refusal(error))]  # some modes put no line break between entries
+
+
+def _get_shell() -> Any:
+    """Return the running shell of IPython, or None."""
+    ipython = sys.modules.get("IPython")
+    return ipython.get_ipython() if ipython else None
 
 
 def _format_refusal(error: BaseException) -> list[str]:
@@ -75,7 +85,7 @@ def _format_user_frames(error: BaseException) -> list[str]:
 def _name_source(file: str) -> str:
     """Return a name such as "Cell In[3]" for the temporary file of a cell, and otherwise the path."""
     try:
-        name = sys.modules["IPython"].get_ipython().compile.format_code_name(file)
-    except (KeyError, AttributeError):  # no shell runs, or it is too old to name its cells
+        name = _get_shell().compile.format_code_name(file)
+    except AttributeError:  # no shell runs, or it is too old to name its cells
         name = None
     return " ".join(name or ("File", file))

@@ -59,7 +59,7 @@ def test_a_missing_package_is_named_with_the_packages_of_its_extra(
 ) -> None:
     package, extra, call = use
     monkeypatch.setitem(sys.modules, package, None)
-    with pytest.raises(InputError, match=r"need.*; install it with: ") as told:
+    with pytest.raises(InputError, match=rf"need.*; install accord's extra `{extra}` with: ") as told:
         call()
     command = shlex.split(str(told.value).rpartition("with: ")[2])
     assert command == [sys.executable, "-m", "pip", "install", *DECLARED[extra]]

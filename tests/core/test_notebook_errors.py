@@ -1,6 +1,8 @@
 """A notebook shows the user's own lines of a traceback, and the debugger keeps all of them."""
 
+from pathlib import Path
 from traceback import extract_tb
+from types import SimpleNamespace
 
 import accord
 import pytest
@@ -61,3 +63,21 @@ def test_an_error_of_accord_keeps_its_traceback(monkeypatch: pytest.MonkeyPatch)
     with pytest.raises(TypeError) as caught:
         PriceLedger(mechanism=Misspelt, rng=1).step()
     assert not hasattr(caught.value, "_render_traceback_")
+
+
+@pytest.mark.parametrize("mode", ["Context", "Verbose"])
+@pytest.mark.parametrize("run", [lambda: PriceLedger(traitors=-1), lambda: Town().step()])
+def test_only_the_verbose_mode_shows_the_frames_of_accord(run, mode, monkeypatch: pytest.MonkeyPatch) -> None:
+    from IPython.core.ultratb import AutoFormattedTB
+
+    with pytest.raises((accord.InputError, AttributeError)) as caught:
+        run()
+    shell = SimpleNamespace(InteractiveTB=AutoFormattedTB(mode=mode))
+    monkeypatch.setattr("IPython.get_ipython", lambda: shell)
+    shown = "".join(caught.value._render_traceback_())
+
+    files = {Path(frame.filename).name for frame in extract_tb(caught.tb)}
+    assert len(files) > 1
+    assert {file for file in files if file in shown} == (
+        files if mode == "Verbose" else {Path(__file__).name}
+    )

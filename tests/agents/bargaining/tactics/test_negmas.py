@@ -132,7 +132,10 @@ def test_validation_does_not_need_negmas_but_a_run_says_how_to_install_it(
     monkeypatch.setitem(sys.modules, "negmas", None)
     scenario = Negotiation.Scenario(tactic="negmas(agent=GAgentK)")
     for use in (lambda: Negotiation(scenario), lambda: sweep("negotiation", {"rivals": "negmas"})):
-        with pytest.raises(InputError, match=r"needs NegMAS; install it with: .* -m pip install 'negmas>="):
+        with pytest.raises(
+            InputError,
+            match=r"needs NegMAS; install accord's extra `league` with: .* -m pip install 'negmas>=",
+        ):
             use()
 
 
