@@ -103,6 +103,8 @@ class Scene:
         The paths of the three most telling controls. The page offers them first.
     puzzle
         A task that a click on a node solves, if the scene has one.
+    see_also
+        The names of other scenes that the page links to prominently, with the text of each link.
     """
 
     name: str
@@ -116,6 +118,7 @@ class Scene:
     picture: str
     settings: tuple[str, ...] = ()
     puzzle: Puzzle | None = None
+    see_also: tuple[tuple[str, str], ...] = ()
 
     @property
     def path(self) -> str:
@@ -156,6 +159,7 @@ def _scene(name: str, given: Mapping[str, Any]) -> Scene:
         given.get("picture", ""),
         tuple(given["settings"]),
         Puzzle(**given["puzzle"]) if "puzzle" in given else None,
+        see_also=tuple(given.get("see_also", {}).items()),
     )
 
 

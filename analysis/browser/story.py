@@ -20,7 +20,7 @@ from ..runs.honest_repeat import find_honest_settings, repeat_without_lies
 from .costs import list_cost_tiles
 from .own_runs import runs_user_code
 from .playback import Playback
-from .scenes import Scene, Side, scenes_of
+from .scenes import Scene, Side, named, scenes_of
 from .treachery import describe_traitors
 
 __all__ = [
@@ -205,6 +205,8 @@ def Answer(told: Told, is_known: bool, is_changed: bool = False) -> None:
                 _try(scene.path, "Back to the first run")
             else:
                 _try(scene.changed_path, f"Change one thing: {scene.change}")
+            for name, text in scene.see_also:
+                _try(named(name).path, text)
         if others:
             with rv.Html(tag="details").key("scenes"):
                 rv.Html(tag="summary", children=["More scenes"])

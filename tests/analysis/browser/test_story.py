@@ -1,12 +1,13 @@
 """The text around a run: question, answer, and one sentence about what happened."""
 
 from collections.abc import Callable
+from itertools import takewhile
 from typing import Any
 
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
-from accord.analysis.browser.scenes import named
+from accord.analysis.browser.scenes import named, scenes_of
 from accord.analysis.browser.story import Answer, Happened, Question, happened
 from accord.models.catalogue import models
 
@@ -31,6 +32,14 @@ def test_a_scene_leads_to_its_counterpart_and_back(rendered: Callable[..., Any])
         every = rendered(Answer((scene, side), True))()
         paths.append(next(each.attributes["href"] for each in every if getattr(each, "tag", "") == "a"))
     assert paths == ["/?scene=bridge-person&changed", "/?scene=bridge-person"]
+
+
+def test_the_first_negotiation_links_to_a_scene_with_offers(rendered: Callable[..., Any]) -> None:
+    scene = scenes_of("negotiation")[0]
+    widgets = rendered(Answer((scene, scene.side), False))()
+    unfolded = takewhile(lambda widget: getattr(widget, "tag", "") != "details", widgets)
+    paths = [widget.attributes["href"] for widget in unfolded if getattr(widget, "tag", "") == "a"]
+    assert paths == [scene.changed_path, "/?scene=two-bluffers"]
 
 
 def test_a_counterpart_names_the_change(rendered: Callable[..., Any]) -> None:
