@@ -17,6 +17,7 @@ the page with its reasons and limits. [Terms](terms.md) defines words such as *t
 
 The command `accord run NAME` runs a study, and writes its tables and figures to `results/NAME/report.md`. Add
 `--small` for a quick version, `--out FOLDER` for another folder, or `--workers N` for parallel processes.
+The commands below that have `--workers 2` can take several minutes.
 `accord list studies` gives the number of runs of each study, and `accord show NAME` prints its design.
 """
 # A table is the only grid that GitHub shows. On the site, docs/site/static/manual.css fits its cells to the window.
@@ -50,8 +51,6 @@ GROUPS = {
 }
 # These results come from a script, docs/examples/NAME.py, and have the page docs/NAME.md.
 EXAMPLES = {"Averaging, quorum voting and Merkle proofs": ["worth"]}
-# These studies take so long that the gallery recommends their small versions.
-LONG_STUDIES = ("byzantine-threshold",)
 
 
 def gallery() -> str:
@@ -59,7 +58,7 @@ def gallery() -> str:
     parts = [HEAD]
     for group, names in GROUPS.items():
         cards = [
-            _write_card(f"studies/{name}.md", _format_command(name), f"accord-run-{name}")
+            _write_card(f"studies/{name}.md", _read_command(name), f"accord-run-{name}")
             for name in names.split()
         ]
         cards += [
@@ -73,8 +72,13 @@ def gallery() -> str:
     return "\n".join(parts)
 
 
-def _format_command(study: str) -> str:
-    return f"accord run {study} --small" if study in LONG_STUDIES else f"accord run {study}"
+def _read_command(study: str) -> str:
+    """Return the command that the page of a study recommends."""
+    page = (PAGES / f"{study}.md").read_text(encoding="utf-8")
+    command = re.search(r"^accord run .+", page, re.MULTILINE)
+    if command is None:
+        raise ValueError(f"docs/studies/{study}.md must show the command that runs the study")
+    return command[0]
 
 
 def _write_card(path: str, command: str, anchor: str) -> str:
