@@ -58,7 +58,7 @@ def watch(
 
     \b
     accord watch
-    accord watch averaging network=karate traitors=2 rule=w-msr --seed 7
+    accord watch averaging "network=complete(n=10)" traitors=2 conduct=stubborn rule=w-msr
     accord watch negotiation tactic=person domain=flat
     accord watch mine.py:MyModel
     accord watch explored/minimum-termination.json

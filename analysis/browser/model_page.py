@@ -129,10 +129,7 @@ def Run(
     told = solara.use_memo(lambda: side_of(playback.canonical), [playback])
     can_turn = can_turn_nodes(playback)
     has_words = solara.use_memo(lambda: bool(find_language_model_parts(playback.scenario)), [playback])
-    # in a game, these sentences could reveal the secret preferences
-    warned = solara.use_memo(
-        lambda: [] if playback.is_secret else playback.scenario.list_all_cautions(), [playback]
-    )
+    warned = solara.use_memo(playback.list_cautions, [playback])
     # a link to a switched run opens with the same picture
     pictured = solara.use_memo(lambda: scene or find_switched_scene(playback), [playback])
     seen = use_views(told[0] if told else pictured, playback)

@@ -16,14 +16,17 @@ from time import monotonic
 from typing import Any
 
 from ...agents.bargaining.turns import Reply, Turn, played_by
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.catalogue.generals import Generals
 from ...models.declarations import Feature, features
 from ...models.limits import DEALING_STEPS, STEPS
 from ...models.messages.base import MessageModel
+from ...models.messages.trace import Schedule
 from ...models.records import Detail
 from ...models.scenario import Scenario
+from ...models.seeds import Seed
 from ..subjects.held_values import Trail
 from .address import Address
 from .game import Script, Waiting, has_person
@@ -258,6 +261,19 @@ class Playback:
                 f"the game ends after move {self._script.made}; remove the later moves from the address"
             )
 
+    def list_cautions(self) -> list[Caution]:
+        """Return the cautions about the settings that a page shows.
+
+        A game has none, because they could reveal the secret preferences. Neither does a run with a recorded schedule,
+        which overrides the times that they assume.
+        """
+        if self.is_secret or self._get_schedule() is not None:
+            return []
+        return list(self.scenario.list_all_cautions())
+
+    def _get_schedule(self) -> Schedule | None:
+        return SITE.schedules.get(str(self.address.at(None)))
+
     def _open(self) -> None:
         self.turn = None
         self._is_cut_off = False  # whether a step has stopped halfway with an error
@@ -265,14 +281,17 @@ class Playback:
         self.is_between = False  # whether messages of the next step were delivered
         traced: dict[str, Any] = {}
         if issubclass(self.kind, MessageModel):
-            traced = {"traced": True, "schedule": SITE.schedules.get(str(self.address.at(None)))}
+            traced = {"traced": True, "schedule": self._get_schedule()}
         # no view shows the many bids and asks of a market
         offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
         more = (*offers, *self._frames)
+        seed: int | Seed = self.address.seed
+        if self._get_schedule() is not None:
+            seed = Seed.of(seed, self.address.replicate)  # a model with a `Seed` issues no warnings
         with self._generators, self._records():
             self.model: AgreementModel = self.kind(
                 self.scenario,
-                rng=self.address.seed,
+                rng=seed,
                 replicate=self.address.replicate,
                 record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *more),
                 **traced,

@@ -1,4 +1,4 @@
-"""Negotiators, servers and traitors in one model. Watch it with `accord watch docs/examples/bazaar.py:Bazaar`."""
+"""Negotiators, servers and traitors in one model. docs/bazaar.md shows how to watch and sweep it."""
 
 from statistics import mean
 

@@ -1,4 +1,4 @@
-"""The model of "What is a ledger worth?". Watch it with `accord watch docs/examples/resale.py:Resale`."""
+"""The model of "What is a ledger worth?", in docs/worth.md."""
 
 import accord
 import mesa
