@@ -16,6 +16,7 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.selection import Selection
 from accord.analysis.browser.site import SITE
 from accord.analysis.browser.views import fitting
+from accord.experiments import read_run
 from accord.models.catalogue import models
 
 from .outputs import EXAMPLE, ROOT
@@ -140,7 +141,10 @@ def check_game_waits_for_a_move(command):
 def check_counterexample_is_repeated(command):
     assert run_command(EXAMPLE.search(read_page("exploration.md"))["command"]) == 1
     playback = play_run(command.replace("FILE", "explored/minimum-termination"))
-    assert re.search("termination +violated", str(playback.model.verdict))
+    recorded = read_run("explored/minimum-termination.json")
+    assert playback.model.schedule == recorded.schedule
+    assert str(playback.model.verdict) == str(recorded.verdict)
+    assert "minimum may block" in str(playback.model.verdict)
     assert playback.list_cautions() == []
 
 
