@@ -3,6 +3,8 @@
 import pandas as pd
 
 from ...models.agreement import AgreementModel
+from ...models.mesa_model.class_gains import average_gains, average_honest_gains_by_class
+from ...models.mesa_model.society_run import SocietyRun
 from ..labels import number, share
 from ..run_plots.diagrams import is_model
 from ..runs.quantities import quantities
@@ -17,14 +19,26 @@ _WITH_HEADLINE = ("price-ledger", "averaging", "generals", "servers")
 def list_cost_tiles(model: AgreementModel) -> list[tuple[str, str]]:
     """Return titles and values: the gains of a society so far, or the first headline of a finished core model."""
     if is_society(model):
-        gains = model.gains()
-        if not gains.any():  # many societies have no gains
-            return []
-        sides = {"Gain per honest agent": gains[model.honest], "Gain per traitor": gains[model.traitors]}
-        return [(title, number(own.mean(), short=True)) for title, own in sides.items() if len(own)]
+        return _list_gain_tiles(model)
     if model.running or not any(is_model(model, name) for name in _WITH_HEADLINE):
         return []
     return _list_headline_tiles(model)
+
+
+def _list_gain_tiles(model: SocietyRun) -> list[tuple[str, str]]:
+    """Return the mean gains of the honest agents and of the traitors. Each class that has gains gets its own tile."""
+    gains = model.gains()
+    if not gains.any():  # many societies have no gains
+        return []
+
+    means = {"Gain per honest agent": average_gains(gains[model.honest])}
+    if model.mesa_model._has_several_classes:
+        classes = model.mesa_model._class_names_of_accord
+        gaining = {name for name, gain in zip(classes, gains, strict=True) if gain}
+        by_class = average_honest_gains_by_class(gains, classes, model.honest)
+        means = {f"Gain per honest {name}": mean for name, mean in by_class.items() if name in gaining}
+    means["Gain per traitor"] = average_gains(gains[model.traitors])
+    return [(title, number(mean, short=True)) for title, mean in means.items() if pd.notna(mean)]
 
 
 def _list_headline_tiles(model: AgreementModel) -> list[tuple[str, str]]:

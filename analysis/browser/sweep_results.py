@@ -5,6 +5,7 @@ from collections.abc import Collection
 import pandas as pd
 
 from ...models.agreement import AgreementModel
+from ...models.mesa_model.class_gains import list_class_gains, list_leading_class_gains
 from ...models.mesa_model.model import MesaModel
 from ..runs.headlines import find_declared_lead, find_varying_reporter
 from ..runs.quantities import quantities
@@ -47,6 +48,8 @@ def list_final_results(kind: type[AgreementModel], runs: pd.DataFrame, factors: 
         if "traitor_nodes" in kind.outcomes:  # the size of a society never leads, nor do gains that are all 0
             skipped = ("edges",) if _has_gains(runs) else ("edges", *_GAINS)
             candidates = [name for name in candidates if name not in skipped]
+        if list_leading_class_gains(runs):
+            candidates = [name for name in candidates if name != "honest_gain"]
         lead = find_varying_reporter(runs, factors, candidates)
     else:
         lead = find_declared_lead(kind, runs)
@@ -56,11 +59,15 @@ def list_final_results(kind: type[AgreementModel], runs: pd.DataFrame, factors: 
 def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
     """Return the declared `numbers` of a Mesa model with its reporters. Gains come first unless they are all 0."""
     reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
-    reporters = [name for name in reported if name not in (*numbers, *_NO_RESULTS)]
+    excluded = {*numbers, *_NO_RESULTS, *list_class_gains(runs)}
+    reporters = [name for name in reported if name not in excluded]
+    class_gains = list_leading_class_gains(runs)
     gains = [name for name in numbers if name in _GAINS]
+    if class_gains:
+        gains = [*class_gains, "traitor_gain"]
     others = [name for name in numbers if name not in ("model_seed", "nodes", *gains)]
 
-    leading = [*gains, *reporters] if _has_gains(runs) else [*reporters, *gains]
+    leading = [*gains, *reporters] if class_gains or _has_gains(runs) else [*reporters, *gains]
     return [*leading, *others, "steps"]
 
 

@@ -67,7 +67,8 @@ class SummaryLayout:
 
     def _format_counts(self, rows: pd.DataFrame) -> Block:
         """Return the columns from `runs` to the first result, such as `cut`. Leave out those that say nothing."""
-        counts = rows.loc[:, "runs":].drop(columns=_select_results(rows, self.results).columns)
+        results = _select_results(rows, [*self.results, "honest_gain"])  # the gains of classes can hide it
+        counts = rows.loc[:, "runs":].drop(columns=results.columns, errors="ignore")
         if not counts["failed"].any():
             del counts["failed"]
             if counts["runs"].nunique() == 1:  # the sentence on the means has this number

@@ -29,6 +29,7 @@ from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 from ...core.errors import InputError
 from ...core.printing import escape_unprintable_text
+from ..spreadsheets.flags import Flag
 from . import conversions, standstill
 from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links
@@ -286,8 +287,8 @@ class Network:
             columns["pos"] = list(map(tuple, self.positions.tolist()))
         for name, values in columns.items():
             for node, value in zip(nodes, values, strict=True):
-                if value is not None:
-                    node[name] = value
+                if value is not None:  # networkx cannot write a subclass of `str` to a file
+                    node[name] = str(value) if isinstance(value, Flag) else value
         graph.add_nodes_from(zip(names, nodes, strict=True))
         sources, targets, weights = (each.tolist() for each in self.edge_list)
         is_weighted = self.edge_weights is not None

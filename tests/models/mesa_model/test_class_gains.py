@@ -4,6 +4,8 @@ import accord
 import mesa
 import numpy as np
 import pytest
+from accord.analysis.browser.costs import list_cost_tiles
+from accord.analysis.browser.sweep_results import list_final_results
 from accord.analysis.runs.headlines import find_headlines
 from accord.models.mesa_model.class_gains import sum_weighted_gains
 
@@ -119,3 +121,21 @@ def test_a_speaker_without_a_node_tells_the_truth(kind, says, name):
         assert shop.hear(listener, shop.at[0], "price") == 70
     with pytest.raises(AttributeError, match="rumour"):
         shop.hear(shop.at[1], observer, "rumour")
+
+
+def test_a_summary_keeps_the_mean_of_all_but_does_not_print_it(shops):
+    summary = shops.summary()
+    assert summary["honest_gain"].tolist() == [30, 30, 30]
+    assert summary["honest_gain_Shopper"].tolist() == [50, 45, 30]
+    assert str(summary).splitlines()[0].split() == ["traitors", "honest_gain_Shopper", "traitor_gain"]
+
+
+def test_the_browser_shows_the_class_that_gains(shops):
+    model = shops.replay(1)
+    assert list_cost_tiles(model) == [("Gain per honest Shopper", "45"), ("Gain per traitor", "0")]
+    assert list_final_results(type(model), shops.runs, ["traitors"])[0] == "honest_gain_Shopper"
+
+
+def test_the_refusal_of_tolerance_points_to_the_manual(shops):
+    with pytest.raises(accord.InputError, match=r"docs/bazaar\.md#tolerance"):
+        shops.tolerance()

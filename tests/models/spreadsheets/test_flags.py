@@ -3,6 +3,7 @@
 import pickle
 
 import accord
+import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
@@ -55,3 +56,8 @@ def test_a_stored_network_keeps_its_flags(tmp_path):
     result = accord.sweep("averaging", network=network, max_steps=500, seed=1, out=tmp_path)
     (file,) = (result.folder / "networks").iterdir()
     assert _read(file, "stored").attributes["insured"] == (False, True, False, False)
+
+
+def test_networkx_can_write_a_network_with_flags():
+    graph = build_village([False, True, False, False], network="path(n=4)").initial_network.to_networkx()
+    assert "".join(nx.generate_graphml(graph)).count(">False<") == 3
