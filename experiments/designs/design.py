@@ -28,7 +28,6 @@ from .labelled_levels import (
     join_levels,
     list_levels,
     parse_levels,
-    replace_values,
 )
 from .levels import (
     PLAIN,
@@ -39,7 +38,6 @@ from .levels import (
     level_to_label,
     levels_to_labels,
     read_levels,
-    unify_equal_graphs,
 )
 from .named_levels import NamedLevels, select_factors_with_named_levels
 
@@ -424,13 +422,6 @@ def _add_control_points(
     read: Mapping[str, tuple[Any, ...]], control: Mapping[str, Level]
 ) -> dict[str, tuple[Any, ...]]:
     """Return paired levels with the control point of each point. The control points come last, each of them once."""
-    read = dict(read)
-    for factor, given in read.items():
-        # the control comes first, so that a graph that equals it becomes the control
-        untreated_values = [control[factor].value] if factor in control else []
-        values = unify_equal_graphs([*untreated_values, *given])
-        read[factor] = replace_values(given, values[len(untreated_values) :])
-
     size = max(map(len, read.values()))
     treated: list[tuple[Level, ...]] = []
     untreated: dict[tuple[str, ...], tuple[Level, ...]] = {}

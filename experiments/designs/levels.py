@@ -27,7 +27,6 @@ from ...core.text_form import (
 )
 from ...models.networks.topologies._function import FromFunction
 from ..user_code.level_contents import compute_checksum_with_sorted_sets, compute_object_checksum
-from ..user_code.origins import INCOMPLETE
 from ..user_code.value_checksums import compute_value_checksum
 
 __all__ = [
@@ -51,7 +50,6 @@ __all__ = [
     "make_repr_stable",
     "read_levels",
     "restore_level",
-    "unify_equal_graphs",
 ]
 
 NUMBER = r"\s*([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)\s*"
@@ -160,28 +158,7 @@ def are_equivalent_levels(level: Any, other: Any) -> bool:
     """
     if level_to_label(level) != level_to_label(other):
         return False
-    if type(level) is not type(other):
-        return True
-    first, second = unify_equal_graphs([level, other])
-    return level_to_key(first) == level_to_key(second)
-
-
-def unify_equal_graphs(levels: Sequence[Any]) -> list[Any]:
-    """Return the levels with the first of several equal networkx graphs in the place of the others.
-
-    A graph caches its views when it is read, which changes its key. The keys must stay, because folders store them.
-    """
-    graphs = {id(level): level for level in levels if hasattr(type(level), "adj")}
-    if len(graphs) < 2:
-        return list(levels)
-
-    first_by_checksum: dict[str, Any] = {}
-    first_by_id = {}
-    for address, graph in graphs.items():
-        checksum = compute_value_checksum(graph)
-        if not checksum.endswith(INCOMPLETE):
-            first_by_id[address] = first_by_checksum.setdefault(checksum, graph)
-    return [first_by_id.get(id(level), level) for level in levels]
+    return type(level) is not type(other) or level_to_key(level) == level_to_key(other)
 
 
 def _group_indices_of_same_label(read: Sequence[Any], texts: Iterable[Any]) -> list[list[int]]:
