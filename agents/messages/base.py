@@ -94,6 +94,8 @@ class Protocol(Parameters, ABC):
     fallback : int, float or None
         The value that a party decides if it knows no valid value, such as 0 for retreat or abort; None if there is no
         such value.
+    first_node_leads : bool
+        True if the leader, king or coordinator is party 0, or if the parties take this role in the order of their ids.
     """
 
     problem: ClassVar[Problem]
@@ -107,6 +109,7 @@ class Protocol(Parameters, ABC):
     concurrent: ClassVar[bool] = False
     all_to_all: ClassVar[bool] = False
     fallback: ClassVar[Value | None] = None
+    first_node_leads: ClassVar[bool] = False
 
     @property
     def authenticates(self) -> bool:

@@ -16,6 +16,7 @@ from ...experiments.user_code.stored_files import without_folders
 from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
 from ...models.networks.topologies.given import Given
+from ...models.parties.numbering import has_numbered_hubs
 from ...models.placements.highest_degree import HighestDegree
 from ...models.placements.random import Random
 from ...models.placements.worst import Worst
@@ -136,7 +137,22 @@ def _list_assumed_choices(model: type[AgreementModel], points: _Points, brief: b
     # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
     if "placement" in left_out:
         choices += _describe_choice(declared, "placement", _select_worst_placements(points), brief)
-    return choices
+    return choices + _list_numbered_roles(declared, points)
+
+
+def _list_numbered_roles(declared: Assumptions[Any], points: _Points) -> list[str]:
+    """Return texts such as "the first node sends" for the settings whose networks have hubs."""
+    if declared.numbered_role is None:
+        return []
+
+    roles = set()
+    for point, scenario in points.scenarios.items():
+        if "protocol" in points.unknown[point]:
+            continue
+        role = declared.numbered_role(scenario)
+        if role and role not in roles and has_numbered_hubs(scenario):
+            roles.add(role)
+    return sorted(roles)
 
 
 def _select_worst_placements(points: _Points) -> _Points:

@@ -20,7 +20,7 @@ def describe_unusual_endings(runs: pd.DataFrame, column: str) -> Iterator[str]:
     if failed := (~is_ok(runs)).sum():
         yield f"{failed} of {len(runs)} runs failed, the first with {runs['error'].dropna().iloc[0]}"
     if cut := is_cut(runs).sum():
-        yield f"{cut} of {len(runs)} runs hit a limit of steps or events"
+        yield f"{cut} of {len(runs)} runs hit a limit"
     if without_agreement := mark_ends_without_agreement(runs, column).sum():
         yield f"{without_agreement} of {len(runs)} runs ended without agreement"
 

@@ -90,28 +90,36 @@ def _build_declared_variants(original: Original, settings: Sequence[Setting]) ->
 
         texts = {format_value(value) for value in values.values()}
         is_uniform = len(texts) == 1 and (len(values) == len(settings) or alternative.raise_within)
-        text = alternative.rule if alternative.rule and not is_uniform else texts.pop()
-        replaced = settings[min(levels)].labels.get(parameter, "")
+        shows_rule = alternative.wraps or (alternative.rule and not is_uniform)
+        text = alternative.rule if shows_rule else texts.pop()
+        replaced = settings[min(levels)].labels.get(parameter, "") if alternative.is_other_lie else ""
         yield Variant(f"{parameter}={text}", parameter, levels, refusals, replaced, is_declared=True)
+
+
+def _select_settings(
+    original: Original, alternative: Alternative[Any], settings: Sequence[Setting]
+) -> dict[int, Setting]:
+    """Return the settings to which an alternative applies, by position; none if the user's own choice must stay."""
+    parameter = alternative.parameter
+    if is_among(parameter, original.swept_among_treated) and not alternative.wraps:
+        return {}
+
+    applicable = {}
+    for position, setting in enumerate(settings):
+        must_stay = defines_control(original, setting, parameter) and not alternative.wraps
+        if must_stay or not _is_applicable(original, alternative, setting):
+            continue
+        if setting.is_typed(parameter) and not (alternative.replaces_typed or alternative.wraps):
+            return {}
+        applicable[position] = setting
+    return applicable
 
 
 def _choose_values(
     original: Original, alternative: Alternative[Any], settings: Sequence[Setting]
 ) -> dict[int, object]:
-    """Return the new value at each setting that an alternative changes; none if the user's own choice must stay."""
-    parameter = alternative.parameter
-    if is_among(parameter, original.swept_among_treated):
-        return {}
-
-    applicable = {}
-    for position, setting in enumerate(settings):
-        if defines_control(original, setting, parameter) or not _is_applicable(
-            original, alternative, setting
-        ):
-            continue
-        if setting.is_typed(parameter) and not alternative.replaces_typed:
-            return {}
-        applicable[position] = setting
+    """Return the new value at each setting that an alternative changes."""
+    applicable = _select_settings(original, alternative, settings)
     if alternative.raise_within:
         return _raise_thresholds(original, applicable, alternative.raise_within)
 
@@ -120,7 +128,7 @@ def _choose_values(
         value = (
             alternative.compute(setting.scenario, setting.runs) if alternative.compute else alternative.value
         )
-        if str(getattr(setting.scenario, parameter, None)) != str(value):
+        if str(getattr(setting.scenario, alternative.parameter, None)) != str(value):
             values[position] = value
     return values
 

@@ -9,14 +9,19 @@ from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...core.by_party import PerParty
+from ...core.errors import InputError
 from ...core.parameters import has_own_code
 from ..declarations import Assumptions
+from ..networks.built import count_nodes_and_edges
+from .domains.trade import Trade
+from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .scenario import NegotiationScenario
+from .seating import Seating
 
-__all__ = ["NegotiationAssumptions"]
+__all__ = ["NegotiationAssumptions", "describe_earlier_node"]
 
 
 class NegotiationAssumptions(Assumptions[NegotiationScenario]):
@@ -51,6 +56,31 @@ class NegotiationAssumptions(Assumptions[NegotiationScenario]):
         if follows_clock and any(map(_has_discount, scenarios)):
             return f"{setting} (whose offers ignore discounting, unlike those of `equilibrium`)"
         return setting
+
+
+def describe_earlier_node(scenario: NegotiationScenario) -> str:
+    """Return the role of the earlier node of each link; empty if roles, names or lots decide the seats."""
+    can_names_be_roles = 0 < count_nodes_and_edges(scenario.network)[0] <= len(scenario.domain.role_names)
+    if scenario.roles is not None or can_names_be_roles or _draws_seats(scenario):
+        return ""
+    if isinstance(scenario.domain, Trade):
+        return "the earlier node buys"
+    if isinstance(scenario.procedure, AlternatingOffers):
+        return "the earlier node opens"
+    return "the earlier node is the first party"
+
+
+def _draws_seats(scenario: NegotiationScenario) -> bool:
+    """Return whether a capacity binds, so that lots decide the seats. One draw stands for a random network."""
+    if scenario.capacity is None:
+        return False
+    if scenario.network.is_random and has_own_code(scenario.network):
+        return True  # a summary must not run the user's code to find out
+    try:
+        network = Seating(scenario).network
+    except InputError:  # a run reports a draw that fails
+        return True
+    return bool((network.degrees > scenario.list_deal_capacities(network)).any())
 
 
 def _has_discount(scenario: NegotiationScenario) -> bool:

@@ -3,7 +3,10 @@
 from typing import TYPE_CHECKING
 
 from ..declarations import Alternative
+from ..parties.numbering import declare_shuffling
 from ..parties.robustness import TRAITORS_AT_HUBS
+from ..placements.random import Random
+from .assumptions import describe_earlier_node
 from .domains.pie import Pie
 from .domains.trade import Trade
 from .scenario import NegotiationScenario
@@ -30,6 +33,13 @@ def _has_random_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> 
     return isinstance(scenario.domain, Trade) and scenario.domain.is_random
 
 
+def _can_numbers_seat_traitors(scenario: NegotiationScenario) -> bool:
+    """Return whether the numbers of the nodes can give the traitors one side of most links."""
+    if not scenario.traitors or isinstance(scenario.placement, Random):
+        return False
+    return bool(describe_earlier_node(scenario))
+
+
 ALTERNATIVES: tuple[Alternative[NegotiationScenario], ...] = (
     Alternative("domain", "trade", applies=lambda scenario, _: not isinstance(scenario.domain, Trade)),
     Alternative("deadline", 101, applies=lambda scenario, _: scenario.max_steps >= 101),
@@ -39,4 +49,5 @@ ALTERNATIVES: tuple[Alternative[NegotiationScenario], ...] = (
     Alternative("domain.high", compute=_add_value_and_cost, rule="value+cost", applies=_has_lopsided_range),
     Alternative("conduct", "breach"),
     TRAITORS_AT_HUBS,
+    declare_shuffling(_can_numbers_seat_traitors),
 )

@@ -23,6 +23,8 @@ def list_side_cautions(scenario: "NegotiationScenario") -> list[Caution]:
     is_own = isinstance(find_innermost_topology(scenario.network), File | Given)
     if not is_own or len(names) != 2 or "roles" in scenario.model_fields_set:
         return []
+    if scenario.network.is_random:  # in a shuffled network, no party belongs to a side
+        return []
 
     seating = Seating(scenario)
     network = seating.network

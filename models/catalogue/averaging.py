@@ -191,7 +191,7 @@ class AveragingScenario(PartyScenario):
         return self
 
     def _build_fixed_links(self) -> Network | None:
-        """Return the network at the start of a run; None if its links are random. Its delays may be random."""
+        """Return the network at the start of a run; None if its shape is random. Delays and numbers are examples."""
         if remove_wrappers(self.network).is_random:
             return None
         network: Network = build(self.topology, np.random.default_rng(0), changing=True)

@@ -39,6 +39,7 @@ from ..declarations import Assumptions, Feature, Theory
 from ..networks.built import build_undirected_network, check_enough_honest_parties
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, topologies
+from ..parties.numbering import declare_shuffling
 from ..records import Column
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
@@ -150,6 +151,10 @@ class ChainScenario(Scenario):
             )
 
 
+def _describe_first_node(scenario: ChainScenario) -> str:
+    return "" if scenario.attack == "none" else "the first node attacks"
+
+
 class Chain(AgreementModel[ChainScenario]):
     """A chain of blocks with proof of work, in which the longest chain counts.
 
@@ -180,7 +185,12 @@ class Chain(AgreementModel[ChainScenario]):
     Scenario = ChainScenario
     party_nouns = ("miner", "miners")
     headlines = ("stale", "revenue", "double_spent")
-    reported_assumptions = Assumptions(choices=("network", "attack"), default_sources={"share": ("n",)})
+    reported_assumptions = Assumptions(
+        choices=("network", "attack"),
+        default_sources={"share": ("n",)},
+        alternatives=(declare_shuffling(_describe_first_node),),
+        numbered_role=_describe_first_node,
+    )
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.MINING,)
     quantity = ("blocks in the longest chain", "blocks")

@@ -35,7 +35,7 @@ from ...core.parameters import is_of_accord
 from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
 from ..mesa_bridge.batches import guard_batch_simulation
-from ..messages.assumptions import MessageAssumptions
+from ..messages.assumptions import MessageAssumptions, describe_first_node
 from ..messages.base import CONNECTIVITY, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.guarantees import is_safety_required_of_traitors
@@ -164,6 +164,7 @@ class Generals(MessageModel[GeneralsScenario]):
     reported_assumptions = MessageAssumptions(
         choices=("protocol", "network", "initial", "f", "channel"),
         alternatives=ALTERNATIVES,
+        numbered_role=describe_first_node,
     )
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

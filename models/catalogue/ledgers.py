@@ -47,6 +47,7 @@ from ..chains.votes import PROTOCOLS, Votes
 from ..declarations import Assumptions, Feature, Theory
 from ..networks.built import build_undirected_network, count_nodes_and_edges
 from ..networks.topologies import Topology, topologies
+from ..parties.numbering import declare_shuffling
 from ..records import Column, rows_to_step_columns
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
@@ -131,6 +132,11 @@ class LedgersScenario(Scenario):
             )
 
 
+def _describe_first_node(scenario: LedgersScenario) -> str:
+    """Return the role of node 0. This model has no elections, so node 0 also leads in Raft."""
+    return "the first node leads" if scenario.ledger in ("pbft", "hotstuff", "raft") else ""
+
+
 class Ledgers(AgreementModel[LedgersScenario]):
     """A ledger of one of six kinds, on any network.
 
@@ -149,7 +155,11 @@ class Ledgers(AgreementModel[LedgersScenario]):
 
     Scenario = LedgersScenario
     headlines = ("throughput", "latency", "attack_success")
-    reported_assumptions = Assumptions(choices=("ledger",))
+    reported_assumptions = Assumptions(
+        choices=("ledger",),
+        alternatives=(declare_shuffling(_describe_first_node),),
+        numbered_role=_describe_first_node,
+    )
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SCALING,)
     quantity = ("known blocks", "blocks")

@@ -31,6 +31,7 @@ from ..deals.frame import build_deal_columns
 from ..deals.inequality import gini
 from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
+from ..parties.numbering import declare_shuffling
 from ..records import Column, Detail
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
@@ -38,6 +39,10 @@ from ..verdict import Judgement, Property
 __all__ = ["Legislature"]
 
 _ROUNDING = 1e-9
+
+
+def _describe_first_node(scenario: LegislatureScenario) -> str:
+    return "the first node proposes" if scenario.recognition in ("fixed", "rotating") else ""
 
 
 class Legislature(AgreementModel[LegislatureScenario]):
@@ -73,7 +78,11 @@ class Legislature(AgreementModel[LegislatureScenario]):
     Scenario = LegislatureScenario
     party_nouns = ("member", "members")
     headlines = ("proposer_share", "passed", "round")
-    reported_assumptions = Assumptions(choices=("quota", "recognition"))
+    reported_assumptions = Assumptions(
+        choices=("quota", "recognition"),
+        alternatives=(declare_shuffling(_describe_first_node),),
+        numbered_role=_describe_first_node,
+    )
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.COALITIONS,)
     quantity = ("shares", "dollars")

@@ -39,7 +39,7 @@ from ...core.errors import InputError, quote_value
 from ..bargaining import columns
 from ..bargaining.alternatives import Alternatives, has_binding_capacity
 from ..bargaining.asking import let_agent_play_seat
-from ..bargaining.assumptions import NegotiationAssumptions
+from ..bargaining.assumptions import NegotiationAssumptions, describe_earlier_node
 from ..bargaining.deadlock_cautions import list_deadlock_cautions
 from ..bargaining.deal_quality import solve_bargain
 from ..bargaining.headlines import choose_headlines, choose_lead
@@ -93,6 +93,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
     reported_assumptions = NegotiationAssumptions(
         choices=("procedure", "tactic", "rivals", "domain", "deadline", "break_off"),
         alternatives=ALTERNATIVES,
+        numbered_role=describe_earlier_node,
         neutral_values={"break_off": 0},
     )
     theory = (Theory.BARGAINING,)

@@ -20,7 +20,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.stores.registers.base import Consistency
 from ...agents.stores.registers.register import Version
-from ..declarations import ToleranceCriterion
+from ..declarations import Alternative, ToleranceCriterion
 from ..messages.assumptions import MessageAssumptions
 from ..records import Column
 from ..stores.base import StoreModel
@@ -82,7 +82,9 @@ class Registers(StoreModel[RegistersScenario]):
     Scenario = RegistersScenario
     party_nouns = ("server", "servers")
     headlines = ("served_share", "any_wrong", "all_answered", "latency_median")
-    reported_assumptions = MessageAssumptions(choices=("protocol",))
+    reported_assumptions = MessageAssumptions(
+        choices=("protocol", "channel"), alternatives=(Alternative("channel", "exponential(mean=2)"),)
+    )
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,

@@ -20,7 +20,8 @@ from numpy.typing import NDArray
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.stores.command import Command
 from ..declarations import Alternative
-from ..messages.assumptions import MessageAssumptions
+from ..messages.assumptions import MessageAssumptions, describe_first_node
+from ..parties.numbering import declare_shuffling
 from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies
 from ..records import Column
 from ..stores.base import StoreModel
@@ -62,7 +63,13 @@ class Servers(StoreModel[ServersScenario]):
     headlines = ("served_share", "consistent", "all_answered", "latency_median")
     reported_assumptions = MessageAssumptions(
         choices=("protocol", "network", "channel", "warmup", "service"),
-        alternatives=(Alternative("warmup", 100), *declare_lies("colluding", "corrupting"), TRAITORS_AT_HUBS),
+        alternatives=(
+            Alternative("warmup", 100),
+            *declare_lies("colluding", "corrupting"),
+            TRAITORS_AT_HUBS,
+            declare_shuffling(describe_first_node),
+        ),
+        numbered_role=describe_first_node,
         neutral_values={"warmup": 0, "service": 0},
     )
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -35,6 +35,7 @@ from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.simulation import Decision
 from ..networks.built import build
 from ..parties.fitted import FittedScenario
+from ..parties.numbering import declare_shuffling
 from ..records import Column, rows_to_step_columns
 from ..treaties.judge import PROPERTIES, Account, judge
 from ..treaties.setup import Drafting, TreatySetup
@@ -119,7 +120,12 @@ class Treaty(MessageModel[TreatyScenario]):
 
     Scenario = TreatyScenario
     headlines = ("one_deal", "agreement", "honest_gain")
-    reported_assumptions = MessageAssumptions(choices=("protocol",))
+    reported_assumptions = MessageAssumptions(
+        choices=("protocol", "draft"),
+        # countries with names have the places that the user gave them
+        alternatives=(declare_shuffling(lambda scenario: not scenario.domain.party_names),),
+        numbered_role=lambda _: "the first node proposes",
+    )
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.MESSAGES, Feature.DEALS)
     theory: ClassVar[Collection[str]] = (Theory.PROTOCOLS, Theory.RATIFICATION)
     quantity = ("ratified drafts", "1")

@@ -49,6 +49,7 @@ ALTERNATIVES: tuple[Alternative[MarketScenario], ...] = (
     Alternative("shouts", compute=_count_shouts, rule="max(400, 50*market_units)", applies=_has_units),
     Alternative("periods", 20, applies=_has_memory, sums=_SUMS_OVER_PERIODS),
     Alternative("tick", 0.001),
+    Alternative("trader", "shaded", applies=lambda scenario, runs: not _is_one_sided(scenario, runs)),
     Alternative("trader", "equilibrium", applies=_is_one_sided),
     Alternative("reputation.q", 1, applies=_has_accusers),
     Alternative("reputation.record", False, applies=_has_accusers),

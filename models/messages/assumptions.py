@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
+from ...agents.messages.base import Problem
 from ..declarations import Assumptions
 from ..networks.built import build
 from ..networks.routes import is_complete
@@ -10,7 +11,7 @@ from ..seeds import UNUSED
 from .guarantees import may_lie
 from .scenario import MessageScenario
 
-__all__ = ["MessageAssumptions"]
+__all__ = ["MessageAssumptions", "describe_first_node"]
 
 
 class MessageAssumptions(Assumptions[MessageScenario]):
@@ -54,6 +55,13 @@ class MessageAssumptions(Assumptions[MessageScenario]):
     def count_tolerated_faults(self, scenario: MessageScenario) -> int:
         """Return the number of faults for which the protocol is set up."""
         return scenario.tolerated(scenario.count_parties())
+
+
+def describe_first_node(scenario: MessageScenario) -> str:
+    """Return the role that the protocol gives to node 0; empty if it has none."""
+    if scenario.protocol.problem is Problem.BROADCAST:
+        return "the first node sends"
+    return "the first node leads" if scenario.protocol.first_node_leads else ""
 
 
 def _uses_relay(scenario: MessageScenario, unknown: Collection[str]) -> bool:

@@ -2,8 +2,11 @@
 
 from typing import TYPE_CHECKING
 
+from ...agents.conducts.crash import Crash
 from ..declarations import Alternative
+from ..parties.numbering import declare_shuffling
 from ..parties.robustness import declare_lies
+from .assumptions import describe_first_node
 from .guarantees import may_lie, most_tolerated
 from .scenario import MessageScenario
 
@@ -28,8 +31,15 @@ def _find_bound(scenario: MessageScenario, runs: "pd.DataFrame") -> int:
     return min(bound, (routes - 1) // routes_per_traitor)
 
 
+def _has_plain_crash(scenario: MessageScenario, _runs: "pd.DataFrame") -> bool:
+    """Return whether the conduct is `crash` without parameters, which never interrupts a broadcast."""
+    return scenario.conduct == Crash()
+
+
 ALTERNATIVES: tuple[Alternative[MessageScenario], ...] = (
     Alternative("initial", "bits(p=1)"),
     Alternative("f", raise_within=_find_bound, rule="min(most traitors, bound)"),
     *declare_lies("colluding", "corrupting"),
+    Alternative("conduct", "crash(at=0, reach=0.5)", applies=_has_plain_crash, replaces_typed=True),
+    declare_shuffling(describe_first_node),
 )

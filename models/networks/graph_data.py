@@ -48,6 +48,16 @@ class GraphData:
             self, names=[self.names[place] for place in places], nodes=[self.nodes[place] for place in places]
         )
 
+    def move_links(self, new_numbers: Sequence[int]) -> "GraphData":
+        """Return the data of the network in which node ``new_numbers[i]`` has the links of node i."""
+        new_names = {name: self.names[number] for name, number in zip(self.names, new_numbers, strict=True)}
+        links = {
+            (new_names[source], new_names[target]): data
+            for (source, target), data in self.links.items()
+            if source in new_names and target in new_names  # `at` keeps the links of removed nodes
+        }
+        return replace(self, links=links)
+
     @property
     def reversed(self) -> "GraphData":
         """The data of the network whose links have the opposite direction."""

@@ -1,8 +1,9 @@
-"""Wrappers: the topologies that add delays or changes to another network, and begin with all its nodes and links."""
+"""Wrappers: the topologies that give another network delays, changes or new numbers, and begin with its shape."""
 
 from .changing import ChangingTopology
 from .topologies import Topology
 from .topologies.delayed import Delayed
+from .topologies.shuffled import Shuffled
 
 __all__ = ["list_delay_wrappers", "remove_wrappers"]
 
@@ -15,7 +16,7 @@ def remove_wrappers(topology: Topology) -> Topology:
     >>> remove_wrappers(Delayed(of="ring(n=5)"))
     <ring(n=5)>
     """
-    while isinstance(topology, Delayed | ChangingTopology):
+    while isinstance(topology, Delayed | ChangingTopology | Shuffled):
         topology = topology.of
     return topology
 

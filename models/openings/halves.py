@@ -1,6 +1,7 @@
 """The first half of the parties has one initial opinion, and the second half has another.
 
-If the number of parties is odd, the second half has one party more. These opinions are not random.
+If the number of parties is odd, the second half has one party more. These opinions are not random. In many
+networks, neighbours have similar numbers, so each half is a cluster. The network ``shuffled(of=...)`` mixes the halves.
 
 **Names.** Two camps, polarised initial condition.
 """

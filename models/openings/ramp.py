@@ -1,7 +1,8 @@
 """Initial opinions are evenly spaced, in the order of the nodes.
 
 These opinions are not random. Replicates can therefore differ only in other random choices, such as the network and the
-traitors.
+traitors. In many networks, neighbours have similar numbers and hubs have low ones. With the network
+``shuffled(of=...)``, a party's opinion does not depend on its place.
 
 **Names.** Linear initial condition, deterministic initial condition.
 """

@@ -2,12 +2,15 @@
 
 from typing import TYPE_CHECKING, Any
 
+from ...agents.opinions.rules.friedkin_johnsen import FriedkinJohnsen
 from ..declarations import Alternative
 from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies, has_unequal_degrees
 from ..scenario import Scenario
 
 if TYPE_CHECKING:
     import pandas as pd
+
+    from ..catalogue.averaging import AveragingScenario
 
 __all__ = ["ALTERNATIVES"]
 
@@ -20,9 +23,16 @@ def _has_runs_cut_early(_scenario: Scenario, runs: "pd.DataFrame") -> bool:
     return bool(is_cut.any() and runs["steps"].max() < _AMPLE_STEPS)
 
 
+def _has_default_susceptibility(scenario: "AveragingScenario", _runs: "pd.DataFrame") -> bool:
+    """Return whether the rule derives the susceptibilities from the weights, which depend on the network."""
+    rule = scenario.rule
+    return isinstance(rule, FriedkinJohnsen) and rule.susceptibility is None and rule.stubbornness is None
+
+
 ALTERNATIVES: tuple[Alternative[Any], ...] = (
     Alternative("max_steps", _AMPLE_STEPS, applies=_has_runs_cut_early),
     Alternative("weights", "uniform", applies=lambda scenario, _: has_unequal_degrees(scenario)),
-    *declare_lies("extreme", "equivocating"),
+    Alternative("rule.susceptibility", 0.8, applies=_has_default_susceptibility),
+    *declare_lies("extreme", "equivocating", "drift"),
     TRAITORS_AT_HUBS,
 )

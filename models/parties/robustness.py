@@ -13,6 +13,7 @@ from ..declarations import Alternative
 from ..networks.built import Same
 from ..networks.topologies.random_regular import RandomRegular
 from ..placements._ties import draw_degrees
+from ..scenario import Scenario
 from .scenario import PartyScenario
 
 if TYPE_CHECKING:
@@ -26,7 +27,8 @@ _BENIGN_FAULTS = (Crash, Delaying, Hunting, Selective, Silent)
 def declare_lies(*conducts: str) -> list[Alternative[Any]]:
     """Return alternatives that replace the default conduct or a typed lie, but no typed crash or silence."""
     return [
-        Alternative("conduct", name, applies=_permits_other_lies, replaces_typed=True) for name in conducts
+        Alternative("conduct", name, applies=_permits_other_lies, replaces_typed=True, is_other_lie=True)
+        for name in conducts
     ]
 
 
@@ -37,15 +39,18 @@ def _permits_other_lies(scenario: PartyScenario, runs: "pd.DataFrame") -> bool:
     return conduct.lies and not any(isinstance(single, _BENIGN_FAULTS) for single in conduct.singles)
 
 
-def has_unequal_degrees(scenario: PartyScenario) -> bool:
+def has_unequal_degrees(scenario: Scenario) -> bool:
     """Return whether some parties can have more neighbours than others."""
-    if scenario.network is None:
+    network = vars(scenario).get("network")
+    if network is None:
         return False
-    if type(scenario.network) is RandomRegular and not scenario.network.directed:
+    if type(network) is RandomRegular and not network.directed:
         return False  # draws would only cost time
-    if scenario.network.is_random and has_own_code(scenario.network):
+    if network.is_random and has_own_code(network):
         return True  # a summary must not run the user's code to find out
-    return any(degrees.min() < degrees.max() for degrees in draw_degrees(Same(scenario.topology)))
+
+    topology = scenario.topology if isinstance(scenario, PartyScenario) else network
+    return any(degrees.min() < degrees.max() for degrees in draw_degrees(Same(topology)))
 
 
 TRAITORS_AT_HUBS: Alternative[Any] = Alternative(

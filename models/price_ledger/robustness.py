@@ -37,5 +37,6 @@ ALTERNATIVES: tuple[Alternative[PriceLedgerScenario], ...] = (
         applies=_can_survive_trimming,
     ),
     Alternative("placement", "spare-witnesses"),
+    Alternative("placement", "witnesses"),
     TRAITORS_AT_HUBS,
 )

@@ -51,6 +51,7 @@ class BermanGarayPerry(Protocol):
     all_to_all: ClassVar[bool] = True
     binary: ClassVar[bool] = True
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
+    first_node_leads: ClassVar[bool] = True
 
     support: int | None = Field(
         None,

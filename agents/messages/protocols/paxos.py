@@ -73,6 +73,7 @@ class Paxos(Protocol):
 
     problem: ClassVar[Problem] = Problem.CONSENSUS
     timing: ClassVar[Timing] = Timing.EVENTUAL
+    first_node_leads: ClassVar[bool] = True
     faults: ClassVar[Faults] = Faults.RECOVERY
     persists: ClassVar[bool] = True
 

@@ -49,6 +49,7 @@ class PhaseKing(Protocol):
     all_to_all: ClassVar[bool] = True
     binary: ClassVar[bool] = True
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
+    first_node_leads: ClassVar[bool] = True
 
     keep: int | None = Field(
         None,

@@ -67,6 +67,7 @@ class TwoPhaseCommit(Protocol):
     """The coordinator requests votes, and announces the outcome."""
 
     problem: ClassVar[Problem] = Problem.COMMIT
+    first_node_leads: ClassVar[bool] = True
     binary: ClassVar[bool] = True
     faults: ClassVar[Faults] = Faults.RECOVERY
     persists: ClassVar[bool] = True

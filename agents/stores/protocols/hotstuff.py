@@ -79,6 +79,7 @@ class HotStuff(Protocol):
 
     problem: ClassVar[Problem] = Problem.LEDGER
     timing: ClassVar[Timing] = Timing.EVENTUAL
+    first_node_leads: ClassVar[bool] = True
     faults: ClassVar[Faults] = Faults.BYZANTINE
     client_faults: ClassVar[Faults] = Faults.BYZANTINE
     concurrent: ClassVar[bool] = True

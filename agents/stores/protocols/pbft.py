@@ -105,6 +105,7 @@ class PBFT(Protocol):
     problem: ClassVar[Problem] = Problem.LEDGER
     all_to_all: ClassVar[bool] = True
     timing: ClassVar[Timing] = Timing.EVENTUAL
+    first_node_leads: ClassVar[bool] = True
     client_faults: ClassVar[Faults] = Faults.BYZANTINE
     concurrent: ClassVar[bool] = True
 

@@ -7,7 +7,8 @@ concerns only messages from parties in `groups`, so these parties still receive 
 With ``blocks=in``, the fault concerns only messages to parties in `groups`, so these parties can still send to parties
 without a group. With `every`, the partition repeats periodically. You can combine successive partitions:
 ``partition(groups=[[0]], at=5, until=9) + partition(groups=[[1, 2]], at=20, until=30)``.
-The default `groups` separate party 0 from all others.
+The default `groups` separate party 0 from all others. This party is a hub in many networks, but has a random place in
+``shuffled(of=...)``.
 **Promise.** After the partition ends, the promise of the previous channels holds. If the partition repeats and `holds`
 is set, messages are late by at most the duration of one partition. If a `stabilisation` follows this channel, it
 recovers the lost messages and delivers them late, as in ``partition(groups=[[0]]) + stabilisation(at=30, bound=1)``.
