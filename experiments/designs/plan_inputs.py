@@ -12,6 +12,7 @@ from ...models.agreement import AgreementModel
 from ...models.networks.built import build
 from ...models.networks.network import Network
 from ...models.networks.topologies.given import Given
+from ...models.networks.wrappers import list_given_networks
 from ...models.parties.table_parts import FromFrame, FromTable, find_table_parts
 from ...models.scenario import Scenario
 from ..user_code.stored_files import collect_file_checksums
@@ -79,7 +80,7 @@ class PlanInputs:
 
         tables = [table for part in parts for table in find_table_parts(part)]
         frames = [table.frame for table in tables if isinstance(table, FromFrame)]
-        networks = [part.linked for part in parts if isinstance(part, Given)]
+        networks = [network for part in parts for network in list_given_networks(part)]
         return [*networks, *frames]
 
     def _list_parts(self) -> list[Parameters]:

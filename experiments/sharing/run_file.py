@@ -28,7 +28,7 @@ from ...models.files import text as decoded
 from ...models.messages.simulation import START, TIMER, Choice, Coin
 from ...models.messages.trace import Schedule, spelled
 from ...models.networks import stored
-from ...models.networks.topologies.given import Given
+from ...models.networks.wrappers import list_given_networks
 from ...models.parties.table_parts import FromFrame, find_table_parts
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
@@ -80,11 +80,8 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
         path: b64encode(content).decode()
         for path, content in contents(collect_file_checksums(made_by["factors"])).items()
     }
-    made = [getattr(scenario, field) for field in type(scenario).model_fields]
     tables = [each.frame for each in find_table_parts(scenario) if isinstance(each, FromFrame)]
-    networks = stored.serialise_networks(
-        [*(each.linked for each in made if isinstance(each, Given)), *tables]
-    )
+    networks = stored.serialise_networks([*list_given_networks(scenario), *tables])
     parts = collect_part_origins(made_by["factors"], Path(path).parent)
     levels = {field: [getattr(scenario, field)] for field in scenario.collect_given_parameters()}
     classes = []

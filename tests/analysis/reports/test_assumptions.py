@@ -74,7 +74,12 @@ def test_only_unvaried_choices_that_matter_are_named():
         ("generals", {"relay": True}, "initial=bits", "relay"),
         ("generals", {"network": ["complete(n=4)", "ring(n=4)"]}, "2f + 1 disjoint routes", "placement"),
         ("servers", {"network": "ring(n=5)"}, "a relay where links are missing", "2f + 1"),
-        ("registers", {"traitors": 1}, "Assumptions: protocol=abd, placement=random.", "relay"),
+        (
+            "registers",
+            {"traitors": 1},
+            "Assumptions: protocol=abd, channel=constant, placement=random.",
+            "relay",
+        ),
         ("settlement", {"faulty_servers": 1}, "server_placement=random", " placement"),
     ],
 )

@@ -83,7 +83,7 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
     table = sweep("market", **arguments).robustness("traitor_gain")
     check_finding(table, "shouts=1100", "reverses", -0.10, 0.13)
     assert table["finding"][0] == "difference: conduct=bluff minus honest"
-    assert "Not varied: institution=continuous-double-auction, trader=zero-intelligence, " in read_text(table)
+    assert "Not varied: institution=continuous-double-auction, periods=5, " in read_text(table)
     assert "reverses:" not in read_text(table)
     assert "vanishes" not in set(table["verdict"])
 
@@ -122,6 +122,16 @@ def test_three_colluders_harm_pbft() -> None:
 
 
 @pytest.mark.slow
+def test_a_crash_during_a_broadcast_splits_one_round_of_flooding() -> None:
+    flooding = {"network": "complete(n=3)", "protocol": "flood-set(rounds=1)", "initial": "bits"}
+    table = sweep("generals", flooding, traitors=1, conduct="crash", replicates=100, seed=1).robustness(
+        "succeeded"
+    )
+    check_finding(table, 'conduct="crash(at=0, reach=0.5)"', "shifts", 1, 0.91)
+    assert "Other lies" not in read_text(table)
+
+
+@pytest.mark.slow
 def test_theorems_hold() -> None:
     merkle = sweep("price-ledger", mechanism="merkle", traitors=[0, 5], seed=1).robustness(
         "false_share", replicates=10
@@ -137,7 +147,11 @@ def test_theorems_hold() -> None:
     ("model", "arguments", "expected"),
     [
         ("market", {"shouts": 200, "trader": "roth-erev"}, "periods=20 tick=0.001"),
-        ("market", {"traitors": 1, "tick": [0.01, 0.05]}, "shouts=1100 conduct=breach placement=buyer"),
+        (
+            "market",
+            {"traitors": 1, "tick": [0.01, 0.05]},
+            "shouts=1100 trader=shaded conduct=breach placement=buyer",
+        ),
         ("market", {"institution": "dutch", "valuation": "private-values"}, "tick=0.001 trader=equilibrium"),
         ("negotiation", {"domain": "trade(value=80, cost=30, steps=100)", "deadline": 9}, "domain.high=110"),
         ("negotiation", {"domain": "trade(value=80, cost=20)", "deadline": 9}, "domain.steps=1000"),
@@ -149,7 +163,7 @@ def test_theorems_hold() -> None:
         (
             "price-ledger",
             {"mechanism": "quorum(size=2)", "traitors": 3},
-            "head_start=False placement=spare-witnesses",
+            "head_start=False placement=spare-witnesses placement=witnesses",
         ),
         (
             "price-ledger",
@@ -164,7 +178,7 @@ def test_theorems_hold() -> None:
         (
             "averaging",
             {"traitors": 1, "conduct": "extreme", "max_steps": 5},
-            "weights=uniform conduct=equivocating placement=highest-degree(ties=random)",
+            "weights=uniform conduct=equivocating conduct=drift placement=highest-degree(ties=random)",
         ),
         pytest.param(
             "averaging",
@@ -175,9 +189,9 @@ def test_theorems_hold() -> None:
         (
             "market",
             {**SMALL_MARKET, "reputation": ["own", "accusers"]},
-            "reputation.q=1 reputation.record=False",
+            "trader=shaded reputation.q=1 reputation.record=False",
         ),
-        ("market", {**SMALL_MARKET, "reputation": "accusers(q=3)"}, "reputation.record=False"),
+        ("market", {**SMALL_MARKET, "reputation": "accusers(q=3)"}, "trader=shaded reputation.record=False"),
         ("generals", {"traitors": [0, 1], "conduct": "silent", "f": 0}, "initial=bits(p=1)"),
         ("generals", {"traitors": 1, "conduct": "silent"}, "initial=bits(p=1)"),
         ("generals", {"traitors": 1, "conduct": ["equivocating", "corrupting"]}, "initial=bits(p=1)"),
@@ -186,6 +200,11 @@ def test_theorems_hold() -> None:
             {"traitors": 1, "conduct": "colluding", "control": {"conduct": "honest"}},
             "initial=bits(p=1) conduct=corrupting",
         ),
+        ("generals", {"traitors": 1, "conduct": "crash"}, "initial=bits(p=1) conduct=crash(at=0, reach=0.5)"),
+        ("generals", {"traitors": 1, "conduct": "crash(at=2)"}, "initial=bits(p=1)"),
+        ("averaging", {"rule": "friedkin-johnsen"}, "weights=uniform rule.susceptibility=0.8"),
+        ("averaging", {"rule": "friedkin-johnsen(stubbornness=0.3)"}, "weights=uniform"),
+        ("registers", {"commands": 1}, "channel=exponential(mean=2)"),
         ("servers", {"traitors": 1, "conduct": "crash", "commands": 1}, "warmup=100"),
     ],
 )
@@ -374,7 +393,7 @@ def test_f_rises_within_the_bound(
     result = sweep(
         "generals", network=network, protocol=protocol, traitors=traitors, conduct="silent", max_steps=1
     )
-    _, variant = build_variants(Original(result), {})
+    (variant,) = (variant for variant in build_variants(Original(result), {}) if variant.parameter == "f")
     assert {position: levels["f"] for position, levels in variant.levels.items()} == expected
     assert variant.label == f"f={expected[0]}"
 
