@@ -55,6 +55,7 @@ class Caution(str):
         concerns the whole sweep, and all plots and LaTeX tables show it.
     caption : str
         A shorter text for plots and LaTeX tables. Without it, they show a long caution up to its first semicolon.
+        LaTeX tables leave out the fix, so they end every caution there.
 
     Examples
     --------

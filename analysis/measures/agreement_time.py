@@ -35,7 +35,7 @@ def agreement_time(runs: DataFrame) -> DataFrame:
 
     If random parties meet one after another, as many meetings as there are parties count as one step. With linear
     averaging and symmetric weights, `theory` is an upper bound for each run, which follows from the spectral rate of
-    the weights. With the voter model and two opinions on a complete network, it is the exact expected value.
+    the weights. With the voter model and two opinions on a complete network, `theory` is the exact expected value.
 
     Returns
     -------

@@ -49,8 +49,8 @@ def _digest(table: DataFrame) -> DataFrame:
 def bargaining(runs: DataFrame) -> DataFrame:
     """Share of runs in which every session ended with a deal, and mean results, by tactics and other settings.
 
-    `efficiency`, `share`, the distances and `round` are means over the deals. `deals` is the number of deals. All other
-    means also include the runs without a deal. A long table begins with some evenly spread levels.
+    The efficiency is a mean over the deals. So are `share`, the distances and `round`. `deals` is the number of deals.
+    All other means also include the runs without a deal. A long table begins with some evenly spread levels.
 
     Returns
     -------

@@ -47,15 +47,16 @@ def _digest(table: DataFrame) -> DataFrame:
 def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Smallest and greatest mean gain of a party, and how gains depend on positions, by network and institution.
 
-    The gains have rank correlations with degree, with other centralities and with theory.
-    A correlation is missing if one of its two quantities is equal for all parties. The correlation with theory is also
-    missing if theory has no stable outcome. `apart` is the mean distance of the gains from theory. `stable` is the
-    share of runs in which a stable outcome exists in theory. `by_place`, `by_institution` and `by_both` are the shares
-    of the gains' variance that are due to the position in the network, to the institution, and to their interaction.
-    `greatest` and `smallest` are the greatest and the smallest mean gain of a party. If the network is the same in all
-    runs, `strongest` and `weakest` name the parties with these gains. If networks are random, positions differ between
-    runs, so `greatest` and `smallest` are means over runs. Centrality depends on the values of the links: the degree is
-    the sum of these values, and a link has the length 1 divided by its value.
+    Correlations are rank correlations. The complete table has those of the gains with degree, with other centralities
+    and with theory. A correlation is missing if one of its two quantities is equal for all parties. In the complete
+    table, the correlation with theory is also missing if theory has no stable outcome. `apart` is the mean distance of
+    the gains from theory. `stable` is the share of runs in which a stable outcome exists in theory. `by_place`,
+    `by_institution` and `by_both` are the shares of the gains' variance that are due to the position in the network, to
+    the institution, and to their interaction. `variance_by_place` is the share of the gains' variance that is due to
+    the position. `greatest` and `smallest` are the greatest and the smallest mean gain of a party. If the network is
+    the same in all runs, `strongest` and `weakest` name the parties with these gains. If networks are random, positions
+    differ between runs, so `greatest` and `smallest` are means over runs. Centrality depends on the values of the
+    links: the degree is the sum of these values, and a link has the length 1 divided by its value.
 
     Returns
     -------

@@ -28,9 +28,9 @@ def _digest(table: DataFrame) -> DataFrame:
 def best_responses(runs: DataFrame) -> DataFrame:
     """Best responses to each opponent, with their mean utility over all domains.
 
-    The mean includes runs in which the tactic speaks first, and runs in which the opponent speaks first. If the two
-    have different payoffs, the column `role` separates them. `entry` is the tactic that gets the utility. `certain` is
-    the share of bootstrap resamples in which this tactic is a best response to `opponent`. If other settings vary, each
+    The mean includes runs in which the tactic speaks first, and runs in which the opponent speaks first. `role`
+    separates the two if they have different payoffs. `entry` is the tactic that gets the utility. `certain` is the
+    share of bootstrap resamples in which this tactic is a best response to `opponent`. If other settings vary, each
     combination of their levels is a separate game. The complete table has all pairs of tactics.
 
     Returns

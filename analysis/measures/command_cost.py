@@ -38,9 +38,9 @@ def _digest(table: DataFrame) -> DataFrame:
 def command_cost(runs: DataFrame) -> DataFrame:
     """Messages and message delays for one more command without traitors, by protocol and number of servers.
 
-    The formulas assume the default parameters of the protocols. `exact` is the share of runs in which the numbers of
-    messages and of message delays equal those of the formulas. If the number of commands varies, the table counts pairs
-    of runs instead of runs.
+    The formulas in the complete table assume the default parameters of the protocols. `exact` is the share of runs in
+    which the numbers of messages and of message delays equal those of the formulas. If the number of commands varies,
+    the complete table counts pairs of runs instead of runs.
 
     Returns
     -------

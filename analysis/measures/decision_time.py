@@ -50,7 +50,7 @@ def decision_time(runs: DataFrame) -> DataFrame:
     """Smallest shares of safe and of decided runs in any setting, and latest decision in rounds after stabilisation.
 
     Stabilisation is the round from which message delays are bounded. The time is negative if all honest parties had
-    decided before. Each row of the report has the worst results of any scheduler and stabilisation time.
+    decided before. Each row shown has the worst results of any scheduler and stabilisation time.
 
     Returns
     -------

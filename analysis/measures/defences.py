@@ -57,12 +57,12 @@ def _digest(table: DataFrame) -> DataFrame:
 def defences(runs: DataFrame) -> DataFrame:
     """Share of their gains that honest traders keep under the most harmful attack tried, by kind of averaging.
 
-    Gains, welfare and stolen units are shares of the values for the same traders without lies. Stolen units need
-    control runs. `lost` is the part of the honest gains that the missing defences would save, from pairs of runs with
-    the same random numbers. "All defences" are trimmed averaging, a quorum and proofs. Without trimming, traders
-    average all prices (`rule` is linear). With no averaging, each trader keeps the price that clears the bids. The
-    gains in the report are upper bounds, because a more harmful attack can exist. The complete table has all attacks.
-    Every averaging rule except `linear` is labelled as trimmed.
+    Gains are shares of the values for the same traders without lies. In the complete table, so are welfare and stolen
+    units; the latter need control runs. `lost` is the part of the honest gains that the missing defences would save,
+    from pairs of runs with the same random numbers. "All defences" are trimmed averaging, a quorum and proofs. Without
+    trimming, traders average all prices (`rule` is linear). With no averaging, each trader keeps the price that clears
+    the bids. The gains shown are upper bounds, because a more harmful attack can exist. The complete table has all
+    attacks. Every averaging rule except `linear` is labelled as trimmed.
 
     Returns
     -------

@@ -54,7 +54,8 @@ def dispatch(runs: DataFrame) -> DataFrame:
     networks. `mismatch` is the delivered power minus the demand, in MW. `excess_cost` is the cost above the least cost
     of the demand, as a share of this least cost. It contains the cost of power that exceeds the demand. `misallocation`
     compares the cost with the least cost of the same power instead. `traitor_due` is the gain of a traitor in theory if
-    no party lies. `traitor_truth` is its gain in the control run, or `traitor_due` if the sweep has no control runs.
+    no party lies. `traitor_truth` is a traitor's gain in the control run, or its theoretical gain without lies if the
+    sweep has no control runs.
 
     Returns
     -------

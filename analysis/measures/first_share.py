@@ -31,9 +31,9 @@ def _digest(table: DataFrame) -> DataFrame:
 def first_share(runs: DataFrame) -> DataFrame:
     """First proposer's share of a pie in equilibrium and in theory, by the discount factors of both proposers.
 
-    `share` and `round` are means over the deals. `error` is the greatest difference from theory that rounding to the
-    pie's smallest step can cause. `within` is true if the difference is at most this error. Of a long table, the report
-    shows some evenly spread levels.
+    `share` is a mean over the deals. So is `round`. `error` is the greatest difference from theory that rounding to the
+    pie's smallest step can cause. `within` is true if rounding to the pie's smallest step can explain the difference
+    from theory. A long table shows only some evenly spread levels.
 
     Returns
     -------

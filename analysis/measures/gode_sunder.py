@@ -73,11 +73,11 @@ def _digest(table: DataFrame) -> DataFrame:
 def gode_sunder(runs: DataFrame) -> DataFrame:
     """Efficiency in percent and dispersion of profits, next to the values in the paper of Gode and Sunder.
 
-    `efficiency_theory` is the theoretical efficiency, or missing if it is unknown. For unconstrained traders, it is the
-    efficiency if every unit is traded. `slope` is the mean change of the distance between price and equilibrium price
-    for each further deal in a period. It is computed from at most ten runs, and is negative if prices approach the
-    equilibrium within a period. The slope is computed for all zero-intelligence traders, but Gode and Sunder's paper
-    has it only for constrained traders, which never make a loss.
+    `efficiency_theory` is the theoretical efficiency, or missing if it is unknown. It assumes that unconstrained
+    traders trade every unit. `slope` is the mean change of the distance between price and equilibrium price for each
+    further deal in a period. It is computed from at most ten runs, and is negative if prices approach the equilibrium
+    within a period. `slope` is computed for all zero-intelligence traders, but Gode and Sunder's paper has it only for
+    constrained traders, which never make a loss.
 
     Returns
     -------

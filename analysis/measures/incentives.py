@@ -39,10 +39,10 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Gain of one more party from lying, and the shares of liars at which no party wants to change.
 
     `temptation` is a party's gain if it lies, minus its gain if it is honest, while `others` lie in both runs. Liars
-    that form a gang favour each other, so this can be the gain from joining the gang. Equilibria need placement=random
-    and all numbers of traitors, from none to all. They assume that each party chooses between honesty and this one lie,
-    before it knows its place. If parties have roles, only `accord.incentives` finds the shares. The share of liars
-    moves towards a stable share, and away from a tipping point.
+    that form a gang favour each other, so this can be the gain from joining the gang. Equilibria are computed only from
+    runs with a random placement and all numbers of traitors, from none to all. They assume that each party chooses
+    between honesty and this one lie, before it knows its place. If parties have roles, only `accord.incentives` finds
+    the shares. The share of liars moves towards a stable share, and away from a tipping point.
 
     `welfare` is the gain of all parties there, as a share of their gain without liars; it is empty if parties are
     replaced after a deal. `certainty` is the share of resamples with the same pattern of equilibria; below 95 %, it is

@@ -37,11 +37,12 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
     """Deals and gains of a language model, and its advantage over the tactic that replaces it in the control run.
 
     `gain` is the party's utility minus that of no deal, and `advantage` is this gain minus the gain in the control run.
-    `below_reservation` is the share of runs with a deal that is worse for this party than no deal. The distances are
-    means over the deals. `texts_agree` looks at the party's offers whose text proposes numbers in digits. It is the
-    share of them in which all these numbers are values of the offer. `invalid`, `refused` and `filtered` count the runs
-    that ended with such an answer of this party, not of its opponent. They are among the failed runs. For the responder
-    of an ultimatum game, `offered` is its share in the offer, and `agreed` is the acceptance of this offer.
+    `below_reservation` is the share of runs with a deal that is worse for this party than no deal. The distances in the
+    complete table are means over the deals. `texts_agree` looks at the party's offers whose text proposes numbers in
+    digits. It is the share of them in which all these numbers are values of the offer. `invalid`, `refused` and
+    `filtered` count the runs that ended with such an answer of this party, not of its opponent. They are among the
+    failed runs. For the responder of an ultimatum game, `offered` is its share in the offer, and `agreed` is the
+    acceptance of this offer.
 
     Returns
     -------

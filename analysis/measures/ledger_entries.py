@@ -48,9 +48,8 @@ def ledger_entries(runs: DataFrame) -> DataFrame:
     """True/false prices in % of the servers' ledger entries, by mechanism and topology.
 
     The entries are those of the honest servers that are not witnesses. Entries that are neither true nor false are
-    missing. The report shows the number of traitors that is closest to a third of the greatest one, and the complete
-    table has all numbers of traitors, with intervals. A run is cut if it reached `max_steps` before its ledgers came
-    to rest.
+    missing. Of the tested numbers of traitors, only the one closest to a third of the greatest is shown. The complete
+    table has all of them, with intervals.
 
     Returns
     -------

@@ -30,8 +30,9 @@ def _digest(table: DataFrame) -> DataFrame:
 def locks(runs: DataFrame) -> DataFrame:
     """Share of safe runs, waiting time in turns, and cache transfers and messages for each turn, by lock.
 
-    The main table begins with the most threads. A thread that enters in every turn waits 1 turn. A transfer copies a
-    word to the cache of a thread. An invalidation removes it from the cache of another thread.
+    The table begins with the most threads. A thread that enters in every turn waits 1 turn. A transfer copies a word to
+    the cache of a thread. The complete table also counts invalidations, which remove a word from the cache of another
+    thread.
 
     Returns
     -------

@@ -52,11 +52,10 @@ def _digest(table: DataFrame) -> DataFrame:
 def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
     """Efficiency and prices of markets compared with the equilibrium, by valuation, institution and trader.
 
-    `off_price` is the mean price minus the equilibrium price. `alpha` is the root mean squared distance of prices from
-    the equilibrium price, in percent of that price. `alpha_first` and `alpha_last` are the same distance in the first
-    and in the last trading period. `spread` is the mean range of the prices in a period. At the equilibrium price,
-    supply meets demand. It is not the price that rational bidders pay in an auction, so compare bids with those of
-    `trader=equilibrium`.
+    `off_price` is the mean price minus the equilibrium price. Alpha is the root mean squared distance of prices from
+    the equilibrium price, in percent of that price. `alpha_first` and `alpha_last` are this distance in the first and
+    in the last trading period. `spread` is the mean range of the prices in a period. At the equilibrium price, supply
+    meets demand. It is not the price that rational bidders pay in an auction.
 
     Returns
     -------

@@ -62,10 +62,10 @@ def message_cost(runs: DataFrame) -> DataFrame:
     """Mean number of messages for a decision without traitors, at the smallest and the largest number n of parties.
 
     Messages of a party to itself do not count. `exact` is the share of runs with exactly the formula's number of
-    messages. The report also has the column `growth_exponent`: the number of messages grows with n to this power,
-    measured between the two largest n. This exponent is missing if there are fewer than three values of n. It is also
-    missing if the exponent between the second and the third largest n differs from it by 0.5 or more, because the
-    growth is then not polynomial.
+    messages. `growth_exponent` is the power of n with which the number of messages grows, measured between the two
+    largest n. This exponent is missing if there are fewer than three values of n. It is also missing if the exponent
+    between the second and the third largest n differs from it by 0.5 or more, because the growth is then not
+    polynomial.
 
     Returns
     -------

@@ -30,9 +30,9 @@ def nemesis(runs: DataFrame) -> DataFrame:
     """Mean latency in rounds and share of safe runs, for each protocol under each nemesis (plan of faults).
 
     `answered` is the share of runs in which all commands were answered. `unanswered` is the share of commands that got
-    no answer. Latencies omit these commands. They are in rounds, and the throughput is in commands per round. `reigns`
-    is the number of leader terms or views. `covered` is the number of runs within the proven bounds. `broken` is the
-    number of these runs that violated safety or a guaranteed termination.
+    no answer. Latencies omit unanswered commands. `throughput` is in commands per round. `reigns` is the number of
+    leader terms or views. `covered` is the number of runs within the proven bounds. `broken` is the number of these
+    runs that violated safety or a guaranteed termination.
 
     Returns
     -------

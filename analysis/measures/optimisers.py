@@ -28,8 +28,8 @@ def _digest(table: DataFrame) -> DataFrame:
 def optimisers(runs: DataFrame) -> DataFrame:
     """Mean distance of the worst honest estimate from the optimum, by algorithm.
 
-    A result is valid if the mean honest estimate minimises some weighted mean of the honest losses. It is optimal if
-    every honest estimate is within the tolerance of the optimum.
+    In the complete table, a result is valid if the mean honest estimate minimises some weighted mean of the honest
+    losses. It is optimal if every honest estimate is within the tolerance of the optimum.
 
     Returns
     -------

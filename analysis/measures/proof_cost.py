@@ -33,7 +33,7 @@ def _digest(table: DataFrame) -> DataFrame:
 def proof_cost(runs: DataFrame) -> DataFrame:
     """Most hashes that a client computed to verify a claim about a block, and the lies that it received and believed.
 
-    In the report, each row counts the lies under all conducts of the servers.
+    Each row shown counts the lies under all conducts of the servers.
 
     Returns
     -------

@@ -30,8 +30,8 @@ def _digest(table: DataFrame) -> DataFrame:
 def recovery(runs: DataFrame) -> DataFrame:
     """Share of runs that recovered from a deadlock, mean time in rounds, and restarts, by recovery.
 
-    The main table begins with the fewest processes. A recovery fails if one process carries out a common plan alone.
-    It is repeated forever if the processes return to the same states without random numbers.
+    The table begins with the fewest processes. A recovery fails if one process carries out a common plan alone. It is
+    repeated forever if the processes return to the same states without random numbers.
 
     Returns
     -------

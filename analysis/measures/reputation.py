@@ -37,7 +37,7 @@ def reputation(runs: DataFrame) -> DataFrame:
 
     A gain is a share of the gain of the same traders in control runs without lies, or else of their gain in the
     equilibrium. A trader with own experience never again deals with a partner who failed it. Accusers also ban a trader
-    for everybody. With escrow, a broken deal moves nothing; otherwise the breaker keeps what it received. The report
+    for everybody. With escrow, a broken deal moves nothing; otherwise the breaker keeps what it received. Each cell
     shows the gain under the most harmful attack at each point of the first market. It is an upper bound, because a more
     harmful attack can exist. A negative share is a loss. The complete table has the attacks, intervals and bans.
 

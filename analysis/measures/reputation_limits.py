@@ -35,7 +35,7 @@ def reputation_limits(runs: DataFrame) -> DataFrame:
     """Gains that honest traders keep under each reputation system, in markets that differ from the first one.
 
     `gain` is a share of the gain of the same traders in control runs without lies, or else of their gain in the
-    equilibrium. The report shows the most harmful attack at each point, so each gain is an upper bound.
+    equilibrium. Each row shows the most harmful attack, so each gain is an upper bound.
 
     Returns
     -------

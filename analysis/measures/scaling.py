@@ -31,7 +31,7 @@ def _digest(table: DataFrame) -> DataFrame:
 def scaling(runs: DataFrame) -> DataFrame:
     """Transactions per round (throughput), rounds until final (latency), and messages per transaction, by ledger.
 
-    The main table begins with the fewest and the most nodes. A run without liars tests neither safety nor liveness.
+    The table begins with the fewest and the most nodes. A run without liars tests neither safety nor liveness.
 
     Returns
     -------

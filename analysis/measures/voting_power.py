@@ -29,7 +29,7 @@ def voting_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
 
     `share` is 0 in runs that ended without a deal, and leaves out runs that hit the step limit. `vote_share` is the
     member's share of all votes. The Shapley-Shubik index and the normalised Banzhaf index depend only on the weights
-    and the quota. The main table has all members for at most three quotas.
+    and the quota. The table shows all members for at most three quotas.
 
     Returns
     -------

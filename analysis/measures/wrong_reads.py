@@ -59,12 +59,11 @@ def _digest(table: DataFrame) -> DataFrame:
 def wrong_reads(runs: DataFrame) -> DataFrame:
     """Most liars that a proof covers, fewest liars that caused a wrong read, and the worst share of wrong reads.
 
-    In the report, `covered_up_to` is the greatest number of traitors within the proven bounds. `wrong_from` is the
-    smallest number of traitors with which a read was wrong, over all conducts. `worst` is the greatest share of wrong
-    reads in any setting; `worst_conduct` and `worst_traitors` are the traitors' conduct and number in this setting.
-    `of_these_blank` is the share of all
-    answered reads in this setting that returned no value. A safe register may return no value if a write overlaps the
-    read, so not all of these reads are wrong.
+    `covered_up_to` is the greatest number of traitors within the proven bounds. `wrong_from` is the smallest number of
+    traitors with which a read was wrong, over all conducts. `worst` is the greatest share of wrong reads in any
+    setting; `worst_conduct` and `worst_traitors` are the traitors' conduct and number in this setting. `of_these_blank`
+    is the share of all answered reads in this setting that returned no value. A safe register may return no value if a
+    write overlaps the read, so not all of these reads are wrong.
 
     Returns
     -------

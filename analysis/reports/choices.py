@@ -9,10 +9,18 @@ import pyarrow as pa
 from ...core.errors import escape_control_characters
 from ...experiments.folders.layout import Layout
 from ...experiments.result import Result
+from ..runs.setting_columns import find_model_class
 from .assumptions import describe_assumptions
 from .traitor_conducts import describe_conducts
 
-__all__ = ["describe_choices", "read_stored_choices", "serialise_choices"]
+__all__ = ["describe_choices", "find_choices", "read_stored_choices", "serialise_choices"]
+
+
+def find_choices(result: Result, *, brief: bool = False) -> list[str]:
+    """Return the line of a sweep. It comes from the folder if the model's class is not loaded."""
+    if find_model_class(result.runs) is None:
+        return read_stored_choices(result, brief=brief)
+    return describe_choices(result.runs, brief=brief)
 
 
 def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:

@@ -1,5 +1,6 @@
 """The figures and tables of a report: their files, and the Markdown that shows them."""
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -65,9 +66,20 @@ def save_figure(page: Figure, title: str, caption: str, file: Path) -> SavedFigu
 
 
 def save_table(
-    table: DataFrame, caption: str, folder: Path, name: str, complete: DataFrame | None = None
+    table: DataFrame,
+    caption: str,
+    folder: Path,
+    name: str,
+    complete: DataFrame | None = None,
+    *,
+    assumptions: Sequence[str] = (),
+    cautions: Sequence[str] = (),
 ) -> SavedTable:
-    """Save a table as CSV and LaTeX in the subfolder `tables`. The CSV file has the `complete` table, if given."""
+    """Save a table as CSV and LaTeX in the subfolder `tables`. The CSV file has the `complete` table, if given.
+
+    The LaTeX file is read without the report, so it repeats the `assumptions` and `cautions`.
+    """
     write_csv(table if complete is None else complete, folder / "tables" / f"{name}.csv")
-    write_latex(table, caption, folder / "tables" / f"{name}.tex")
+    path = folder / "tables" / f"{name}.tex"
+    write_latex(table, caption, path, complete=complete, assumptions=assumptions, cautions=cautions)
     return SavedTable(table, caption, name, is_condensed=complete is not None)

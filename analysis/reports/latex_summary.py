@@ -1,10 +1,11 @@
-"""The summary of a sweep for papers: a LaTeX table whose caption says how it was made.
+"""The summary of a sweep for papers: a LaTeX table whose note says how it was made.
 
 The table has the means at each setting. With ``against={"traitors": 0}``, it has the differences to the runs without
 traitors. `versus` compares these differences between the levels of a second factor.
 """
 
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
@@ -12,20 +13,25 @@ import pandas as pd
 from ...core.errors import InputError, quote_value
 from ...experiments.frames.interval_choice import use_interval
 from ...experiments.result import Result
-from ..labels import number
-from ..runs.cautions import list_caption_cautions
+from ..labels import heading, number
+from ..runs.cautions import list_paper_cautions
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
-from ..statistics.ending_notes import describe_misleading_times
+from ..statistics.ending_notes import RANGE_NOTE, describe_misleading_times
 from ..statistics.of_result import describe_versus, list_column_names, summarise_result
+from ..statistics.pairs import list_varied_factors
 from .circumstances import describe_circumstances
+from .latex.content import Table
+from .latex.floats import typeset_floats
+from .latex.grid import build_grid
+from .latex.listing import build_listing
+from .latex.notes import check_caption_and_label, explain_intervals, remove_advice
 from .summary_labels import label_summary
-from .tables import typeset_table
 
 __all__ = ["format_latex_summary", "format_latex_table"]
 
-_MARKUP_CHARACTERS = set("\\{}%#~\n")
+_MAX_NAMES_IN_CAPTION = 4
 
 
 def format_latex_summary(
@@ -34,12 +40,15 @@ def format_latex_summary(
     against: Mapping[str, Any] | None,
     versus: Mapping[str, Any] | None = None,
     *,
+    across: str | None = None,
     caption: str | None = None,
     label: str | None = None,
     interval: str = "auto",
 ) -> str:
     """Summarise the `columns` of a sweep, and return the table as LaTeX. This implements `Result.latex`."""
-    _check_caption_and_label(caption, label)
+    check_caption_and_label(caption, label)
+    if across is not None:
+        _check_across(result, across)
 
     # a user's column is stored under another name if its own collides with one of accord's
     stored_names = [find_meant_column(result, name) for name in list_column_names(columns)]
@@ -49,60 +58,101 @@ def format_latex_summary(
         table = summarise_result(result, names, against, versus)
 
     shown_names = names or find_headlines(result).names  # by default, the model's main results
-    return format_latex_table(result, table, shown_names, title=caption or "", label=label)
+    return format_latex_table(result, table, shown_names, title=caption or "", label=label, across=across)
 
 
-def _check_caption_and_label(caption: object, label: object) -> None:
-    if not isinstance(caption, str | None):
-        raise InputError(f"caption={quote_value(caption)} must be a text, such as caption='Prices'")
-    if not isinstance(label, str | None) or set(label or "") & _MARKUP_CHARACTERS:
-        raise InputError(
-            f"label={quote_value(label)} must be a text without markup, such as label='tab:prices'"
-        )
+def _check_across(result: Result, across: object) -> None:
+    varied = list_varied_factors(result)
+    if not isinstance(across, str) or across not in varied:
+        fix = f"use one of {', '.join(varied)}" if varied else "this sweep has none, so leave it out"
+        raise InputError(f"across={quote_value(across)} must be one factor that varies; {fix}")
 
 
 def format_latex_table(
-    result: Result, table: pd.DataFrame, names: Sequence[str], *, title: str = "", label: str | None = None
+    result: Result,
+    table: pd.DataFrame,
+    names: Sequence[str],
+    *,
+    title: str = "",
+    label: str | None = None,
+    across: str | None = None,
 ) -> str:
-    """Return a `table` that summarises the columns `names` as LaTeX. The caption begins with `title`.
+    """Return a `table` that summarises the columns `names` as LaTeX. A `title` replaces the default caption.
 
     The table comes from `summarise_result`, which notes its arguments `against` and `versus` in ``table.attrs``.
+    With `across`, it becomes a grid that has a column for each level of this factor.
     """
-    warnings = [describe_misleading_times(result.runs, name) for name in names]
-    sentences = [
-        _describe_numbers(result, table, names),
-        *filter(None, warnings),
-        *describe_circumstances(result),
-    ]
-    caption = " ".join(sentences)
-    if title := title.strip():
-        stop = "" if title.endswith((".", "?", "!", ":")) else "."
-        caption = f"{title}{stop} {caption}"
-
-    table_name = "differences" if table.attrs.get("against") else "means"
     labelled = label_summary(result, table, names)
-    cautions = list_caption_cautions(result, names)
-    return typeset_table(labelled, caption, table_name, equal_decimals=True, label=label, cautions=cautions)
+    factor_titles = labelled.attrs["factor_titles"]
+    factors = [factor_titles[factor] for factor in list_varied_factors(result)]
+    results = labelled.attrs["result_titles"]
+    caption = title.strip() or _write_caption(labelled, factors, results)
 
-
-def _describe_numbers(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
-    """Return sentences that say whether the numbers are means or differences, and how certain they are."""
-    against = table.attrs.get("against")
-    if "versus" in table.attrs:
-        caption = describe_versus(table)
-    elif against:
-        baseline = ", ".join(f"`{factor}` = {number(level)}" for factor, level in against.items())
-        caption = f"Paired differences to the runs with {baseline}."
-    elif describe_single_replicate(result):  # empty if there are several replicates
-        caption = "Each setting has only one run."
+    notes = []
+    if across is None:
+        content = build_listing(labelled, caption, equal_decimals=True)
     else:
-        caption = "Means over the runs of each setting."
+        content = build_grid(
+            labelled, caption, factors=factors, across=factor_titles[across], results=results
+        )
+        if title.strip() and not content.panels:  # no other text would name the result
+            notes.append(f"Result: {heading(results[0])}.")
 
-    has_unfinished_durations = any(f"{name}_unfinished" in table.columns for name in names)
-    if has_unfinished_durations and against:
-        caption += " Differences of unfinished durations are uncertain in both directions."
-    elif has_unfinished_durations:
-        caption += " Means with unfinished durations are lower bounds."
-    if "padding" in table.attrs:  # a sentence about intervals that were widened
-        caption += f" {table.attrs['padding']}"
-    return caption
+    notes += [
+        _describe_numbers(result, table),
+        *explain_intervals(content, is_padded="padding" in table.attrs),
+        *_explain_bounds(content, is_change="against" in table.attrs),
+        *content.notes,
+        *(describe_misleading_times(result.runs, name) for name in names),
+        *remove_advice(describe_circumstances(result)),
+    ]
+    content = content._replace(notes=notes, cautions=remove_advice(list_paper_cautions(result, names)))
+    default_label = "tab:differences" if table.attrs.get("against") else "tab:means"
+    return typeset_floats(content, label or default_label)
+
+
+def _write_caption(summary: pd.DataFrame, factors: Sequence[str], results: Sequence[str]) -> str:
+    """Return a sentence such as "True share by network and traitors."."""
+    shown = [result for result in results if summary[result].notna().any()]
+    caption = _join_titles(shown or results, "results")
+    if summary.attrs.get("against"):
+        caption = f"differences in {caption}"
+    if varied := [factor for factor in factors if summary[factor].nunique(dropna=False) > 1]:
+        caption += f" by {_join_titles(varied, 'setting')}"
+    return re.sub("^[a-z](?=[a-z])", lambda letter: letter[0].upper(), f"{caption}.")
+
+
+def _join_titles(columns: Sequence[str], general_word: str) -> str:
+    """Return the headings of columns as a part of a sentence, or the `general_word` if there are many.
+
+    >>> _join_titles(["true_share", "GDP", "Honest gain"], "results")
+    'true share, GDP and honest gain'
+    """
+    if len(columns) > _MAX_NAMES_IN_CAPTION:
+        return general_word
+    titles = [heading(column) for column in columns]
+    *first, last = [re.sub(r"^[A-Z][a-z]+\b", lambda word: word[0].lower(), title) for title in titles]
+    return f"{', '.join(first)} and {last}" if first else last
+
+
+def _describe_numbers(result: Result, table: pd.DataFrame) -> str:
+    """Return a sentence that says whether the numbers are means or differences."""
+    if "versus" in table.attrs:
+        return describe_versus(table)
+    if against := table.attrs.get("against"):
+        baseline = ", ".join(f"`{factor}` = {number(level)}" for factor, level in against.items())
+        return f"Paired differences to the runs with {baseline}."
+    if describe_single_replicate(result):  # empty if there are several replicates
+        return "Each setting has only one run."
+    return "Means over the runs of each setting."
+
+
+def _explain_bounds(content: Table, *, is_change: bool) -> Iterator[str]:
+    """Yield sentences about the cells whose runs ended too early for an exact value."""
+    cells = " ".join(cell for column in content.values for cell in column.cells)
+    if "unfinished" in cells and is_change:
+        yield "Differences of unfinished durations are uncertain in both directions."
+    elif "unfinished" in cells:
+        yield "Means with unfinished durations are lower bounds."
+    if re.search(r"\d–", cells):
+        yield RANGE_NOTE

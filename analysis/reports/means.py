@@ -13,19 +13,23 @@ import pandas as pd
 from ...core.files_in_use import write_text_file
 from ...experiments.result import Result
 from ...models.records import Column
+from ...models.shares import SHARE
 from ..labels import axis_label, heading
-from ..runs.frames import select_finished_runs
+from ..runs.frames import number_groups, select_finished_runs
 from ..runs.outcomes import list_properties
 from ..runs.replicates import describe_single_replicate
-from ..statistics.excerpts import describe_excerpt
+from ..statistics.excerpts import EXCERPT_ROWS, describe_excerpt
 from ..statistics.of_result import summarise_result
 from .escaping import escape_markdown, format_code
 from .latex_summary import format_latex_table
 from .line_kinds import Heading
-from .summary_labels import apply_level_names, label_summary
+from .summary_labels import apply_level_names, find_factor_columns, label_summary
 from .tables import format_markdown_table, write_csv
 
 __all__ = ["MeansSection", "build_means_section", "write_means_csv"]
+
+_MAX_GRID_COLUMNS = 8
+_MIN_FILLED_SHARE = 0.7
 
 
 class MeansSection(NamedTuple):
@@ -83,7 +87,10 @@ def write_means_csv(result: Result, outcomes: Sequence[str], folder: Path) -> No
 def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -> MeansSection:
     """Compute the means of the outcomes, and save them as ``tables/means.tex``."""
     means = summarise_result(result, outcomes)
-    latex = format_latex_table(result, means, outcomes) + "\n"
+    latex = (
+        format_latex_table(result, means, outcomes, across=_choose_grid_factor(result, means, outcomes))
+        + "\n"
+    )
     (folder / "tables").mkdir(parents=True, exist_ok=True)
     write_text_file(folder / "tables" / "means.tex", latex)
 
@@ -97,6 +104,20 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
         verdict_counts={name: runs[name].value_counts() for name in list_properties(result)},
         run_count=len(runs),
     )
+
+
+def _choose_grid_factor(result: Result, means: pd.DataFrame, outcomes: Sequence[str]) -> str | None:
+    """Return the factor of the traitors if it gives a grid of moderate size, with several rows and few empty cells."""
+    columns = find_factor_columns(result, outcomes)
+    factor = SHARE if SHARE in columns else "traitors"
+    if factor not in columns:
+        return None
+
+    column_count = means[columns.pop(factor)].nunique()
+    row_count = number_groups(means, columns.values()).nunique()
+    has_moderate_size = 1 < column_count <= _MAX_GRID_COLUMNS and 1 < row_count <= EXCERPT_ROWS
+    is_filled = len(means) >= _MIN_FILLED_SHARE * row_count * column_count
+    return factor if has_moderate_size and is_filled else None
 
 
 def _explain_intervals(result: Result, means: pd.DataFrame) -> str:

@@ -5,7 +5,7 @@ condensed version, the digest. If a measure or figure raises an error, its secti
 """
 
 import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -21,12 +21,15 @@ from ...experiments.user_code.stored_files import without_folders
 from ..figures import figures
 from ..labels import heading, show_names
 from ..measures import measures
+from ..runs.cautions import list_paper_cautions
 from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
 from ..statistics import by_factor
 from ..sweep_plots import main_effects
+from .choices import find_choices
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels
+from .latex.notes import remove_advice
 from .line_kinds import Heading
 from .parallel import call_in_parallel
 
@@ -111,11 +114,14 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
             with suppress(Exception):  # its section shows the error
                 catalogue[name]
     full_labels = find_full_labels(result) if study.measures else None
+    assumptions = remove_advice(find_choices(result)) if study.measures else []
 
     # figures take longest, so they come first
     tasks: list[Callable[[], MeasureSection | FigureSection]] = []
     tasks += [partial(_write_figure, result, name, folder) for name in study.figures]
-    tasks += [partial(_write_measure, result, name, folder, full_labels) for name in study.measures]
+    tasks += [
+        partial(_write_measure, result, name, folder, full_labels, assumptions) for name in study.measures
+    ]
     sections = call_in_parallel(tasks, workers)
 
     measure_sections = [section for section in sections if isinstance(section, MeasureSection)]
@@ -123,7 +129,9 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
     return Sections(measure_sections, figure_sections)
 
 
-def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLabels | None) -> MeasureSection:
+def _write_measure(
+    result: Result, name: str, folder: Path, full_labels: FullLabels | None, assumptions: Sequence[str] = ()
+) -> MeasureSection:
     """Compute a measure, and write its table.
 
     A level can have three forms:
@@ -144,7 +152,7 @@ def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLab
             named_table = name_text_columns(result, labelled_table)
             answer = measure.answer(_escape_texts(named_table))
         contradictions = None if measure.check is None else int(measure.check(table).sum())
-        caption = padding.extend_caption(measure.caption)
+        caption = measure.caption
 
         figure: SavedFigure | None = None
         if by_factor.should_show_by_factor(result, labelled_table):
@@ -161,8 +169,13 @@ def _write_measure(result: Result, name: str, folder: Path, full_labels: FullLab
     except Exception as error:  # the report still shows the other measures
         return MeasureSection(name, failure=_record_failure(error))
 
+    if any(f"{column}_low" in digest.columns for column in digest.columns):
+        caption = padding.extend_caption(caption)
+    cautions = remove_advice(list_paper_cautions(result, [*measure.needs, *table.columns]))
     csv_table = name_text_columns(result, table)
-    saved = save_table(digest, caption, folder, name, complete=csv_table)
+    saved = save_table(
+        digest, caption, folder, name, complete=csv_table, assumptions=assumptions, cautions=cautions
+    )
     return MeasureSection(
         name,
         table=table,

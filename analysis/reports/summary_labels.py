@@ -36,7 +36,8 @@ __all__ = [
 def label_summary(result: Result, table: pd.DataFrame, result_names: Sequence[str]) -> pd.DataFrame:
     """Return a summary with titles, names and labels. The column `failed` is dropped if no run failed.
 
-    `result` is the sweep, and `result_names` are the outcomes that `table` summarises, such as "price".
+    `result` is the sweep, and `result_names` are the outcomes that `table` summarises, such as "price". The new
+    names of the columns are in ``attrs["factor_titles"]``, by factor, and in the list ``attrs["result_titles"]``.
     """
     table = apply_level_names(result, table, result_names)
     table = apply_labels(table, find_changed_labels(result, table, result_names))
@@ -95,6 +96,8 @@ def _give_titles(result: Result, table: pd.DataFrame, result_names: Sequence[str
 
     title_by_factor = {factor: titles.get(column, column) for factor, column in stored_names.factors.items()}
     table.attrs |= build_excerpt_attrs(result, title_by_factor)
+    table.attrs["factor_titles"] = title_by_factor
+    table.attrs["result_titles"] = [titles.get(column, column) for column in stored_names.results.values()]
     return table
 
 

@@ -5,18 +5,22 @@ and `share_high` become "0.5 (0.2 to 0.8)". They also shorten a long table to an
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
 from ...core.files_in_use import write_text_file
+from ...experiments.frames.interval_choice import PADDED
 from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import headings
 from ..statistics.cells import drop_empty_columns, format_cells
-from ..statistics.excerpts import describe_excerpt
 from .escaping import escape_markdown, format_csv
+from .latex.characters import escape_latex
+from .latex.floats import typeset_floats
+from .latex.listing import build_listing
+from .latex.notes import explain_intervals, select_explanations, split_sentences
 from .line_kinds import TableLine
 
 __all__ = [
@@ -28,16 +32,6 @@ __all__ = [
     "write_csv",
     "write_latex",
 ]
-
-_LATEX_ESCAPES = str.maketrans(
-    {
-        **{character: f"\\{character}" for character in "&%$#_{}"},
-        **{"\\": r"\textbackslash{}", "~": r"\textasciitilde{}", "^": r"\textasciicircum{}"},
-        **{"<": r"\textless{}", ">": r"\textgreater{}", "|": r"\textbar{}"},
-        "[": "{[}",  # a row that begins with a bracket would be read as an option of the line break before it
-    }
-)
-_MAX_UNWRAPPED_LENGTH = 60  # longest text, in characters, that gets a column without line breaks
 
 
 def shorten_paths(*tables: pd.DataFrame) -> list[pd.DataFrame]:
@@ -72,10 +66,21 @@ def write_csv(table: pd.DataFrame, path: Path) -> None:
     write_text_file(path, format_csv(table))
 
 
-def write_latex(table: pd.DataFrame, caption: str, path: Path) -> None:
-    """Write the excerpt of a table to a LaTeX file. The name of the file is also the label of the table."""
+def write_latex(
+    table: pd.DataFrame,
+    caption: str,
+    path: Path,
+    *,
+    complete: pd.DataFrame | None = None,
+    assumptions: Sequence[str] = (),
+    cautions: Sequence[str] = (),
+) -> None:
+    """Write the result of `typeset_table` to a file. The name of the file is also the label of the table."""
+    latex = typeset_table(
+        table, caption, path.stem, complete=complete, assumptions=assumptions, cautions=cautions
+    )
     path.parent.mkdir(parents=True, exist_ok=True)
-    write_text_file(path, typeset_table(table, caption, path.stem) + "\n")
+    write_text_file(path, latex + "\n")
 
 
 def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) -> list[str]:
@@ -119,89 +124,52 @@ def typeset_table(
     *,
     equal_decimals: bool = False,
     label: str | None = None,
+    complete: pd.DataFrame | None = None,
+    assumptions: Sequence[str] = (),
     cautions: Iterable[str] = (),
 ) -> str:
-    r"""Return the excerpt of a table in LaTeX, with its caption. The document needs the package booktabs.
+    r"""Return the excerpt of a table in LaTeX. The document needs the package booktabs.
+
+    The first sentence of `caption` stands above the table. The note below it has the other sentences, unless they
+    concern only the `complete` table that this one condenses. It ends with the `assumptions` and the `cautions`.
 
     With `equal_decimals`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
-    The caption ends with the `cautions`, in bold.
 
     >>> table = pd.DataFrame({"rule": ["linear"], "share": [0.5], "share_low": [0.2], "share_high": [0.8]})
     >>> print(typeset_table(table, "Share of runs that agreed.", "agreement"))
     \begin{table}
-    \centering
-    \caption{Share of runs that agreed. Brackets contain 95 \% confidence intervals.}
-    \label{tab:agreement}
-    \begin{tabular}{lr}
+    \centering\small\frenchspacing\setlength{\tabcolsep}{4pt}
+    \caption{Share of runs that agreed.}
+    \label{tab:agreement}\smallskip
+    \begin{tabular}{@{}lr@{}}
     \toprule
     Rule & Share \\
     \midrule
     linear & 0.5 (0.2 to 0.8) \\
     \bottomrule
     \end{tabular}
+    \par\smallskip\footnotesize\raggedright\emph{Note.}
+    Brackets contain 95 \% confidence intervals.
     \end{table}
     """
-    table = drop_empty_columns(table)
-    columns = format_cells(table, equal_decimals=equal_decimals)
-    if any(f"{column}_low" in table.columns for column in columns):
-        caption += " Brackets contain 95 % confidence intervals."
-    caption = f"{caption} {describe_excerpt(table)}".rstrip()
-    bold_cautions = "".join(rf" \textbf{{{escape_latex(caution)}}}" for caution in cautions)
-    label = label or f"tab:{name}"
+    if complete is None:
+        complete = table
+    title, *explanations = split_sentences(caption.replace(f" {PADDED}", ""))
+    content = build_listing(table, title, equal_decimals=equal_decimals)
 
-    alignments = ""
-    latex_columns = []
-    for column, texts in columns.items():
-        if _is_numeric(table[column]):
-            alignments += "r"
-            latex_columns.append([_typeset_numbers(text) for text in texts])
-        else:
-            needs_wrapping = any(len(text) > _MAX_UNWRAPPED_LENGTH for text in texts)
-            alignments += r"p{0.6\linewidth}" if needs_wrapping else "l"
-            latex_columns.append([escape_latex(text) for text in texts])
+    shown = [str(column) for column in format_cells(drop_empty_columns(table))]
+    notes = list(select_explanations(explanations, shown, known=[*table.columns, *complete.columns]))
+    if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
+        notes += explain_intervals(content, is_padded=PADDED in caption)
 
-    return "\n".join(
-        [
-            r"\begin{table}",
-            r"\centering",
-            rf"\caption{{{escape_latex(caption)}{bold_cautions}}}",
-            rf"\label{{{label}}}",
-            rf"\begin{{tabular}}{{{alignments}}}",
-            r"\toprule",
-            rf"{' & '.join(map(escape_latex, headings(columns)))} \\",
-            r"\midrule",
-            *(rf"{' & '.join(row)} \\" for row in zip(*latex_columns, strict=True)),
-            r"\bottomrule",
-            r"\end{tabular}",
-            r"\end{table}",
-        ]
-    )
+    # a row with columns such as "traitors=0" and "traitors=1" holds several rows of the complete table
+    level_count = max(sum("=" in column for column in shown), 1)
+    if len(table) * level_count < len(complete):
+        notes.append(f"Of the {len(complete):,} rows of the full results, some are left out or combined.")
 
-
-def escape_latex(text: str) -> str:
-    r"""Return a text in LaTeX. Backquotes mark code, as in Markdown.
-
-    >>> print(escape_latex('`traitor_gain` is "5 %" of the total'))
-    \texttt{traitor\_gain} is ``5 \%'' of the total
-    """
-    text = " ".join(text.splitlines()).translate(_LATEX_ESCAPES)
-    text = re.sub("-(?=-)", "-{}", text)  # -- would become a dash
-    text = re.sub(r"^(\s*)\*", r"\1{*}", text)  # LaTeX would read \\ and a leading * as one command
-    with_code = re.sub(r"``?([^`]+)``?", r"\\texttt{\1}", text)
-    return re.sub(r'"([^"]*)"', r"``\1''", with_code)
+    content = content._replace(notes=[*notes, *content.notes, *assumptions], cautions=list(cautions))
+    return typeset_floats(content, label or f"tab:{name}")
 
 
 def _is_numeric(column: "pd.Series[Any]") -> bool:
     return pd.api.types.is_numeric_dtype(column)
-
-
-def _typeset_numbers(numbers: str) -> str:
-    r"""Return numbers in LaTeX, with minus signs and powers of ten.
-
-    >>> print(_typeset_numbers("-0.5 (-1.5e-07 to 2)"))
-    $-$0.5 ($-$1.5$\cdot 10^{-7}$ to 2)
-    """
-    text = numbers.replace("≥", r"$\geq$")
-    text = re.sub(r"(?<![\w.])-(?=\d)", "$-$", text)  # the sign of a number, but not that of an exponent
-    text = text.replace("–", "--")
-    return re.sub(r"e([+-]\d+)", lambda power: rf"$\cdot 10^{{{int(power[1])}}}$", text)

@@ -1,0 +1,45 @@
+"""The content of a table for a paper, as plain texts that are not yet fitted to the page."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+__all__ = ["Column", "Table", "contain_intervals", "split_cell"]
+
+
+class Column(NamedTuple):
+    """A heading and its cells. Numeric cells come from `format_cells`, as in "0.5 (0.2 to 0.8; 2 missing)"."""
+
+    heading: str
+    cells: Sequence[str]
+    is_numeric: bool = False
+    spanner: str = ""  # in a grid, the heading above all columns of values
+
+
+class Table(NamedTuple):
+    """The columns of a table, and the texts around them."""
+
+    keys: Sequence[Column]  # they name the rows, so each part of a wide table repeats them
+    values: Sequence[Column]
+    caption: str
+    notes: Sequence[str] = ()
+    cautions: Sequence[str] = ()
+    panels: Sequence[str] = ()  # for each row, the title of its panel
+
+
+def split_cell(cell: str) -> list[str]:
+    """Return the value of a numeric cell, followed by the lines that can stand below it.
+
+    >>> split_cell("0.5 (0.2 to 0.8; 2 missing)")
+    ['0.5', '[0.2, 0.8]', '2 missing']
+    """
+    value, _, details = cell.removesuffix(")").partition("(")
+    lines = [value.strip()]
+    for detail in filter(None, details.split("; ")):
+        low, _, high = detail.partition(" to ")
+        lines.append(f"[{low}, {high}]" if high else detail)
+    return lines
+
+
+def contain_intervals(columns: Iterable[Column]) -> bool:
+    """Return whether some cell shows an interval."""
+    return any(" to " in cell for column in columns if column.is_numeric for cell in column.cells)

@@ -1,0 +1,33 @@
+"""The listing: a table that has the rows and columns of its DataFrame. A long one is shortened to an excerpt."""
+
+from collections.abc import Sequence
+
+import pandas as pd
+
+from ...labels import headings
+from ...statistics.cells import drop_empty_columns, format_cells
+from ...statistics.excerpts import describe_excerpt
+from .content import Column, Table
+
+__all__ = ["build_listing"]
+
+
+def build_listing(frame: pd.DataFrame, caption: str, *, equal_decimals: bool = False) -> Table:
+    """Return the content of a table. Its note says if rows were left out."""
+    frame = drop_empty_columns(frame)
+    cells = format_cells(frame, equal_decimals=equal_decimals)
+    columns = [
+        Column(heading, cells[name], is_numeric=pd.api.types.is_numeric_dtype(frame[name]))
+        for name, heading in zip(cells, headings(cells), strict=True)
+    ]
+    key_count = list(cells).index("runs") if "runs" in cells else _count_keys(columns)
+    return Table(columns[:key_count], columns[key_count:], caption, notes=[describe_excerpt(frame)])
+
+
+def _count_keys(columns: Sequence[Column]) -> int:
+    """Return how many of the first columns it takes to tell the rows apart."""
+    for count in range(1, len(columns)):
+        rows = list(zip(*(column.cells for column in columns[:count]), strict=True))
+        if len(set(rows)) == len(rows):
+            return count
+    return len(columns)

@@ -1,0 +1,29 @@
+"""Compile tables in the class `article`, with no package but booktabs."""
+
+import re
+import shutil
+import subprocess
+from collections.abc import Mapping
+from pathlib import Path
+
+import pytest
+
+needs_pdflatex = pytest.mark.skipif(shutil.which("pdflatex") is None, reason="pdflatex is not installed")
+
+_PREAMBLE = r"\documentclass{article}\usepackage{booktabs}\pagestyle{empty}\begin{document}"
+_PROBLEM = re.compile(r"^(?:!|Overfull|Missing character|LaTeX Warning: Float too large).*", re.MULTILINE)
+
+
+def compile_tables(tables: Mapping[str, str], folder: Path) -> dict[str, list[str]]:
+    """Write tables.pdf, and return LaTeX's messages about each table that has an error, or is too wide or too tall."""
+    pages = [f"\\typeout{{NEXT TABLE}}\n{table}\n\\clearpage" for table in tables.values()]
+    (folder / "tables.tex").write_text("\n".join([_PREAMBLE, *pages, r"\end{document}"]), encoding="utf-8")
+    command = ["pdflatex", "-interaction=batchmode", "-no-shell-escape", "tables.tex"]
+    process = subprocess.run(command, cwd=folder, capture_output=True, check=False)
+
+    log = (folder / "tables.log").read_text(encoding="utf-8", errors="replace")
+    _, *passages = log.split("NEXT TABLE")
+    assert len(passages) == len(tables) > 0, log[-2000:]
+    problems = dict(zip(tables, map(_PROBLEM.findall, passages), strict=True))
+    assert process.returncode == 0 or any(problems.values()), log[-2000:]
+    return {name: messages for name, messages in problems.items() if messages}
