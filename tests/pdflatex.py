@@ -5,8 +5,10 @@ import shutil
 import subprocess
 from collections.abc import Mapping
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
+from PIL import Image, ImageOps
 
 needs_pdflatex = pytest.mark.skipif(shutil.which("pdflatex") is None, reason="pdflatex is not installed")
 
@@ -27,3 +29,13 @@ def compile_tables(tables: Mapping[str, str], folder: Path) -> dict[str, list[st
     problems = dict(zip(tables, map(_PROBLEM.findall, passages), strict=True))
     assert process.returncode == 0 or any(problems.values()), log[-2000:]
     return {name: messages for name, messages in problems.items() if messages}
+
+
+def draw_table(latex: str) -> Image.Image:
+    """Return a picture of the first page of a table. This also needs pdftoppm."""
+    with TemporaryDirectory() as folder:
+        assert compile_tables({"table": latex}, Path(folder)) == {}
+        subprocess.run(["pdftoppm", "-r", "140", "-singlefile", "tables.pdf", "page"], cwd=folder, check=True)
+        with Image.open(Path(folder) / "page.ppm") as page:
+            table = page.crop(ImageOps.invert(page).getbbox())
+    return ImageOps.expand(table, border=16, fill="white")

@@ -40,13 +40,13 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
     """Mean number of rounds until the last party decided under each scheduler, and the exact means in theory.
 
     The runs have no traitors.
-    `best_case` and `worst_case` are the exact means if the parties receive the most and the least favourable messages.
-    The complete table has four exact means. For `best`, each party receives the messages that end the run soonest. For
-    `chance`, each party receives n - f random messages in each phase. For `worst`, an adversary chooses these messages
-    before the parties toss the coins of the round. For `worst_seeing_coins`, the adversary also sees each coin before
-    its next choice. A measured mean excludes runs in which some party did not decide, and is then a lower bound.
-    `within` is false if `rounds` differs significantly from the range between `best` and `worst_seeing_coins` (5 %
-    level, with Holm's correction for the number of rows).
+    `best_case` and `worst_case` are the exact means if the parties receive the most favourable messages, and if an
+    adversary chooses them before the coins are tossed. The complete table has four exact means. For `best`, each party
+    receives the messages that end the run soonest. For `chance`, each party receives n - f random messages in each
+    phase. For `worst`, an adversary chooses these messages before the parties toss the coins of the round. For
+    `worst_seeing_coins`, the adversary also sees each coin before its next choice. A measured mean excludes runs in
+    which some party did not decide, and is then a lower bound. `within` is false if `rounds` differs significantly from
+    the range between `best` and `worst_seeing_coins` (5 % level, with Holm's correction for the number of rows).
 
     Returns
     -------

@@ -19,7 +19,12 @@ from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
 from ..statistics.ending_notes import RANGE_NOTE, describe_misleading_times
-from ..statistics.of_result import describe_versus, list_column_names, summarise_result
+from ..statistics.of_result import (
+    describe_versus,
+    has_built_in_covered_column,
+    list_column_names,
+    summarise_result,
+)
 from ..statistics.pairs import list_varied_factors
 from .circumstances import describe_circumstances
 from .latex.content import Table
@@ -88,9 +93,11 @@ def format_latex_table(
     results = labelled.attrs["result_titles"]
     caption = title.strip() or _write_caption(labelled, factors, results)
 
-    notes = []
+    notes = [_describe_numbers(result, table)]
     if across is None:
         content = build_listing(labelled, caption, equal_decimals=True)
+        if "covered" in labelled.columns and has_built_in_covered_column(result.runs):
+            notes.append('"Covered" is the share of runs within the proven bounds.')
     else:
         content = build_grid(
             labelled, caption, factors=factors, across=factor_titles[across], results=results
@@ -99,7 +106,6 @@ def format_latex_table(
             notes.append(f"Result: {heading(results[0])}.")
 
     notes += [
-        _describe_numbers(result, table),
         *explain_intervals(content, is_padded="padding" in table.attrs),
         *_explain_bounds(content, is_change="against" in table.attrs),
         *content.notes,
@@ -115,10 +121,10 @@ def _write_caption(summary: pd.DataFrame, factors: Sequence[str], results: Seque
     """Return a sentence such as "True share by network and traitors."."""
     shown = [result for result in results if summary[result].notna().any()]
     caption = _join_titles(shown or results, "results")
-    if summary.attrs.get("against"):
-        caption = f"differences in {caption}"
     if varied := [factor for factor in factors if summary[factor].nunique(dropna=False) > 1]:
         caption += f" by {_join_titles(varied, 'setting')}"
+    if summary.attrs.get("against"):
+        caption += ", as paired differences"
     return re.sub("^[a-z](?=[a-z])", lambda letter: letter[0].upper(), f"{caption}.")
 
 
@@ -155,4 +161,4 @@ def _explain_bounds(content: Table, *, is_change: bool) -> Iterator[str]:
     elif "unfinished" in cells:
         yield "Means with unfinished durations are lower bounds."
     if re.search(r"\d–", cells):
-        yield RANGE_NOTE
+        yield "A range allows for either outcome of the inconclusive runs." if is_change else RANGE_NOTE

@@ -180,5 +180,6 @@ def test_a_caption_has_the_cautions_about_its_result(monkeypatch):
     monkeypatch.setattr(accord.models.Market.Scenario, "cautions", lambda self: [caution])
     result = accord.sweep("market", periods=[1, 2])
     assert caution in result.plot("price").figure.get_suptitle()
-    assert caution in result.latex("price")
+    assert "Caution: prices mislead." in result.latex("price")
+    assert "mislead" not in result.latex("efficiency")
     assert caution not in result.plot("efficiency").figure.get_suptitle()

@@ -85,7 +85,7 @@ def test_a_selection_keeps_the_columns(result, table) -> None:
 
 def test_latex_takes_a_caption_and_a_label(result) -> None:
     usual = result.latex("price")
-    expected = usual.replace(r"\caption{", r"\caption{Up to 40 \%. ").replace("tab:means", "tab:q_1")
+    expected = usual.replace(usual.splitlines()[2], r"\caption{Up to 40 \%}").replace("tab:means", "tab:q_1")
     assert result.latex("price", caption="Up to 40 %", label="tab:q_1") == expected
     with pytest.raises(accord.InputError, match="without markup"):
         result.latex(label="a}")

@@ -221,7 +221,12 @@ def test_latex_has_only_the_syntax_of_its_table(result: Result, report: Path) ->
         plain = re.sub(r"\\[&%$#_{}]|\$(-|\\geq|\\cdot 10\^{-?\d+})\$", "", text)
         assert not set(plain) & set("%$#_^~<>|")
         assert r"\new" not in plain
-        assert len({line.count("&") for line in plain.splitlines() if line.endswith(r"\\")}) == 1
+        parts = re.findall(r"(?s)\{@\{\}([lcr]+)@\{\}\}\n\\toprule(.*?)\\bottomrule", plain)
+        assert parts
+        for alignments, body in parts:
+            body = re.sub(r"\\multicolumn\{(\d+)\}", lambda span: "&" * (int(span[1]) - 1), body)
+            cell_counts = {line.count("&") + 1 for line in body.splitlines() if line.endswith(r"\\")}
+            assert cell_counts == {len(alignments)}
 
 
 def test_the_pictures_of_a_sweep_show_the_names(result: Result) -> None:

@@ -3,6 +3,7 @@
 - All `python` blocks of a page run as one script. A block that prints is followed by a `text` block with its output.
 - A block that saves NAME.png is followed by the image docs/figures/NAME.png. The image has a checksum of the texts and
   the data of its figure, so a test notices an old picture without comparing pixels.
+- A block that writes NAME.tex is followed by docs/figures/NAME.png too. Drawing it needs pdflatex and pdftoppm.
 - A `console` block has one command, which begins with "$ accord", and its output. Commands run after the script.
 - A block after the comment <!-- file: NAME --> is saved under this name before anything runs.
 - In an output, "..." stands for any text. An output that still fits is not written again.
@@ -37,6 +38,8 @@ from matplotlib.text import Text
 from PIL import Image
 from PIL.PngImagePlugin import PngInfo
 
+from ..pdflatex import draw_table
+
 ROOT = Path(accord.__file__).resolve().parent
 FIGURES = ROOT / "docs" / "figures"
 EXAMPLE = re.compile(
@@ -51,7 +54,8 @@ NEXT = "\f"  # the script prints this after each block
 class Saved(NamedTuple):
     block: int
     checksum: str
-    content: bytes
+    content: bytes | str
+    """A PNG file, or the LaTeX of a table."""
 
 
 class Outputs(NamedTuple):
@@ -111,6 +115,10 @@ def _run_script(blocks: list[str]) -> tuple[list[str], dict[str, Saved], dict]:
     Path("page.py").write_text("".join(f"{code}print(end={NEXT!r})\n" for code in blocks), encoding="utf-8")
     with redirect_stdout(printed), patch.object(Figure, "savefig", save):
         names = run_path("page.py", run_name="__main__")
+    for position, code in enumerate(blocks):
+        for name in re.findall(r'"([\w-]+)\.tex"', code):
+            latex = Path(f"{name}.tex").read_text(encoding="utf-8")
+            figures[f"{name}.png"] = Saved(position, sha256(latex.encode()).hexdigest()[:16], latex)
     return printed.getvalue().split(NEXT), figures, names
 
 
@@ -161,7 +169,10 @@ def update(page: Path) -> None:
     for name in stale(found.figures):
         saved, info = found.figures[name], PngInfo()
         info.add_text("checksum", saved.checksum)
-        image = Image.open(io.BytesIO(saved.content)).convert("RGB")
+        if isinstance(saved.content, str):
+            image = draw_table(saved.content)
+        else:
+            image = Image.open(io.BytesIO(saved.content)).convert("RGB")
         image.quantize(256, dither=Image.Dither.NONE).save(FIGURES / name, pnginfo=info, optimize=True)
     for name in found.missing:
         sys.stderr.write(f"{page.name}: show figures/{name} below the block that saves it\n")

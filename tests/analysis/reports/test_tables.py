@@ -18,10 +18,8 @@ def test_columns_without_values_are_left_out() -> None:
 
 def test_latex_has_the_rows_of_the_report_and_says_so() -> None:
     lines = typeset_table(pd.DataFrame({"n": range(1000)}), "Numbers.", "numbers").splitlines()
-    assert (
-        lines[2]
-        == r"\caption{Numbers. These are the first 40 of 1,000 rows, with 40 of the 1,000 levels of n.}"
-    )
+    assert lines[2] == r"\caption{Numbers.}"
+    assert lines[-2] == "These are the first 40 of 1,000 rows, with 40 of the 1,000 levels of n."
     assert lines[lines.index(r"\midrule") + 1] == r"0 \\"
     assert lines.index(r"\bottomrule") - lines.index(r"\midrule") == 41
 
@@ -46,6 +44,5 @@ def test_texts_have_no_effects() -> None:
 
 
 def test_long_texts_are_wrapped() -> None:
-    assert r"\begin{tabular}{p{0.6\linewidth}}" in typeset_table(
-        pd.DataFrame({"levels": ["x" * 61]}), "", "x"
-    )
+    assert r"\parbox" in typeset_table(pd.DataFrame({"levels": ["x" * 80]}), "", "x")
+    assert r"\parbox" not in typeset_table(pd.DataFrame({"levels": ["x" * 60]}), "", "x")

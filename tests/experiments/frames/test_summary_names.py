@@ -63,7 +63,13 @@ def test_a_summary_has_every_factor_and_result(result: Result) -> None:
 
 
 def test_tables_for_readers_show_every_value_in_its_own_column(result: Result) -> None:
-    headings, row = (line.removesuffix(r" \\").split(" & ") for line in result.latex().splitlines()[6:9:2])
+    parts = [part.splitlines()[:3:2] for part in result.latex().split("\\toprule\n")[1:]]
+    (headings, row), *continued = (
+        [line.removesuffix(r" \\").split(" & ") for line in part] for part in parts
+    )
+    for more_headings, more_cells in continued:
+        headings += more_headings[4:]  # each part repeats the four factors
+        row += more_cells[4:]
     assert [*map(float, row)] == [3, 3, 5, 7, 1, *VALUES]
     assert len({*headings}) == len(row)
     assert build_short_summary(result)[0].iloc[0].astype(float).tolist() == [3, 3, 5, 7, 1, *VALUES[:4]]

@@ -1,9 +1,11 @@
 """Contract of all answers: each number is a cell of `summary()` or of a measure's table, or a count of such cells.
 
-This file is next to the tests of the studies, because they share the runs of the small versions.
+This file is next to the tests of the studies, because they share the runs of the small versions. For the same
+reason, it also compiles their LaTeX tables.
 """
 
 import re
+from functools import cache
 from string import Formatter
 
 import numpy as np
@@ -11,12 +13,17 @@ import pandas as pd
 import pytest
 from accord import sweep
 from accord.analysis.measures import measures
+from accord.analysis.reports.findings import compute_findings
 from accord.analysis.reports.overview import build_overview
+from accord.analysis.reports.report import _write_factor_table
+from accord.analysis.reports.sections import compute_sections
 from accord.analysis.reports.study_answer import fill_in_answer
 from accord.analysis.runs.headlines import find_headlines
 from accord.experiments.expected_cautions import list_unexpected_cautions
 from accord.experiments.studies import studies
 from accord.experiments.studies._run_counts import RUN_COUNTS
+
+from ...pdflatex import compile_tables, needs_pdflatex
 
 _NUMBER = re.compile(r"(?<![\w.])[-+]?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?")
 _COUNT = re.compile(r"\bin (\d+)|(\d+) significant|\[(\d+) runs?\]")
@@ -47,6 +54,13 @@ _SWEEPS = {
 }
 
 
+@cache
+def _run_named_settings(name: str):
+    study = studies[name]
+    where = " and ".join(f"({condition})" for condition in (study.where, _NAMED[name]) if condition)
+    return study.at_small_size().but(where=where).run()
+
+
 def _numbers(tables) -> np.ndarray:
     values = pd.concat([pd.to_numeric(pd.Series(table.to_numpy().ravel()), "coerce") for table in tables])
     return values.dropna().to_numpy(dtype=float)
@@ -71,8 +85,7 @@ def test_a_pooled_mean_is_noticed() -> None:
 def test_the_first_screen_of_a_study_has_an_answer_of_cells_and_no_caution(name: str, small) -> None:
     study, answer = studies[name], studies[name].answer
     if name in _NAMED:
-        where = " and ".join(f"({condition})" for condition in (study.where, _NAMED[name]) if condition)
-        result = study.at_small_size().but(where=where).run()
+        result = _run_named_settings(name)
     else:
         result = small(name)
         _, announced_runs = RUN_COUNTS[name]
@@ -98,6 +111,24 @@ def test_the_first_screen_of_a_study_has_an_answer_of_cells_and_no_caution(name:
     for measure, table in tables.items():
         assert measures[measure].check is None or not measures[measure].check(table).any()
         assert measures[measure].answer(table).startswith(f"{measures[measure].title}\n")
+
+
+@needs_pdflatex
+@pytest.mark.usefixtures("blank_figures")
+def test_the_tables_of_all_studies_fit_the_page(small, tmp_path) -> None:
+    for name in studies:
+        result = _run_named_settings(name) if name in _NAMED else small(name)
+        study = studies[name].but(figures=())
+        if study.measures:
+            assert compute_sections(result, study, tmp_path / name, workers=1).list_failures() == []
+        else:
+            compute_findings(result, study, tmp_path / name, workers=1, columns=(), against=None)
+        _write_factor_table(result, tmp_path / name)
+
+    files = sorted(tmp_path.glob("*/tables/*.tex"))
+    tables = {file.relative_to(tmp_path).as_posix(): file.read_text(encoding="utf-8") for file in files}
+    assert len(tables) >= 2 * len(studies)
+    assert compile_tables(tables, tmp_path) == {}
 
 
 @pytest.mark.usefixtures("blank_figures")
