@@ -49,7 +49,7 @@ def _digest(table: DataFrame) -> DataFrame:
 def bargaining(runs: DataFrame) -> DataFrame:
     """Share of runs in which every session ended with a deal, and mean results, by tactics and other settings.
 
-    The efficiency is a mean over the deals. So are `share`, the distances and `round`. `deals` is the number of deals.
+    Efficiencies are means over the deals. So are `share`, the distances and `round`. `deals` is the number of deals.
     All other means also include the runs without a deal. A long table begins with some evenly spread levels.
 
     Returns

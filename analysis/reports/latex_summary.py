@@ -121,7 +121,8 @@ def _write_caption(summary: pd.DataFrame, factors: Sequence[str], results: Seque
     """Return a sentence such as "True share by network and traitors."."""
     shown = [result for result in results if summary[result].notna().any()]
     caption = _join_titles(shown or results, "results")
-    if varied := [factor for factor in factors if summary[factor].nunique(dropna=False) > 1]:
+    varied = [factor for factor in factors if summary[factor].nunique(dropna=False) > 1]
+    if varied:
         caption += f" by {_join_titles(varied, 'setting')}"
     if summary.attrs.get("against"):
         caption += ", as paired differences"

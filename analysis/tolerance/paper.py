@@ -55,11 +55,7 @@ def typeset_tolerance(cells: pd.DataFrame, note: PaperNote, caption: str | None,
     if len(cells) < note.row_count:
         notes.append(f"The table shows {len(cells):,} of {note.row_count:,} settings.")
 
-    table = Table(
-        keys=[column for name, column in columns.items() if name in note.factors],
-        values=[column for name, column in columns.items() if name not in note.factors],
-        caption=caption or _CAPTION,
-        notes=notes,
-        cautions=note.cautions,
-    )
+    keys = [column for name, column in columns.items() if name in note.factors]
+    values = [column for name, column in columns.items() if name not in note.factors]
+    table = Table(keys, values, caption or _CAPTION, notes, note.cautions)
     return typeset_floats(table, label or "tab:tolerance")

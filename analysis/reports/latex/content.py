@@ -42,4 +42,5 @@ def split_cell(cell: str) -> list[str]:
 
 def contain_intervals(columns: Iterable[Column]) -> bool:
     """Return whether some cell shows an interval."""
-    return any(" to " in cell for column in columns if column.is_numeric for cell in column.cells)
+    numeric = [column for column in columns if column.is_numeric]
+    return any(" to " in cell for column in numeric for cell in column.cells)

@@ -73,8 +73,10 @@ def _typeset_tabular(part: Part, panels: Sequence[str]) -> list[str]:
 def _choose_alignment(column: Column, is_stacked: bool) -> str:
     if not column.is_numeric:
         return "l"
+    if column.spanner:
+        return "c"
     has_details = any(len(split_cell(cell)) > 1 for cell in column.cells)
-    return "c" if column.spanner or (is_stacked and has_details) else "r"
+    return "c" if is_stacked and has_details else "r"
 
 
 def _typeset_spanner(part: Part) -> list[str]:

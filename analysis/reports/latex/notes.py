@@ -83,7 +83,9 @@ def select_explanations(
 
     is_kept = True
     for sentence in sentences:
-        columns = {name[1] for name in _NAME.finditer(sentence) if name[1] in known or name.start() == 0}
+        columns = {name[1] for name in _NAME.finditer(sentence) if name[1] in known}
+        if subject := _NAME.match(sentence):
+            columns.add(subject[1])
         has_lost_subject = not is_kept and _CONTINUATION.match(sentence)
         is_kept = columns <= present and not has_lost_subject and not _OUTSIDE_THE_PAPER.search(sentence)
         if is_kept:
