@@ -107,7 +107,7 @@ lint: $(VENV)-lint/ready .types/accord
 	$(VENV)-lint/bin/ruff format --check .
 	$(VENV)-lint/bin/mypy
 
-# Each build starts anew, because the navigation of all pages depends on docs/README.md.
+# Each build starts anew, because the navigation of all pages depends on docs/contents.md.
 docs: $(VENV)/with-docs
 	rm -rf build/site build/doctrees
 	$(VENV)/bin/python -m sphinx --quiet -W --keep-going -c docs -d build/doctrees . build/site

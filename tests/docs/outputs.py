@@ -3,7 +3,7 @@
 - All `python` blocks of a page run as one script. A block that prints is followed by a `text` block with its output.
 - A block that saves NAME.png is followed by the image docs/figures/NAME.png. The image has a checksum of the texts and
   the data of its figure, so a test notices an old picture without comparing pixels.
-- A block that writes NAME.tex is followed by docs/figures/NAME.png too. Drawing it needs pdflatex and pdftoppm.
+- A block that writes NAME.tex can be followed by docs/figures/NAME.png. Drawing it needs pdflatex and pdftoppm.
 - A `console` block has one command, which begins with "$ accord", and its output. Commands run after the script.
 - A block after the comment <!-- file: NAME --> is saved under this name before anything runs.
 - In an output, "..." stands for any text. An output that still fits is not written again.
@@ -27,6 +27,7 @@ from typing import NamedTuple
 from unittest.mock import patch
 
 import accord
+import matplotlib.pyplot as plt
 import numpy as np
 import pytest
 from accord.__main__ import main
@@ -78,7 +79,7 @@ def outputs_of(page: Path, folder: Path) -> Outputs:
     with chdir(folder), patch.dict(os.environ, environment), patch.multiple(log, handlers=[], level=0):
         for name, content in FILE.findall(text):
             Path(name).write_text(content, encoding="utf-8")
-        printed, figures, names = _run_script([block["code"] for block in blocks])
+        printed, figures, names = _run_script([block["code"] for block in blocks], text)
         parts = iter(printed)
         current = EXAMPLE.sub(
             lambda found: _block(found, next(parts)) if found["code"] else _command(found), text
@@ -104,7 +105,7 @@ def _stored_checksum(file: Path) -> str | None:
         return image.info.get("checksum")
 
 
-def _run_script(blocks: list[str]) -> tuple[list[str], dict[str, Saved], dict]:
+def _run_script(blocks: list[str], page: str) -> tuple[list[str], dict[str, Saved], dict]:
     printed, figures, savefig = io.StringIO(), {}, Figure.savefig
 
     def save(figure, file, **options):
@@ -113,12 +114,14 @@ def _run_script(blocks: list[str]) -> tuple[list[str], dict[str, Saved], dict]:
             figures[file] = Saved(printed.getvalue().count(NEXT), _checksum(figure), Path(file).read_bytes())
 
     Path("page.py").write_text("".join(f"{code}print(end={NEXT!r})\n" for code in blocks), encoding="utf-8")
+    plt.close("all")  # an example would draw into a figure that an earlier page left open
     with redirect_stdout(printed), patch.object(Figure, "savefig", save):
         names = run_path("page.py", run_name="__main__")
     for position, code in enumerate(blocks):
         for name in re.findall(r'"([\w-]+)\.tex"', code):
             latex = Path(f"{name}.tex").read_text(encoding="utf-8")
-            figures[f"{name}.png"] = Saved(position, sha256(latex.encode()).hexdigest()[:16], latex)
+            if f"figures/{name}.png" in page:
+                figures[f"{name}.png"] = Saved(position, sha256(latex.encode()).hexdigest()[:16], latex)
     return printed.getvalue().split(NEXT), figures, names
 
 

@@ -17,7 +17,7 @@ def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, c
 
     assert [record.message for record in caplog.records if record.levelname == "WARNING"] == []
     assert [str(each.message) for each in recwarn if issubclass(each.category, UserWarning)] == []
-    assert "0.46" in (tmp_path / "servers.tex").read_text()
+    assert "0.46" in (tmp_path / "table.tex").read_text()
     # One liar misleads averaging, and two mislead a quorum of two. Proofs stay safe with all four.
     assert names["limits"]["safe"].tolist() == [0, 1, 4] * 2
 
