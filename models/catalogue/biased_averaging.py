@@ -101,7 +101,7 @@ class BiasedAveragingScenario(PartyScenario):
 
     def build(self, rng: np.random.Generator) -> Network:
         """Return the network, which must be connected and have enough parties."""
-        network = build_undirected_network(self.topology, rng).require_connected()
+        network = build_undirected_network(self.topology, rng).require_connected(offers_any=False)
         if self.biased > network.n:
             raise InputError(
                 f"biased={self.biased}, but {network.name} has {network.n} nodes; use biased <= {network.n}"

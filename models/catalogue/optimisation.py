@@ -168,7 +168,7 @@ class OptimisationScenario(PartyScenario):
         InputError
             If the network is not connected, has too few nodes for the traitors, or its weights are not symmetric.
         """
-        network = build_undirected_network(self.topology, rng).require_connected()
+        network = build_undirected_network(self.topology, rng).require_connected(offers_any=False)
         check_enough_honest_parties(self.traitors, network.name, network.n)
         matrix = self.weights.matrix(network)
         if abs(matrix - matrix.T).max() > _ROUNDING:

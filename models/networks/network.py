@@ -570,8 +570,10 @@ class Network:
         """Whether there is a path of arcs from each node to each other node."""
         return bool(self.strong_components.max() == 0) if self.directed else self.is_connected
 
-    def require_connected(self, *, strong: bool = False) -> "Network":
+    def require_connected(self, *, strong: bool = False, offers_any: bool = True) -> "Network":
         """Return the network itself if it is connected. With ``strong=True``, it must be strongly connected.
+
+        A model that cannot run on several components passes ``offers_any=False``, so that the fix suits it.
 
         Raises
         ------
@@ -582,9 +584,10 @@ class Network:
             return self
         sizes = np.bincount(self.strong_components if strong else self.components)
         kind, giant = ("strong components", "giant-strong") if strong else ("components", "giant")
+        other_fix = ", or network.connected='any' to keep all" if offers_any else ""
         raise InputError(
             f"{self.name}: the network has {len(sizes)} {kind}, and the largest one has {sizes.max()} of {self.n} "
-            f"nodes; use network.connected='{giant}' to keep only this one, or network.connected='any' to keep all"
+            f"nodes; use network.connected='{giant}' to keep only this one{other_fix}"
         )
 
     def giant_component(self, *, strong: bool = False) -> "Network":

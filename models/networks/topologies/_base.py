@@ -97,6 +97,10 @@ class Topology(Parameters, ABC):
     if not TYPE_CHECKING:
 
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
+            if "connected" in parameters and self._forwards_connected():
+                connected = parameters.pop("connected")
+                wrapper = type(self)(*values, **parameters).but(connected=connected)
+                values, parameters = (), wrapper.collect_given_parameters()
             if "n" in parameters and self._converts_n():
                 nodes = parameters.pop("n")
                 values, parameters = (
@@ -109,8 +113,18 @@ class Topology(Parameters, ABC):
     def _converts_n(cls) -> bool:
         return "n" not in cls.model_fields and cls.model_config.get("extra") == "forbid"
 
+    @classmethod
+    def _forwards_connected(cls) -> bool:
+        """Return whether `connected` concerns the inner network, so that `network.connected` works for a wrapper."""
+        inner = cls.model_fields.get("of")
+        return inner is not None and inner.annotation is Topology and "connected" not in cls.model_fields
+
     def but(self, **changes: Any) -> Any:
         """Return a copy with some parameters changed, which can include `n`. The copy is validated."""
+        if "connected" in changes and self._forwards_connected():
+            connected = changes.pop("connected")
+            wrapper = self.but(**changes)
+            return wrapper.but(of=wrapper.of.but(connected=connected))
         if "n" in changes and self._converts_n():
             nodes = changes.pop("n")
             return with_nodes(super().but(**changes), nodes)

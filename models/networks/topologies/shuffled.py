@@ -3,7 +3,7 @@
 **Network.** The links, with their weights and directions, are those of the network `of`. Names and attributes stay with
 the numbers, so a named party also gets a random place, and an attribute no longer marks a community. To shuffle a
 networkx graph, write ``{"name": "shuffled", "of": graph}``. Delays and changes go on the outside, as in
-``failing(of=shuffled(of=karate))``. The factor `network.n` sets the size of the inner network.
+``failing(of=shuffled(of=karate))``. The factors `network.n` and `network.connected` reach the inner network.
 **Use.** Many generators give hubs low numbers, and neighbours similar numbers. This can decide a comparison of
 topologies if a role or a value follows the numbers, as do the buyer of a link, the sender or leader of a protocol, and
 the opinions of `halves` and `ramp`.
@@ -76,9 +76,8 @@ def _move_links(network: Network, new_numbers: NDArray[np.int32]) -> Network:
     link_order = np.lexsort((speakers, listeners))
 
     attributes = network.attributes
-    if (
-        attributes and SELF_WEIGHT in attributes
-    ):  # a self-loop is a link, although it is stored as an attribute
+    # a self-loop is a link, although it is stored as an attribute
+    if attributes and SELF_WEIGHT in attributes:
         loops = tuple(attributes[SELF_WEIGHT][node] for node in old_numbers)
         attributes = {**attributes, SELF_WEIGHT: loops}
 
