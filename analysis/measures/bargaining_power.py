@@ -47,7 +47,7 @@ def _digest(table: DataFrame) -> DataFrame:
 def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """Smallest and greatest mean gain of a party, and how gains depend on positions, by network and institution.
 
-    Correlations are rank correlations. The complete table has those of the gains with degree, with other centralities
+    All correlations use ranks. The complete table has those of the gains with degree, with other centralities
     and with theory. A correlation is missing if one of its two quantities is equal for all parties. In the complete
     table, the correlation with theory is also missing if theory has no stable outcome. `apart` is the mean distance of
     the gains from theory. `stable` is the share of runs in which a stable outcome exists in theory. `by_place`,

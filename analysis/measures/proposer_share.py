@@ -36,8 +36,8 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     proposer's share equals the theoretical share, except for rounding. `partner_share` is the mean share of the members
     whose votes the proposer bought. `coalition` is the number of members with a positive share. `proposer_share`,
     `partner_share` and `coalition` describe the proposal that passed. Runs in which no proposal passed do not count for
-    the shares of the dollar. They have no `coalition`, and the welfare 0. The table begins with the greatest number of
-    members.
+    the shares of the dollar. They have no `coalition`, and their welfare is 0. The table begins with the greatest
+    number of members.
 
     Returns
     -------

@@ -18,7 +18,8 @@ from ..runs.cautions import list_paper_cautions
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.replicates import describe_single_replicate
-from ..statistics.ending_notes import RANGE_NOTE, describe_misleading_times
+from ..statistics.ending_notes import RANGE_NOTE
+from ..statistics.misleading_means import describe_misleading_mean
 from ..statistics.of_result import (
     describe_versus,
     has_built_in_covered_column,
@@ -91,7 +92,7 @@ def format_latex_table(
     factor_titles = labelled.attrs["factor_titles"]
     factors = [factor_titles[factor] for factor in list_varied_factors(result)]
     results = labelled.attrs["result_titles"]
-    caption = title.strip() or _write_caption(labelled, factors, results)
+    caption = title.strip() or _write_caption(labelled, factors, results, factor_titles.get(across))
 
     notes = [_describe_numbers(result, table)]
     if across is None:
@@ -109,7 +110,7 @@ def format_latex_table(
         *explain_intervals(content, is_padded="padding" in table.attrs),
         *_explain_bounds(content, is_change="against" in table.attrs),
         *content.notes,
-        *(describe_misleading_times(result.runs, name) for name in names),
+        *(describe_misleading_mean(result.runs, name) for name in names),
         *remove_advice(describe_circumstances(result)),
     ]
     content = content._replace(notes=notes, cautions=remove_advice(list_paper_cautions(result, names)))
@@ -117,14 +118,18 @@ def format_latex_table(
     return typeset_floats(content, label or default_label)
 
 
-def _write_caption(summary: pd.DataFrame, factors: Sequence[str], results: Sequence[str]) -> str:
+def _write_caption(
+    summary: pd.DataFrame, factors: Sequence[str], results: Sequence[str], across: str | None
+) -> str:
     """Return a sentence such as "True share by network and traitors."."""
     shown = [result for result in results if summary[result].notna().any()]
     caption = _join_titles(shown or results, "results")
-    varied = [factor for factor in factors if summary[factor].nunique(dropna=False) > 1]
+    varied = [factor for factor in factors if factor == across or summary[factor].nunique(dropna=False) > 1]
     if varied:
         caption += f" by {_join_titles(varied, 'setting')}"
-    if summary.attrs.get("against"):
+    if "versus" in summary.attrs:
+        caption += ", as differences in differences"
+    elif summary.attrs.get("against"):
         caption += ", as paired differences"
     return re.sub("^[a-z](?=[a-z])", lambda letter: letter[0].upper(), f"{caption}.")
 

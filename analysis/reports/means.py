@@ -87,10 +87,8 @@ def write_means_csv(result: Result, outcomes: Sequence[str], folder: Path) -> No
 def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -> MeansSection:
     """Compute the means of the outcomes, and save them as ``tables/means.tex``."""
     means = summarise_result(result, outcomes)
-    latex = (
-        format_latex_table(result, means, outcomes, across=_choose_grid_factor(result, means, outcomes))
-        + "\n"
-    )
+    across = _choose_grid_factor(result, means, outcomes)
+    latex = format_latex_table(result, means, outcomes, across=across) + "\n"
     (folder / "tables").mkdir(parents=True, exist_ok=True)
     write_text_file(folder / "tables" / "means.tex", latex)
 

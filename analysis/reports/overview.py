@@ -17,7 +17,7 @@ from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_means
 from ..statistics import by_factor
 from ..statistics.directions import choose_baseline
-from ..statistics.ending_notes import describe_misleading_times
+from ..statistics.misleading_means import describe_misleading_mean
 from .answer import describe_comparison
 from .baseline_advice import describe_compared_factors
 from .comparison import Comparison
@@ -139,7 +139,7 @@ def _choose_headlines(result: Result) -> Headlines:
 def _list_notes(result: Result, headlines: Headlines) -> list[str]:
     """Return what a reader must know about the runs, for example that each setting has only one."""
     notes = [headlines.note, describe_single_replicate(result), describe_equal_replicates(result)]
-    notes += [describe_misleading_times(result.runs, name) for name in headlines.names]
+    notes += [describe_misleading_mean(result.runs, name) for name in headlines.names]
     if len(headlines.names) > _MAX_OUTCOMES:
         notes.append(f"The report shows {_MAX_OUTCOMES} of the {len(headlines.names)} results.")
     return [note for note in notes if note]

@@ -14,8 +14,8 @@ from ..labels import headings
 from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.replicates import describe_single_replicate
 from ..statistics.cells import format_cells
-from ..statistics.ending_notes import describe_misleading_times
 from ..statistics.excerpts import describe_excerpt
+from ..statistics.misleading_means import describe_misleading_mean
 from ..statistics.of_result import summarise_result
 from .first_screen import describe_symbols
 from .summary_labels import label_summary
@@ -43,7 +43,7 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         table.attrs.get("padding"),  # a sentence about intervals that were widened
         describe_excerpt(table, noun="settings"),
         *describe_symbols(table, equal_decimals=True),
-        *(describe_misleading_times(result.runs, name) for name in names),
+        *(describe_misleading_mean(result.runs, name) for name in names),
         headlines.note,
     ]
     return texts, " ".join(filter(None, notes))

@@ -162,8 +162,9 @@ def typeset_table(
     if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
         notes += explain_intervals(content, is_padded=PADDED in caption)
 
-    # a row with columns such as "traitors=0" and "traitors=1" holds several rows of the complete table
-    level_count = max(sum("=" in column for column in shown), 1)
+    # a row with columns such as "traitors=1" or "latency: Raft" holds several rows of the complete table
+    levels = {level for column in shown for level in re.findall("(?:=|: )(.+)", column)}
+    level_count = max(len(levels), 1)
     if len(table) * level_count < len(complete):
         notes.append(f"Of the {len(complete):,} rows of the full results, some are left out or combined.")
 

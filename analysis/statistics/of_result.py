@@ -26,8 +26,8 @@ from ..runs.headlines import find_frame_headlines
 from ..runs.replicates import describe_single_replicate
 from ..runs.reporters import add_reporter_advice, add_reporter_means
 from ..runs.setting_columns import find_model_class
-from .ending_notes import describe_misleading_times
 from .endings import Outcome, mark_ends_without_agreement, read_outcome
+from .misleading_means import describe_misleading_mean
 from .pairs import Pairs, list_varied_factors, pair_with_baseline
 from .summary import summarise
 
@@ -101,7 +101,7 @@ def summarise_result(
 
     table = summary.table
     notes = [headline_note, *summary.notes]
-    notes += [describe_misleading_times(runs, name) for name in names]
+    notes += [describe_misleading_mean(runs, name) for name in names]
     notes += [describe_single_replicate(result), padding.note]
     if padding.note:
         table.attrs["padding"] = padding.note

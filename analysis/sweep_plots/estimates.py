@@ -15,8 +15,9 @@ from ..labels import heading
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import average_reporters
-from ..statistics.ending_notes import describe_endings, describe_misleading_times
+from ..statistics.ending_notes import describe_endings
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, is_cut, read_outcome
+from ..statistics.misleading_means import describe_misleading_mean
 from ..statistics.of_result import has_built_in_covered_column
 from ..statistics.pairs import Pairs
 from ..statistics.result_titles import find_result_title
@@ -95,7 +96,7 @@ def by_setting(
     if outcome.is_share and (quantity is None or quantity.is_share):  # a fraction can be 0 or 1 in all runs
         label = _label_share(label)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
-    note = f"{describe_endings(table, _NAME)} {describe_misleading_times(runs, name)}".strip()
+    note = f"{describe_endings(table, _NAME)} {describe_misleading_mean(runs, name)}".strip()
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
         span, note = (

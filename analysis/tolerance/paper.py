@@ -19,10 +19,10 @@ __all__ = ["PaperNote", "typeset_tolerance", "write_paper_note"]
 
 _CAPTION = "Numbers of traitors that each setting tolerated."
 _DEFINITIONS = (
-    "`tolerated` is the largest number of traitors up to which all runs succeeded.",
-    "`safe` is the largest number up to which no run violated safety.",
+    "`tolerated` is the largest number of traitors up to which all runs finished correctly.",
+    "`safe` is the largest number up to which no run gave a wrong result, although some may have stalled.",
     "`proven` is the largest number within the proven bounds.",
-    "`fails_at` is the smallest number with which a run did not succeed.",
+    "`fails_at` is the smallest number with which a run did not finish correctly.",
 )
 
 

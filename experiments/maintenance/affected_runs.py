@@ -310,9 +310,10 @@ def may_lose_listed_quorums(scenario: "RegistersScenario") -> bool:
 
 def has_unexplained_stall(runs: Any) -> bool:
     """Return whether a run did not terminate, although its column `quorum_lost` is false."""
-    return "quorum_lost" in runs and bool(
-        (runs["termination"].ne("held") & runs["quorum_lost"].eq(False)).any()
-    )
+    if "quorum_lost" not in runs:
+        return False
+    is_unexplained = runs["termination"].ne("held") & runs["quorum_lost"].eq(False)
+    return bool(is_unexplained.any())
 
 
 def has_cut_opinions(runs: Any) -> bool:

@@ -8,6 +8,7 @@ from typing import Any
 
 from ...agents.language.records import recorded_in
 from ...core.by_party import walk_named_parts
+from ...core.dotted_parameters import get_default_or_none
 from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ...models.agreement import AgreementModel
@@ -115,23 +116,30 @@ class StoredRun:
 
     def _check_network_functions(self, plan: Plan) -> None:
         """Raise InputError if a function draws other networks now, as it can after a global variable has changed."""
-        for factor, level in plan.design.point(0).items():
-            if isinstance(level, Parameters):
-                parts = [level, *(part for _, part in walk_named_parts(level))]
-                has_changed = any(part.has_changed() for part in parts if isinstance(part, FromFunction))
-            elif factor.startswith("network.") and is_function(level):  # it has no recorded examples
-                recorded = self.manifest["identity"]["code"]
-                values = ReadValues(plan.model, [level], []).code
-                names = [name for name in values if name.startswith(VALUE) and name in recorded]
-                has_changed = any(values[name] != recorded[name] for name in names)
-            else:
-                continue
+        levels = plan.design.point(0)
+        if "network" in plan.model.Scenario.model_fields:
+            default = get_default_or_none(plan.model.Scenario.model_fields["network"])
+            levels = {"network": getattr(default, "function", default), **levels}
 
-            if has_changed:
+        for factor, level in levels.items():
+            if self._draws_other_networks(factor, level):
                 raise InputError(
                     f"run {self.number} cannot be repeated, because the function in {factor} no longer draws the "
                     "networks of the sweep; restore the variables that it reads, and take its random numbers from seed"
                 )
+
+    def _draws_other_networks(self, factor: str, level: Any) -> bool:
+        if isinstance(level, Parameters):
+            parts = [level, *(part for _, part in walk_named_parts(level))]
+            return any(part.has_changed() for part in parts if isinstance(part, FromFunction))
+        if factor.partition(".")[0] != "network" or not is_function(level):
+            return False
+
+        # a default and the level of a dotted factor have no recorded examples, so their variables must tell
+        recorded = self.manifest["identity"]["code"]
+        values = ReadValues(None, [level], []).code
+        names = [name for name in values.keys() & recorded.keys() if name.startswith(VALUE)]
+        return any(values[name] != recorded[name] for name in names)
 
     def _check_identity(self, identity: Mapping[str, Any], levels: Mapping[str, Any], seed: int) -> None:
         """Raise InputError if an identity is not that of a sweep with only the recorded levels of this run."""

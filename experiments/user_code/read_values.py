@@ -57,7 +57,7 @@ _GENERATORS = Random, np.random.Generator, np.random.RandomState  # they may hav
 
 
 class ReadValues:
-    """The code, the values and the files that a model and its levels use.
+    """The code, the values and the files that a model and its levels use; without a model, those of the levels.
 
     `parameters` are further values for parameters of the user's parts. `checksums` has the checksum of each name. If
     several things have one name, blanks separate their checksums. `edited` has the files that differ from the code
@@ -67,7 +67,7 @@ class ReadValues:
     """
 
     def __init__(
-        self, model: type[AgreementModel], levels: Collection[Any], parameters: Collection[Any] = ()
+        self, model: type[AgreementModel] | None, levels: Collection[Any], parameters: Collection[Any] = ()
     ) -> None:
         self.edited: set[str] = set()
         self.outlets: set[str] = set()
@@ -81,22 +81,23 @@ class ReadValues:
         self._names = {*HOOKS, *dir(AgreementModel), "stop_from_outside"}  # named by the user or accord
         self._names.remove("G")  # accord never reads it, and defines it only for an error message
         self._unnamed: dict[str, list[tuple[str, Any, str]]] = defaultdict(list)
-        self._waiting: list[Any] = (
-            [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
-        )
+        self._waiting: list[Any] = []
+        if model is not None:
+            self._waiting += [model.mesa_class] if hasattr(model, "mesa_class") else [model, model.Scenario]
         self._home = ""
         self._path_parts: set[str] = set()  # all strings and paths that the code states
         self.packages: set[str] = set()
         self._skipped: dict[str, list[Any]] = defaultdict(list)  # the code of other packages
         for level in levels:
             with self._record_error(type(level).__name__):
-                self._level(level, is_own=not is_of_accord(model))
+                self._level(level, is_own=model is not None and not is_of_accord(model))
         with self._record_error("the parameters"):
             self._level([*parameters], is_own=True)
 
         seen: dict[int, Any] = {}
         self._follow_code_and_packages(seen)
-        if hasattr(model, "mesa_class"):  # these come last, because stored checksums depend on the order
+        # the hinted classes come last, because stored checksums depend on the order
+        if model is not None and hasattr(model, "mesa_class"):
             self._waiting += _list_hinted_classes(model.mesa_class)
             self._follow_code_and_packages(seen)
 

@@ -10,6 +10,7 @@ A conduct that quotes opinions chooses the price that each neighbour hears, and 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
+from itertools import pairwise
 from math import isfinite
 
 import numpy as np
@@ -113,9 +114,11 @@ class Insight:
         classes = self.task.classes
         if not classes:
             return np.arange(len(speakers)) - np.searchsorted(speakers, speakers)
-        audiences = np.split(listeners, np.flatnonzero(np.diff(speakers)) + 1)
-        places = [interleave_classes([classes[node] for node in audience]) for audience in audiences]
-        return np.concatenate(places)
+        nodes, starts = np.unique(speakers, return_index=True)
+        places = np.empty(len(speakers), dtype=np.intp)
+        for speaker, (start, end) in zip(nodes, pairwise([*starts, len(speakers)]), strict=True):
+            places[start:end] = interleave_classes([classes[node] for node in listeners[start:end]], speaker)
+        return places
 
     def build_view(self, speakers: Nodes, listeners: Nodes, own: Values) -> View:
         """Return what a conduct sees, with one entry for each link and deal. The links are sorted by their speakers."""

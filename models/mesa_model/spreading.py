@@ -172,7 +172,8 @@ def _resolve_spreading_mechanism(choice: Any) -> Mechanism:
 def _read_witnesses(society: SocietyState, witnesses: Iterable[Member]) -> frozenset[int]:
     if not isinstance(witnesses, Iterable):
         raise InputError(
-            f"witnesses={quote_value(witnesses)} is not a list of agents; give one, such as model.at[:3]"
+            f"witnesses={quote_value(witnesses)} is not a list of agents; give one, such as "
+            "model.random.sample(model.at, 3)"
         )
 
     nodes: set[int] = set()

@@ -168,6 +168,8 @@ class Topic(ABC):
             return known[1]
 
         neighbours = list(speaker.neighbours)
-        places = interleave_classes([society._name_class_of_agent(agent) for agent in neighbours])
+        places = interleave_classes(
+            [society._name_class_of_agent(agent) for agent in neighbours], speaker.node
+        )
         self._audiences[speaker.node] = neighbours, places
         return places

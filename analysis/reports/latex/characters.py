@@ -14,6 +14,7 @@ _FORMULAS = r"""
     ψ\psi ω\omega ά\acute\alpha έ\acute\varepsilon ή\acute\eta ί\acute\iota ό\acute{o} ύ\acute\upsilon ώ\acute\omega
     Γ\Gamma Δ\Delta Θ\Theta Λ\Lambda Ξ\Xi Π\Pi Σ\Sigma Υ\Upsilon Φ\Phi Ψ\Psi Ω\Omega
     ≥\geq ≤\leq ⩾\geq ⩽\leq ≧\geq ≦\leq ≠\neq ≈\approx ≃\simeq ≅\cong ≡\equiv ∼\sim ∝\propto ≪\ll ≫\gg
+    ≰\not\leq ≱\not\geq ≲\stackrel<\sim ≳\stackrel>\sim
     ≺\prec ≻\succ ⪯\preceq ⪰\succeq −- ±\pm ∓\mp ×\times ÷\div ·\cdot ⋅\cdot ∗\ast ∘\circ ⊕\oplus ⊗\otimes ∕/
     √\surd ∞\infty ∑\sum ∏\prod ∫\int ∂\partial ∇\nabla ∆\Delta ′^\prime ℓ\ell ⋯\cdots †\dagger
     ∈\in ∉\notin ∋\ni ⊂\subset ⊃\supset ⊆\subseteq ⊇\supseteq ∪\cup ∩\cap ∖\setminus ∅\emptyset

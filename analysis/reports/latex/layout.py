@@ -26,8 +26,9 @@ _PANEL_GAP = 6
 _DETAIL_SCALE = 0.88  # the width of the font of intervals, relative to that of the table
 
 # widths at which cells may wrap, in the order of preference; headings wrap at half of them
-_LIMITS = (2 * _PAGE_WIDTH, *range(340, 50, -10))
+_LIMITS = (2 * _PAGE_WIDTH, *range(340, 30, -10))
 _GENEROUS_LIMIT = 120
+_DIVIDED_LIMIT = 60  # narrower cells are worthwhile only if they keep a table in one piece
 
 
 class Part(NamedTuple):
@@ -117,7 +118,7 @@ def _fit_page(columns: Sequence[Column], limit: float, is_stacked: bool) -> bool
 
 
 def _measure_least_room(column: Column) -> float:
-    return _measure_column(column, _LIMITS[-1], is_stacked=True) + COLUMN_GAP
+    return _measure_column(column, _DIVIDED_LIMIT, is_stacked=True) + COLUMN_GAP
 
 
 def _measure_column(column: Column, limit: float, is_stacked: bool) -> float:

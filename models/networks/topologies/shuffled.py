@@ -4,6 +4,7 @@
 the numbers, so a named party also gets a random place, and an attribute no longer marks a community. To shuffle a
 networkx graph, write ``{"name": "shuffled", "of": graph}``. Delays and changes go on the outside, as in
 ``failing(of=shuffled(of=karate))``. The factors `network.n` and `network.connected` reach the inner network.
+To vary its other parameters, list whole networks as the levels of `network.of`.
 **Use.** Many generators give hubs low numbers, and neighbours similar numbers. This can decide a comparison of
 topologies if a role or a value follows the numbers, as do the buyer of a link, the sender or leader of a protocol, and
 the opinions of `halves` and `ramp`.

@@ -201,3 +201,19 @@ def test_the_compiler_notices_each_kind_of_problem(tmp_path):
     contents = {"wide": r"\rule{346pt}{1pt}", "fine": "x", "tall": r"\rule{1pt}{551pt}", "error": "≥"}
     tables = {name: rf"\begin{{table}}{content}\end{{table}}" for name, content in contents.items()}
     assert list(compile_tables(tables, tmp_path)) == ["wide", "tall", "error"]
+
+
+def test_the_note_names_each_setting_with_failed_runs():
+    latex = accord.sweep(Product, x=[1, 13], y=[2, 3]).latex("product")
+    assert "1 of 1 with x=13, y=2 and 1 of 1 with x=13, y=3" in latex
+
+
+def test_the_caption_names_the_columns_and_the_kind_of_differences():
+    result = accord.sweep(Product, x=[1, 4], y=[2, 3, 5], replicates=2)
+    latex = result.latex("product", across="x", against={"x": 1}, versus={"y": 2})
+    assert r"\caption{Product by x and y, as differences in differences.}" in latex
+
+
+def test_no_rows_are_left_out_if_levels_have_become_columns():
+    table = pd.DataFrame({"latency: Raft": [3], "latency: PBFT": [5]})
+    assert "left out" not in typeset_table(table, "Latency.", "a", complete=pd.DataFrame({"latency": [3, 5]}))

@@ -146,3 +146,11 @@ def test_an_earlier_result_refuses_runs_with_other_numbers(
     assert earlier.select(drift=1).to_pandas()["run"].tolist() == [4, 5, 6, 7]
     assert len(earlier.summary()) == 4
     assert earlier.counts == {"ok": 8}
+
+
+def test_a_notebook_explains_why_an_earlier_result_has_no_runs(walk: Any, tmp_path: Path) -> None:
+    sweep(walk, SMALL, replicates=2, out=tmp_path)
+    earlier = Result.open(tmp_path)
+    sweep(walk, SMALL, replicates=3, out=tmp_path)
+    assert earlier._repr_html_() is None
+    assert "Result.open" in repr(earlier)

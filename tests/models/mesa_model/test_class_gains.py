@@ -2,6 +2,7 @@
 
 import accord
 import mesa
+import networkx as nx
 import numpy as np
 import pytest
 from accord.analysis.browser.costs import list_cost_tiles
@@ -139,3 +140,17 @@ def test_the_browser_shows_the_class_that_gains(shops):
 def test_the_refusal_of_tolerance_points_to_the_manual(shops):
     with pytest.raises(accord.InputError, match=r"docs/bazaar\.md#tolerance"):
         shops.tolerance()
+
+
+def test_a_class_hears_both_values_if_each_liar_has_one_neighbour_in_each_class():
+    links = [(0, 2), (1, 3), (2, 3), (0, 4), (1, 5)]
+    network = nx.empty_graph(6)
+    network.add_edges_from(links)
+    shop = Shop(network=network, traitors=2, placement="first", conduct="equivocating", rng=1)
+    assert [shop.hear(shop.at[liar + 4], shop.at[liar], "price") for liar in (0, 1)] == [80, 0]
+
+
+def test_a_summary_says_that_the_mean_of_all_pools_the_classes_if_it_leads(shops):
+    result = accord.sweep(Shop, clerks=[0, 4], traitors=[0, 1], placement="first", **LIES)
+    assert "pools the classes" in " ".join(str(result.summary()).split())
+    assert "pools" not in str(shops.summary())
