@@ -146,6 +146,7 @@ def test_runs_from_before_directed_networks_treat_arcs_as_edges(tmp_path: Path) 
     now = sweep("averaging", {"network": str(file)}).replay(0)
     assert now.network.directed
     then = sweep("averaging", {"network": f"file(path={str(file)!r}, undirected=either)"}, out=out)
+    (value,) = then.runs["value"]
     (level,) = then.manifest["identity"]["factors"]["network"]
     older = {name: each for name, each in level.items() if name not in ("reverse", "undirected")}
     edited(out, "identity", "factors", "network", value=[older])
@@ -153,10 +154,10 @@ def test_runs_from_before_directed_networks_treat_arcs_as_edges(tmp_path: Path) 
     again = Result.open(out).replay(0)
     assert not again.network.directed
     assert str(again.scenario.weights) == "metropolis"
-    assert again.outcome()["value"] == then.runs["value"][0] != now.outcome()["value"]
+    assert again.outcome()["value"] == value != now.outcome()["value"]
     for shard in out.glob("*-00000.parquet"):
         shard.unlink()
-    assert resume(out).runs["value"].tolist() == then.runs["value"].tolist()
+    assert resume(out).runs["value"].tolist() == [value]
 
 
 def test_columns_that_a_later_version_adds_are_described(walk: Any, folder: Path) -> None:
