@@ -71,7 +71,7 @@ def watch(
     from accord.analysis.browser.site import Site
     from accord.analysis.subjects.model_types import has_schedule
     from accord.core.parameters import get_public_name, has_own_code
-    from accord.core.text_form import written
+    from accord.core.typed_text import format_parameter, format_with_tuples
     from accord.experiments.user_code.class_loading import register_code
     from accord.models.catalogue import models
 
@@ -83,7 +83,7 @@ def watch(
         register_code(results, code)
     elif code:
         raise InputError("--code names the classes of a results folder; name the folder: accord watch FOLDER")
-    chosen = {factor: written(level) for factor, level in single_levels_of(settings, more).items()}
+    chosen = {factor: format_with_tuples(level) for factor, level in single_levels_of(settings, more).items()}
     run = recorded_run(model, chosen) if model is not None and model.endswith(".json") else None
     site = Site.of(None if run else model, results)
     site.allowance.meter = Meter(budget_of(budget))
@@ -102,7 +102,7 @@ def watch(
         site.own_parts = {known: {field: str(part) for field, part in scenario if has_own_code(part)}}
         named = Address.of(known, scenario, address.seed)
         site.allowance.named = named if find_language_model_parts(scenario) else None
-        given = {key: written(getattr(scenario, key)) for key in chosen if key in scenario.model_fields_set}
+        given = {key: format_parameter(scenario, key) for key in chosen if key in scenario.model_fields_set}
         requested = Address(known, {**named.settings, **given}, address.seed)
         page = requested.link if chosen or seed is not None else str(named)
     elif chosen:

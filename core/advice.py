@@ -21,7 +21,6 @@ from .fixes import (
     asks_for_loss,
     find_part,
     find_sweep_argument,
-    format_part,
     list_choosers,
     list_synonyms,
     propose_fixes,
@@ -33,6 +32,7 @@ from .hints import find_terms
 from .message_loss import state_loss
 from .parameters import get_name_for_errors, is_of_accord
 from .scenario_protocol import ScenarioLike
+from .typed_text import format_as_typed
 
 __all__ = ["COUNTS", "advise_on_settings"]
 
@@ -325,7 +325,8 @@ def _format_new_and_old(
     fixed = {name: value for name, value in given.items() if name not in fixes and name not in varied} | new
     fixed = {name: value for name, value in fixed.items() if name not in varied}
     texts = {
-        owner: format_part(find_part(kind, owner, fixed) or find_part(kind, owner, new)) for owner in owners
+        owner: format_as_typed(find_part(kind, owner, fixed) or find_part(kind, owner, new))
+        for owner in owners
     }
     new = {name: value for name, value in (new | texts).items() if name not in inner}
 

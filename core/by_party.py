@@ -110,8 +110,13 @@ class ByParty(Parameters):
 
     def __str__(self) -> str:
         """Return the text form."""
+        return self.format_parts(str)
+
+    def format_parts(self, format_part: Callable[[Parameters], str]) -> str:
+        """Return the text form, with the texts that a function gives to the parts."""
         named = (
-            f"{name if name.isdecimal() else written(name)}: {part}" for name, part in self.by_name.items()
+            f"{name if name.isdecimal() else written(name)}: {format_part(part)}"
+            for name, part in self.by_name.items()
         )
         return f"{{{', '.join(named)}}}"
 

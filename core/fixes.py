@@ -12,9 +12,10 @@ from .errors import InputError
 from .fields import list_entry_names
 from .hints import find_terms
 from .message_loss import LOSS_WORDS, read_loss, state_loss
-from .parameters import Parameters, get_public_name, is_of_accord, spelled
+from .parameters import Parameters, is_of_accord
 from .scenario_protocol import ScenarioLike
 from .text_form import written
+from .typed_text import format_as_typed
 
 __all__ = [
     "COUNTS",
@@ -24,7 +25,6 @@ __all__ = [
     "asks_for_loss",
     "find_part",
     "find_sweep_argument",
-    "format_part",
     "list_choosers",
     "list_synonyms",
     "propose_fixes",
@@ -183,7 +183,7 @@ def _propose_named_entries(
         if field == "conduct" and can_count:
             yield Fix("traitors", {field: word, "traitors": value}, meaning="the number of such traitors")
         if part := find_part(kind, field, {field: f"{word}({written(value)})"}):
-            yield Fix("", {field: format_part(part)}, meaning=f"the parameter of {word}")
+            yield Fix("", {field: format_as_typed(part)}, meaning=f"the parameter of {word}")
 
 
 def _propose_traitor_counts(
@@ -231,7 +231,7 @@ def _propose_party_counts(
         networks = [Fix("network.n", {"network.n": number})]
         chosen = find_part(kind, "network", settings)
         if sized := hasattr(chosen, "sized") and chosen.sized(number):
-            networks.append(Fix("", {"network": format_part(sized)}))
+            networks.append(Fix("", {"network": format_as_typed(sized)}))
         networks += [Fix("network.n", {"network": each, "network.n": number}) for each in USUAL_ENTRIES[:2]]
         for fix in networks:
             shared = Fix("", fix.settings | {"domain.parties": number})
@@ -342,8 +342,3 @@ def find_part(kind: type[ScenarioLike], field: str, settings: Mapping[str, Any])
                 with suppress(InputError):
                     return choose(kind.merge_dotted_parameters(own).get(field, info.default))
     return None
-
-
-def format_part(part: Any) -> str:
-    """Return the text form of a part, with the parameters that were given even if they equal their defaults."""
-    return spelled(part, {get_public_name(type(part)): part.model_fields_set})

@@ -15,6 +15,7 @@ from ..models.mesa_model import MesaModel, add_open_parameters
 from ..models.records import Detail
 from .designs.design import Design
 from .designs.plan import Plan
+from .designs.plan_context import Origin
 from .designs.planning import build_plan
 from .designs.precision import Precision
 from .executors.packet import RunStatus
@@ -285,8 +286,9 @@ def resume(
         plan.points.cautions.accept_defaults_of_parts(read_plan_cautions(manifest))
 
     until = Precision(**manifest["until"]) if "until" in manifest else None
+    origin = Origin(is_restored=True)
     return run_plan(
-        replace(plan, part=layout.part, until=until, listed_seeds=layout.listed_seeds),
+        replace(plan, part=layout.part, until=until, listed_seeds=layout.listed_seeds, origin=origin),
         workers=workers,
         cluster=cluster,
         out=folder,

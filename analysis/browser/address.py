@@ -5,9 +5,12 @@ from dataclasses import dataclass, field, replace
 from urllib.parse import parse_qsl, quote
 
 from ...core.errors import InputError, quote_value
-from ...core.text_form import text_to_value, written
+from ...core.parameters import Parameters, has_own_code
+from ...core.text_form import text_to_value
+from ...core.typed_text import format_as_typed, format_parameter
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
+from ...models.parties.fitted import FittedScenario
 from ...models.scenario import Scenario
 
 __all__ = ["Address"]
@@ -55,10 +58,12 @@ class Address:
     ) -> "Address":
         """Return the address of a run."""
         settings = {
-            key: written(getattr(scenario, key))
+            key: _format_setting(scenario, key)
             for key in type(scenario).model_fields
             if str(getattr(scenario, key)) != str(scenario.default_of(key))
         }
+        if isinstance(scenario, FittedScenario) and scenario.has_fitted_default:
+            settings["network"] = format_as_typed(scenario.network)  # or the model would choose its size
         return cls(name, settings, seed, replicate, step)
 
     @classmethod
@@ -132,6 +137,16 @@ class Address:
         }
         pairs = [*parts.items(), *(("move", each) for each in self.moves)]
         return "/?" + "&".join(f"{quote(key)}={quote(text, safe='(),=[]:/')}" for key, text in pairs)
+
+
+def _format_setting(scenario: Scenario, key: str) -> str:
+    """Return the text of a setting. The user's code gets its tuples back as tuples."""
+    value = getattr(scenario, key)
+    return (
+        format_parameter(scenario, key)
+        if has_own_code(value) or not isinstance(value, Parameters)
+        else str(value)
+    )
 
 
 def _number(key: str, text: str) -> int:

@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from ...core.errors import InputError
 from ...core.parameters import Parameters, get_public_name
-from ...core.text_form import written
+from ...core.typed_text import format_parameter
 from ...models.shares import RIVALS, SHARE, has_traitor_share
 from .controls import find_implied_edits
 from .playback import Playback
@@ -44,6 +44,6 @@ def list_held_settings(playback: Playback, varied: Mapping[str, str]) -> dict[st
         if not isinstance(part, Parameters):  # the user has removed the part since the comparison began
             continue
         kept = [name for name in sorted(part.model_fields_set) if f"{field}.{name}" not in varied]
-        inside = ", ".join(f"{name}={written(vars(part)[name])}" for name in kept)
+        inside = ", ".join(f"{name}={format_parameter(part, name)}" for name in kept)
         held[field] = get_public_name(type(part)) + (f"({inside})" if inside else "")
     return {name: text for name, text in held.items() if name not in varied}

@@ -11,9 +11,9 @@ from ...core.parameters import Parameters, is_of_accord
 from ...core.shell import format_shell_command
 from ...core.side_effects import guard_repeat
 from ...experiments.designs.factors import build_part
-from ...experiments.designs.levels import restore_level
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
+from ...experiments.maintenance.stored_networks import StoredNetworks
 from ...experiments.result import Result
 from ...experiments.user_code.class_labels import rename_content, rename_label
 from ...experiments.user_code.class_loading import ClassLoader
@@ -57,6 +57,9 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
             if field is not None:  # a factor such as `protocol.k` cannot change a text with joined parts
                 settings[part] = build_part(field, settings[part])
         scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
+        StoredNetworks(result.folder, result.manifest, result._layout, lambda _: scenario).require_same(
+            int(run)
+        )
         changed = _difference(result, contents, kind, scenario, files)
         seed = int(result._layout.design.derive_point_seeds(point, result._layout.seed))
         if listed_seeds := result.manifest["plan"].get("listed_seeds"):
@@ -89,12 +92,12 @@ def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, A
 
     labels = {}
     for factor, (place,) in design.find_level_indices([point]).items():
-        label = design.levels[factor][place]
+        label = loader.restore_level(factor, place)
         for given in select_classes(loader.classes, factor, place):
             name = loader.import_by_address(given)
             label = rename_label(label, contents[factor], given, name)
             contents[factor] = rename_content(contents[factor], {given.label: name})
-        labels[factor] = restore_level(label, contents[factor])
+        labels[factor] = label
     return labels, contents
 
 

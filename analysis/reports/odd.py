@@ -27,9 +27,11 @@ from ...core.fields import explained
 from ...core.files_in_use import write_text_file
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
+from ...core.typed_text import format_as_typed
 from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.levels import level_to_label
 from ...experiments.designs.plan import Plan
+from ...experiments.designs.typed_levels import describe_typed_levels
 from ...experiments.folders.links import check_destination
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.frames.columns import factor_dtype
@@ -238,10 +240,13 @@ def _plan_sweep(model: type[AgreementModel], factors: Mapping[str, Any]) -> _Sub
 
 def _tabulate_points(plan: Plan) -> pd.DataFrame:
     """Return a frame like that of a sweep's runs, with one row for each combination of levels."""
+    design = plan.layout.design
+    is_ambiguous = "network" in describe_typed_levels(plan.model, plan.design.levels)["ambiguous"]
     rows = []
-    for number in range(len(plan.layout.design)):
-        point = plan.layout.design.point(number)
-        labels = {factor: level_to_label(level) for factor, level in point.items()}
+    for number in range(len(design)):
+        labels = {factor: level_to_label(level) for factor, level in design.point(number).items()}
+        if is_ambiguous:  # no folder can say that "ring" stands for ring(n=20)
+            labels["network"] = format_as_typed(plan.design.point(number)["network"])
         rows.append({"model": get_model_address(plan.model), **labels})
     return pd.DataFrame(rows)
 

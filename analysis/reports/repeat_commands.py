@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...core.shell import format_shell_command
 from ...experiments.folders.identities import get_seed_argument
+from ...experiments.folders.restored_levels import restore_factors
 from ...experiments.user_code.provenance import is_launcher
 from .escaping import format_code, format_code_block
 
@@ -165,7 +166,7 @@ def _format_sweep_call(result: "Result") -> str:
     plan = result.manifest["plan"]
     # `until` starts with "first" replicates, and adds more, up to "most", to narrow the intervals to "widths"
     until = result.manifest.get("until")
-    factors = plan["factors"]
+    factors = restore_factors(result.manifest)
     options: dict[str, Any] = {}
     if plan.get("where"):
         options["where"] = plan["where"]

@@ -18,6 +18,7 @@ from ...experiments.designs.parts import Needed
 from ...experiments.designs.plan import Plan
 from ...experiments.executors.packet import RunStatus
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
+from ...experiments.maintenance.stored_networks import StoredNetworks
 from ...experiments.result import Result
 from ...experiments.sharing.stored_design import restore_model_and_design
 from ...models.agreement import USAGE, AgreementModel
@@ -78,6 +79,7 @@ class Original:
         self._point_of_run = result.runs["run"].to_numpy() // result.replicates
         self.points: list[int] = pd.unique(self._point_of_run).tolist()
         self.swept = self._list_varied_factors(self.points)
+        StoredNetworks(result.folder, result.manifest, result._layout, self._build_scenario_at).require_same()
 
     @cached_property
     def settings(self) -> list[Setting]:
@@ -142,6 +144,9 @@ class Original:
     def build_scenario(self, levels: Mapping[str, Any]) -> Scenario:
         """Return the scenario for some levels, or raise InputError."""
         return add_open_parameters(self.model, levels).Scenario(**{**self._former_defaults, **levels})
+
+    def _build_scenario_at(self, point: int) -> Scenario:
+        return self.build_scenario(self._design.point(point))
 
     def build_plan(self, points: Sequence[Mapping[str, Any]], replicates: Sequence[int]) -> Plan:
         """Return a plan with the sweep's random numbers, and with a number of replicates for each point."""

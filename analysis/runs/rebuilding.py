@@ -22,6 +22,7 @@ from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, read_seed_of_row
 from .setting_columns import Row, find_design_points, list_settings
+from .stored_levels import warn_of_lost_types
 from .stored_scenarios import read_scenario
 
 __all__ = ["rebuild_model", "rebuild_models", "repeat_run"]
@@ -35,8 +36,8 @@ def rebuild_model(row: Row, record: Iterable[str] = ()) -> AgreementModel:
     Parameters
     ----------
     row
-        A row of the frame of runs: `model`, `seed`, `replicate` and the factors. If the run read files of yours or
-        asked a language model, the row also needs `results_folder`.
+        A row of the frame of runs: `model`, `seed`, `replicate` and the factors. If the frame has the column
+        `results_folder`, the row also needs it.
     record
         The data that the model records when it runs, for example "steps" or "parties".
 
@@ -93,6 +94,7 @@ def _start_model(
     model_class: type[AgreementModel], scenario: Scenario, seed: Seed, record: Iterable[str], row: Row
 ) -> AgreementModel:
     """Return a new model. If the run asked a language model, the answers come from the row's results folder."""
+    warn_of_lost_types(row)
     folder = row.get("results_folder")
     with recorded_in(folder) if isinstance(folder, str) else nullcontext():
         return model_class(scenario, rng=seed, record=record)

@@ -2,22 +2,24 @@
 
 A *level* is a value that a sweep gave to a factor. Each cell holds exactly one level, usually as it is. But a cell such
 as "None" or "[1, 2]" has two *readings*: the Python value and the text. The manifest of the results folder can tell
-which was meant. Otherwise, the readings are tried in turn.
+which was meant, and also whether "ring" was typed as ``ring(n=20)``. Otherwise, the readings are tried in turn.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from itertools import islice, product
 from pathlib import Path
 from typing import Any, TypeVar
 
-from ...core.errors import InputError
-from ...experiments.designs.levels import list_possible_levels_of_cell
+from ...core.errors import InputError, SettingWarning
+from ...core.user_line import warn_at_user_line
+from ...experiments.designs.levels import level_to_label, list_possible_levels_of_cell
 from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import read_manifest_and_layout
+from ...experiments.folders.restored_levels import list_ambiguous_factors, restore_typed_level
 
-__all__ = ["build_from_cells", "list_cell_levels"]
+__all__ = ["build_from_cells", "list_cell_levels", "warn_of_lost_types"]
 
 T = TypeVar("T")
 
@@ -27,19 +29,37 @@ _MAX_READINGS = 64  # largest number of ways to read a row
 def list_cell_levels(row: Mapping[Any, Any], column: str) -> list[Any]:
     """Return the levels for which a cell can stand, the most likely one first.
 
-    If the row names its results folder, the manifest says whether the level was a text.
+    If the row names its results folder, the manifest says how the level was typed.
 
     >>> list_cell_levels({"deadline": "None"}, "deadline")
     [None, 'None']
     """
-    readings = list_possible_levels_of_cell(row[column])
+    return _read_typed_levels(row, column) or list_possible_levels_of_cell(row[column])
+
+
+def warn_of_lost_types(row: Mapping[Any, Any]) -> None:
+    """Warn if a level of a row was a value of the user's class, and this class is not imported."""
+    for column in row:
+        _read_typed_levels(row, column, warns=True)
+
+
+def _read_typed_levels(row: Mapping[Any, Any], column: str, *, warns: bool = False) -> list[Any]:
+    """Return a list with the level that the folder gives for a cell; empty if the cell must speak for itself."""
     folder = row.get("results_folder")
-    if len(readings) > 1 and isinstance(folder, str):
-        with suppress(OSError):  # the folder can have moved
-            modified = (Path(folder) / MANIFEST).stat().st_mtime_ns
-            if row[column] in _read_text_levels(folder, modified).get(column, ()):
-                return [row[column]]
-    return readings
+    if not isinstance(folder, str):
+        return []
+
+    def report_loss(reason: str) -> None:
+        if warns:
+            warn_at_user_line(f"{column}: {reason}", SettingWarning)
+
+    with suppress(OSError, InputError):  # the folder can have moved, and a level can need a missing class
+        modified = (Path(folder) / MANIFEST).stat().st_mtime_ns
+        manifest, places = _locate_doubtful_cells(folder, modified)
+        place = places.get(column, {}).get(row[column]) if isinstance(row[column], Hashable) else None
+        if place is not None:
+            return [restore_typed_level(manifest, column, place, report_loss=report_loss)]
+    return []
 
 
 def build_from_cells(
@@ -58,10 +78,22 @@ def build_from_cells(
 
 
 @lru_cache(maxsize=16)
-def _read_text_levels(folder: str, _modified: int) -> dict[str, set[str]]:
-    """Return the levels of each factor that are texts. The time of the last change only renews the cache."""
-    manifest, _ = read_manifest_and_layout(Path(folder))
-    texts_by_factor = {}
-    for factor, levels in manifest["identity"]["factors"].items():
-        texts_by_factor[factor] = {level for level in levels if isinstance(level, str)}
-    return texts_by_factor
+def _locate_doubtful_cells(folder: str, _modified: int) -> tuple[dict[str, Any], dict[str, dict[Any, int]]]:
+    """Return the manifest, and for each factor the places of the levels that their cells alone do not show.
+
+    The time of the last change only renews the cache.
+    """
+    manifest, layout = read_manifest_and_layout(Path(folder))
+    ambiguous = list_ambiguous_factors(manifest)
+    places: dict[str, dict[Any, int]] = {}
+    for factor, labels in manifest["plan"]["factors"].items():
+        places[factor] = {}
+        for place, (label, content) in enumerate(
+            zip(labels, manifest["identity"]["factors"][factor], strict=False)
+        ):
+            is_text = isinstance(content, str) and content == label
+            if is_text or factor in ambiguous:
+                cell = level_to_label(label)
+                is_text_column = layout.columns["runs"][factor].dtype == "str"
+                places[factor].setdefault(str(cell) if is_text_column else cell, place)
+    return manifest, places

@@ -15,6 +15,7 @@ import pandas as pd
 from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...experiments.designs.setting_cautions import SettingCautions
+from ...experiments.designs.typed_levels import has_lost_types
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from .setting_columns import Row, find_design_points, find_model_class, list_settings
@@ -47,6 +48,8 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
 
     def build_from_levels(levels: dict[str, Any]) -> Scenario:
         levels = files.replace_changed_files_by_copies(levels, exact=exact)
+        if any(map(has_lost_types, levels.values())):
+            return kind.Scenario(**levels)
         levels_json = json.dumps(levels, default=str)
         # An object without a text form has a label such as "ndarray(50, 2)#1f3a9c0e". The same label can mean another
         # object in another results folder, so its scenario must not be cached.

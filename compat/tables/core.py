@@ -17,6 +17,7 @@ NAMES: dict[str, dict[str, Entry]] = {
         "shortened": Alias("shorten_text"),
     },
     "core.fields": {"entries": Alias("list_entry_names")},
+    "core.fixes": {"format_part": Alias("core.typed_text:format_as_typed")},
     "core.name_search": {
         name: Arguments(
             "entries",

@@ -36,7 +36,7 @@ from .levels import (
     expand_levels,
     level_to_key,
     level_to_label,
-    levels_to_labels,
+    levels_to_cells,
     read_levels,
 )
 from .named_levels import NamedLevels, select_factors_with_named_levels
@@ -271,7 +271,7 @@ class Design:
             )
 
         # compare labels: a design that is read from a manifest has only these, and must keep the same points
-        levels = {factor: pd.Series(levels_to_labels(given)) for factor, given in self.levels.items()}
+        levels = {factor: pd.Series(levels_to_cells(given)) for factor, given in self.levels.items()}
         expression = replace_network_synonyms(where, levels.get("network", ()))
         parts = np.array_split(np.arange(self._size), self._size // _MAX_POINTS_AT_ONCE + 1)
         try:

@@ -45,6 +45,7 @@ __all__ = [
     "level_to_key",
     "level_to_label",
     "level_to_manifest",
+    "levels_to_cells",
     "levels_to_labels",
     "list_possible_levels_of_cell",
     "make_repr_stable",
@@ -326,6 +327,15 @@ def levels_to_labels(read: Sequence[Any], written: Callable[[Any], Any] = level_
         for place in places:
             found[place] = f"{found[place]} (#{compute_object_checksum(contents[id(read[place])])[:8]})"
     return found
+
+
+def levels_to_cells(read: Sequence[Any]) -> list[Any]:
+    """Return the levels of a factor as the frames show them.
+
+    >>> levels_to_cells([1, "ring", (9, 0)])
+    [1, 'ring', '[9, 0]']
+    """
+    return [*map(level_to_label, levels_to_labels(read, level_to_manifest))]
 
 
 def level_to_json(

@@ -38,6 +38,7 @@ from .plan_context import FolderHistory, Origin
 from .plan_inputs import PlanInputs
 from .precision import Precision
 from .seats import add_traitor_seats_to_controls
+from .typed_levels import describe_typed_levels
 
 __all__ = ["MOST_RUNS", "Plan", "check_integer", "check_seed"]
 
@@ -293,6 +294,7 @@ class Plan:
             "headlines": list(self.model.headlines),
             "counts_final_links": self.model.reported_assumptions.counts_final_links,
             "factors": {factor: list(levels) for factor, levels in layout.design.levels.items()},
+            **describe_typed_levels(self.model, self.design.levels),
             "side_by_side": self.design.side_by_side,
             "where": self.design.where,
             **self._optional_entries,

@@ -27,6 +27,8 @@ class Origin:
     """Whether the user typed ``conduct="byzantine"``."""
     later_attacks: tuple[str, ...] = ()
     """Those of `LATER_ATTACKS` that this word has added, and that the user has not listed."""
+    is_restored: bool = False
+    """Whether the levels come from a folder, and not from the user's call."""
 
 
 @dataclass(frozen=True)

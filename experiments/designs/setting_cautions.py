@@ -16,6 +16,7 @@ from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, replace_network_synonyms
 from .factors import build_part
+from .levels import levels_to_cells
 
 __all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_sizes"]
 
@@ -189,6 +190,9 @@ def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[s
         return
 
     for factor, levels in design.levels.items():
+        for level in levels:
+            if isinstance(level, tuple) and str(level) in texts:
+                yield f"where: no level of {factor} is written as {str(level)!r}; write {levels_to_cells([level])[0]!r}"
         if factor not in kind.model_fields or not any(isinstance(each, Parameters) for each in levels):
             continue
         known = set(map(str, levels))

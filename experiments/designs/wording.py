@@ -1,7 +1,8 @@
 """Wording: the texts in which the user gave the levels of a sweep, and the names that they gave to them.
 
 The frame of runs has one standard text for each level, such as "quorum" for "quorum(size=2)". The manifest pairs these
-texts with the user's words. The words are only shown: they are never parsed, and do not identify the sweep.
+texts with the user's words. The words are only shown, and do not identify the sweep. `typed_levels.py` has the forms
+from which levels are restored.
 """
 
 from itertools import chain
@@ -11,7 +12,7 @@ from ...core.errors import InputError, quote_value
 from ...core.settings_objects import flatten_entries, is_settings_object
 from .design import Design
 from .labelled_levels import LabelledLevels, Level, list_levels
-from .levels import PLAIN, level_to_label, level_to_manifest, levels_to_labels
+from .levels import PLAIN, levels_to_cells, levels_to_labels
 
 __all__ = ["build_wording"]
 
@@ -31,7 +32,7 @@ def build_wording(design: Design) -> dict[str, Any]:
 
 def _pair_cells_with_words(factor: str, values: tuple[Any, ...]) -> dict[str, list[list[str]]]:
     """Return the wording of one factor, in the user's order. Raise InputError if a level has two names."""
-    cells = [str(level_to_label(stored)) for stored in levels_to_labels(values, level_to_manifest)]
+    cells = [*map(str, levels_to_cells(values))]
     levels = list_levels(values)
     # "ring" no longer describes one level if another factor has made ring(n=5) and ring(n=7) of it
     refined = {level.rank for level in levels if level.added}

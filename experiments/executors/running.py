@@ -1,6 +1,7 @@
 """Running: compute the runs of a plan, and write them to a folder."""
 
 import signal
+import warnings
 from collections.abc import Callable, Collection, Generator, Iterator, Mapping
 from contextlib import AbstractContextManager, closing, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, replace
@@ -44,6 +45,7 @@ from ..maintenance.earlier_plans import keep_earlier_ties_of_study, keep_plan_of
 from ..maintenance.growing import locate_points_in_larger_plan
 from ..maintenance.meanings import describe_changed_meanings, read_column_meanings
 from ..maintenance.mixtures import check_same_corrections
+from ..maintenance.retyped_levels import check_levels_mean_the_same
 from ..result import Result
 from .answers import (
     find_shared_answer_folder,
@@ -257,6 +259,8 @@ def _check_folder_can_be_continued(
                 plan, replicates=max(plan.replicates, read_manifest_and_layout(folder)[1].replicates)
             )
         check_same_corrections(folder, plan, retry, overwrite=True)
+        with warnings.catch_warnings(action="ignore"):  # the store gives the warnings
+            check_levels_mean_the_same(folder, plan, retry)
         check_user_code_unchanged(
             folder, plan, retry, limit, overwrite=True, is_quiet=True
         )  # the store gives the warnings

@@ -48,6 +48,8 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
             raise CannotContinueError(f"{folder} contains another sweep: {other}", ANOTHER_FOLDER, folder)
         manifest["files"] = files
         recorded["model"] = description["model"]  # the file of the model can have moved
+        if not plan.origin.is_restored:  # only the user's own call can complete an earlier manifest
+            recorded.update(typed=description["typed"], ambiguous=description["ambiguous"])
         manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
         # another version of accord may have more frames; further columns come with the first new runs
         for frame, columns in with_recorded_meanings(description["columns"], recorded["columns"]).items():

@@ -35,6 +35,7 @@ from .layout import Layout
 from .locking import Lock
 from .other_programs import protect
 from .refusal import CannotContinueError
+from .restored_levels import list_ambiguous_factors
 from .writing import write_file_atomically
 
 __all__ = [
@@ -202,9 +203,7 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
                 raise ValueError("the number of replicates, the levels of a factor or its column is missing")
             # folders of earlier versions do not declare the column `model`
             columns["runs"] = {"run": columns["runs"]["run"], "model": MODEL, **columns["runs"]}
-            if get_stored_files(folder, manifest).checksums or has_doubtful_texts(
-                manifest["identity"]["factors"]
-            ):
+            if _do_rows_need_folder(folder, manifest):
                 columns["runs"].setdefault("results_folder", RESULTS_FOLDER)
             part: Part | Needed | None = Part.of(manifest["part"]) if manifest.get("part") else None
             if manifest.get("needed"):
@@ -239,6 +238,15 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
         f"{path} has format {number}, and this version of accord reads format {FORMAT}",
         "use the version that wrote it",
         folder,
+    )
+
+
+def _do_rows_need_folder(folder: Path, manifest: Mapping[str, Any]) -> bool:
+    """Return whether a run can be rebuilt only with the folder's copies of files, or with its exact levels."""
+    return bool(
+        get_stored_files(folder, manifest).checksums
+        or has_doubtful_texts(manifest["identity"]["factors"])
+        or list_ambiguous_factors(manifest)
     )
 
 

@@ -32,9 +32,10 @@ from ..maintenance.answers import find_lost_answers, packed
 from ..maintenance.corrections import CORRECTIONS
 from ..maintenance.growing import grow
 from ..maintenance.mixtures import check_same_corrections
+from ..maintenance.retyped_levels import check_levels_mean_the_same
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
-from ..user_code.given_classes import collect_given_classes
+from ..user_code.given_classes import collect_given_classes, read_given_classes
 from ..user_code.model_source import ModelSource
 from ..user_code.origins import INCOMPLETE, VALUE
 from ..user_code.own_parts import collect_part_origins, store_parts
@@ -245,6 +246,7 @@ class Store:
     def _check_stored_runs(self, plan: Plan, retry: Collection[str], *, overwrite: bool) -> Repeat:
         """Refuse a folder whose runs come from other code, and keep what repeats of these runs have shown."""
         check_same_corrections(self.folder, plan, retry, overwrite)
+        check_levels_mean_the_same(self.folder, plan, retry)
         repeat = check_user_code_unchanged(self.folder, plan, retry, self._time_limit, overwrite=overwrite)
         self._changed = repeat.changed
         self._lasting = repeat.lasting
@@ -311,6 +313,7 @@ class Store:
             "started": now("microseconds"),
             "finished": None,
             "found": int(self.done.sum()),
+            "keeps_typed": True,  # the versions up to 0.10.0 resumed a sweep from its labels
             **self._doubts,
             **get_command_and_platform(),
             "git": git(),
@@ -349,7 +352,10 @@ class Store:
         if parts:
             self._manifest["parts"] = parts
         classes = collect_given_classes(self.plan.model, self.plan.design.levels)
-        if classes or "classes" in self._manifest:
+        # a restored plan lacks the classes of values that it could not load, but the next session may find them
+        has_value_classes = any(given.form == "value" for given in read_given_classes(self._manifest))
+        keeps_entry = self.plan.origin.is_restored and has_value_classes
+        if not keeps_entry and (classes or "classes" in self._manifest):
             self._manifest["classes"] = [given.to_json(self.folder) for given, _ in classes]
         sources += [source for _, source in classes]
 

@@ -33,7 +33,7 @@ _CONTROL = Column(
 RESULTS_FOLDER = Column(
     "str", "1", "folder of the results, with copies of the files of yours that the runs read"
 )
-"""The column `results_folder`, which a frame has only if its runs read the user's files, or have recorded answers."""
+"""The column `results_folder`, which a frame has only if its runs cannot be rebuilt from their cells alone."""
 _WITH_ANSWERS = Column("str", "1", "folder of the results, with the recorded answers that repeat the run")
 
 _BEFORE = {

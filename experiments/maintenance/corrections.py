@@ -63,6 +63,7 @@ DEFAULT_SCENARIO = "any Mesa model whose runs depend on the default scenario in 
 SOCIETY = "any Society"
 OWN_CODE = "any model with code of the user"
 _CONTROLLED = "any sweep with control runs"
+_RESUMED = "any sweep that was resumed"
 
 
 _ScenarioT = TypeVar("_ScenarioT", bound=Scenario)
@@ -651,6 +652,16 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         affected_runs.may_lose_listed_quorums,
         symptom=affected_runs.has_unexplained_stall,
         fits_levels=stored_parts.may_list_quorums,
+    ),
+    "typed-networks": Correction(
+        _RESUMED,
+        "a resumed sweep keeps the typed parameters of its networks, even if they equal their defaults",
+        lambda scenario: False,  # `StoredNetworks` finds it in the sizes of the runs
+    ),
+    "typed-tuples": Correction(
+        OWN_CODE,
+        "a resumed sweep gives your code its tuples, named tuples and enums with their own types",
+        lambda scenario: False,  # earlier folders have no trace of these types
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

@@ -76,6 +76,8 @@ def grow(folder: Path, plan: Plan) -> bool:
     # other versions of accord can have other defaults, and all runs use those of the first session
     described["scenario"] = manifest["plan"].get("scenario")
     described["columns"] = with_recorded_meanings(described["columns"], manifest["plan"]["columns"])
+    if plan.origin.is_restored:  # it has gained only replicates, and knows no more than the manifest
+        del described["typed"], described["ambiguous"]
     first = {"code": with_current_code(recorded, identity), "versions": recorded["versions"]}
     larger = {
         **manifest,

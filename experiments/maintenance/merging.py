@@ -40,6 +40,7 @@ from ..user_code.origins import (
     list_edited_user_code_names,
 )
 from .answers import check_same_answers, find_lost_answers, packed
+from .retyped_levels import warn_of_retyped_part
 from .rewriting import NewShards, rewritten
 from .verifying import check_intact, mend
 
@@ -80,6 +81,7 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     (first, (manifest, layout)), *others = found.items()
     for source, (other, _) in others:
         _check_same_sweep(first, manifest, source, other)
+        warn_of_retyped_part(first, manifest, source, other)
     for source in sources:
         refuse_symbolic_links(source)  # their files are copied
         check_intact(source, *found[source])

@@ -7,6 +7,7 @@ from typing import Any
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form
 from ..expected_cautions import EXPECTED_CAUTIONS_KEY
+from ..folders.restored_levels import restore_factors
 from ..user_code.class_labels import rename_label
 from ..user_code.given_classes import list_unlisted_code, read_given_classes
 from ..user_code.stored_files import HERE, renamed
@@ -37,12 +38,24 @@ def _fits_study_file(manifest: Mapping[str, Any]) -> bool:
     plan = manifest["plan"]
     if plan["side_by_side"] or "listed_seeds" in plan:
         return False  # a study cannot pair levels, and has one seed
-    if any(None in levels for levels in plan["factors"].values()):
-        return False  # TOML has no null
+    if not _fits_toml(restore_factors(manifest)):
+        return False
     if list_unlisted_code(manifest):
         return False
+    classes = read_given_classes(manifest)
+    if any(given.form == "value" for given in classes):
+        return False
     # a study can name only files that can be imported alone
-    return not any(given.obstacle or "/" in given.key for given in read_given_classes(manifest))
+    return not any(given.obstacle or "/" in given.key for given in classes)
+
+
+def _fits_toml(value: Any) -> bool:
+    """Return whether TOML can express a value. It has no null and no tuples, and its keys are strings."""
+    if type(value) is dict:
+        return all(type(key) is str and _fits_toml(item) for key, item in value.items())
+    if type(value) is list:
+        return all(map(_fits_toml, value))
+    return type(value) in (bool, int, float, str)
 
 
 def _format_header(manifest: Mapping[str, Any]) -> list[str]:
@@ -69,7 +82,7 @@ def _format_header(manifest: Mapping[str, Any]) -> list[str]:
 def _insert_addresses(manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
     """Return the levels of each factor, with the addresses of the user's classes in the place of their names."""
     addresses = {name: origin["address"] for name, origin in manifest.get("parts", {}).items()}
-    factors = renamed(manifest["plan"]["factors"], addresses)
+    factors = renamed(restore_factors(manifest), addresses)
 
     levels = {factor: list(labels) for factor, labels in factors.items()}
     for given in read_given_classes(manifest):

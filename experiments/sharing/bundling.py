@@ -358,6 +358,11 @@ class _Content:
                 },
             },
         }
+        if "typed" in plan:
+            new["plan"]["typed"] = {
+                factor: [self._new_level(form, names) for form in forms]
+                for factor, forms in plan["typed"].items()
+            }
         if self.answers:
             new["answers"] = len(self.answers)
         if "wording" in old:

@@ -22,7 +22,8 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_valida
 from ...agents.language.answer_files import is_answer
 from ...agents.language.records import kept_in
 from ...core.errors import InputError, UnknownNameError
-from ...core.parameters import get_public_name
+from ...core.parameters import Parameters, get_public_name, has_own_code
+from ...core.typed_text import format_as_typed
 from ...models.agreement import AgreementModel
 from ...models.files import text as decoded
 from ...models.messages.simulation import START, TIMER, Choice, Coin
@@ -32,7 +33,7 @@ from ...models.networks.wrappers import list_given_networks
 from ...models.parties.table_parts import FromFrame, find_table_parts
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
-from ..designs.levels import level_to_label
+from ..designs.levels import level_to_label, make_repr_stable
 from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.links import check_destination
@@ -95,9 +96,7 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     head = {
         "format": _WITH_ANSWERS if answers else without_answers,
         "model": relative(get_model_address(type(model)), Path(path).parent),
-        "scenario": {
-            field: level_to_label(getattr(scenario, field)) for field in type(scenario).model_fields
-        },
+        "scenario": {field: _format_level(getattr(scenario, field)) for field in type(scenario).model_fields},
         "seed": model.seed.number,
         "replicate": model.seed.replicate,
         "verdict": {name: judgement.status.value for name, judgement in model.verdict.items()},
@@ -121,6 +120,13 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     path.parent.mkdir(parents=True, exist_ok=True)
     write_file_atomically(path, lambda file: file.write(text.encode()))
     return path
+
+
+def _format_level(level: Any) -> Any:
+    """Return the label of a level. The parts of the user keep their tuples."""
+    if isinstance(level, Parameters) and has_own_code(level):
+        return make_repr_stable(format_as_typed(level))
+    return level_to_label(level)
 
 
 def run_text(content: Mapping[str, Any]) -> str:

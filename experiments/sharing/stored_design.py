@@ -7,7 +7,6 @@ from typing import Any
 
 from ...models.agreement import AgreementModel
 from ..designs.design import Design
-from ..designs.levels import restore_level
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
 from ..user_code.class_loading import ClassLoader
@@ -31,7 +30,7 @@ def restore_model_and_design(
     contents = manifest["identity"]["factors"]
     levels = {}
     for factor, stored in layout.design.levels.items():
-        originals = tuple(map(restore_level, stored, contents[factor]))
+        originals = tuple(loader.restore_level(factor, place) for place in range(len(stored)))
         labels = files.replace_changed_files_by_copies(originals, exact=False)
         levels[factor] = tuple(
             loader.rebuild_level(model_class, factor, place, label, contents[factor][place])

@@ -14,11 +14,11 @@ from ...core.parameters import Parameters
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction, is_function
 from ..designs.design import Design
-from ..designs.levels import restore_level
 from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.layout import Layout
 from ..folders.manifest import get_original_defaults, get_stored_files
+from ..maintenance.stored_networks import StoredNetworks
 from ..user_code.class_loading import ClassLoader
 from ..user_code.given_classes import describe_unlisted_code
 from ..user_code.loading import get_model_address
@@ -54,6 +54,8 @@ class StoredRun:
         `sweep_plan` is the plan of the whole sweep, if this process still has it. A given `model` takes precedence.
         """
         plan, identity = self.prepare_plan(sweep_plan, model)
+        stored = StoredNetworks(self.folder, self.manifest, self.layout, lambda _: plan.scenario(0))
+        stored.require_same(self.number)
 
         def repeat_run() -> AgreementModel:
             with recorded_in(self.folder):
@@ -70,16 +72,14 @@ class StoredRun:
         point = self.number // self.layout.replicates
         files = get_stored_files(self.folder, self.manifest)
 
-        settings = (sweep_plan or self.layout).design.point(point)
         contents = read_point_levels(self.manifest, self.layout, point)
-        settings = {factor: restore_level(level, contents[factor]) for factor, level in settings.items()}
-        settings = files.replace_changed_files_by_copies(settings)
-        design = Design({factor: (level,) for factor, level in settings.items()})
         seed = int(self.layout.design.derive_point_seeds(point, self.layout.seed))
 
         if sweep_plan is None:
-            plan = replace(self._rebuild_plan(model, design, seed), listed_seeds=self.layout.listed_seeds)
+            plan = replace(self._rebuild_plan(model, seed), listed_seeds=self.layout.listed_seeds)
         else:
+            settings = files.replace_changed_files_by_copies(sweep_plan.design.point(point))
+            design = Design({factor: (level,) for factor, level in settings.items()})
             points = replace(sweep_plan.points, scenarios={})
             plan = replace(sweep_plan, design=design, seed=seed, points=points)
 
@@ -89,7 +89,7 @@ class StoredRun:
         self._check_network_functions(plan)
         return replace(plan, constants=get_original_defaults(self.manifest)), identity
 
-    def _rebuild_plan(self, model: type[AgreementModel] | str | None, design: Design, seed: int) -> Plan:
+    def _rebuild_plan(self, model: type[AgreementModel] | str | None, seed: int) -> Plan:
         """Return the plan of the run's point, with the given model or the one that the folder names."""
         point = self.number // self.layout.replicates
         contents = read_point_levels(self.manifest, self.layout, point)
@@ -100,10 +100,13 @@ class StoredRun:
         if ":" in get_model_address(model_class):
             ModelSource.of(get_model_address(model_class), loaded=True).remember()
 
-        levels = {}
-        for factor, (place,) in self.layout.design.find_level_indices([point]).items():
-            (label,) = design.levels[factor]
-            levels[factor] = (loader.rebuild_level(model_class, factor, place, label, contents[factor]),)
+        places = self.layout.design.find_level_indices([point])
+        settings = {factor: loader.restore_level(factor, place) for factor, (place,) in places.items()}
+        settings = get_stored_files(self.folder, self.manifest).replace_changed_files_by_copies(settings)
+        levels = {
+            factor: (loader.rebuild_level(model_class, factor, place, settings[factor], contents[factor]),)
+            for factor, (place,) in places.items()
+        }
 
         record = self.manifest["identity"]["record"]
         try:

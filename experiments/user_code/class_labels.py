@@ -54,7 +54,8 @@ def insert_classes(label: Any, content: Any, loaded: Mapping[str, Any]) -> Any:
         return dict(insert_classes([*label.items()], None, loaded))
     if isinstance(label, list | tuple):
         contents: Sequence[Any] = content or [None] * len(label)
-        return type(label)(insert_classes(*pair, loaded) for pair in zip(label, contents, strict=True))
+        build = getattr(label, "_make", type(label))  # a named tuple has its own way
+        return build(insert_classes(*pair, loaded) for pair in zip(label, contents, strict=True))
     if not isinstance(label, str):
         return label
 

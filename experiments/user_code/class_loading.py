@@ -16,14 +16,16 @@ from typing import Any
 
 from ...core.catalogue import resolve_labels
 from ...core.code_owners import find_installed_package
-from ...core.errors import InputError
+from ...core.errors import InputError, SettingWarning
 from ...core.parameters import Parameters
 from ...core.shell import format_shell_command
 from ...core.text_form import parse_text_form
+from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.factors import build_part
 from ..designs.levels import level_to_label
+from ..folders.restored_levels import find_imported_class, restore_typed_level
 from .class_labels import insert_classes, remove_checksum
 from .given_classes import (
     GivenClass,
@@ -85,6 +87,14 @@ class ClassLoader:
                 self._loaded[other.address] = _find_definition(model.__module__, other.name)
         return model
 
+    def restore_level(self, factor: str, place: int) -> Any:
+        """Return a level as it was typed, with the user's enums and named tuples. Warn if their classes are missing."""
+
+        def warn_of_loss(reason: str) -> None:
+            warn_at_user_line(f"{factor}: {reason}", SettingWarning)
+
+        return restore_typed_level(self._manifest, factor, place, self._load_value_class, warn_of_loss)
+
     def rebuild_level(
         self, model: type[AgreementModel], factor: str, place: int, label: Any, content: Any
     ) -> Any:
@@ -128,6 +138,12 @@ class ClassLoader:
         for given in self.classes:
             if named := self._find_named_file(given):
                 read_module_source(*named).remember()
+
+    def _load_value_class(self, name: str) -> Any:
+        for given in self.classes:
+            if given.form == "value" and given.label == name:
+                return self._load_class(given)
+        return find_imported_class(name)  # a class of a library is not listed
 
     def _load_class(self, given: GivenClass) -> Any:
         found = self._loaded.get(given.address)
@@ -200,6 +216,9 @@ def _defines_name(file: Path, name: str) -> bool:
     except SyntaxError as error:
         raise InputError(f"{file}, line {error.lineno}: SyntaxError: {error.msg}") from None
     names = [node.name for node in ast.walk(tree) if isinstance(node, ast.ClassDef | ast.FunctionDef)]
+    for node in tree.body:
+        if isinstance(node, ast.Assign) and isinstance(node.value, ast.Call):  # as in Door = namedtuple(...)
+            names += [target.id for target in node.targets if isinstance(target, ast.Name)]
     return name.partition(".")[0] in names
 
 

@@ -17,6 +17,7 @@ from ...core.parameters import OWN_NAME, Parameters, get_public_name, is_of_acco
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.levels import PLAIN, level_to_label
+from ..designs.typed_levels import has_recipe, name_value_class
 from .level_contents import code_in
 from .loading import get_model_address, make_address_absolute, relative
 from .model_source import ModelSource
@@ -34,8 +35,11 @@ __all__ = [
     "select_classes",
 ]
 
-Form = Literal["model", "part", "network", "plain", "object"]
-"""How a sweep uses code. A plain level is the class itself, and an object cannot be rebuilt from its label."""
+Form = Literal["model", "part", "network", "plain", "value", "object"]
+"""How a sweep uses code. A plain level is the class itself, and an object cannot be rebuilt from its label.
+
+A value is the member of an enum or a named tuple. Its typed form names its class, which therefore lists no levels.
+"""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -131,7 +135,10 @@ def collect_given_classes(
         found = {key: dict.fromkeys(_find_code(level)) for key, level in distinct.items()}
         for place, level in enumerate(values):
             for use in found[id(level)]:
-                uses.setdefault(use, {}).setdefault(factor, []).append(place)
+                places = uses.setdefault(use, {})
+                _, form, _ = use
+                if form != "value":
+                    places.setdefault(factor, []).append(place)
     return [_describe_code(*use, places) for use, places in uses.items()]
 
 
@@ -152,7 +159,12 @@ def locate_import_folder(file: Path, module: str) -> Path:
 
 def _find_code(level: Any, *, is_parameter: bool = False) -> Iterator[tuple[Any, Form, str]]:
     """Yield each class and function of the user in a level, with its form and its label."""
-    if isinstance(level, FromFunction):
+    if has_recipe(level) and not is_parameter:
+        if _is_users_code(type(level)):
+            yield type(level), "value", name_value_class(type(level))
+        if isinstance(level, tuple):
+            yield from _find_code([*level])
+    elif isinstance(level, FromFunction):
         function = level.function
         if not isinstance(function, FunctionType) or function.__name__ == "<lambda>":
             inner = code_in(function)

@@ -23,6 +23,11 @@ class FittedScenario(PartyScenario):
     def _fit_default(self, nodes: int) -> Parameters:
         """Return the default of the parameter `fitted` for a number of parties."""
 
+    @property
+    def has_fitted_default(self) -> bool:
+        """Whether the network has kept its size, and the parameter `fitted` follows it."""
+        return self.fitted in self._defaults
+
     def _size_network(self) -> None:
         super()._size_network()
         has_own_default = not is_of_accord(type(self)) and self.fitted in read_annotations(type(self))
@@ -36,7 +41,7 @@ class FittedScenario(PartyScenario):
     def list_notes_on_inputs(self, others: Sequence[Scenario] = ()) -> list[str]:
         """Return the notes on the parameters, including a default that accord adapted."""
         notes = super().list_notes_on_inputs(others)
-        if self.fitted in self._defaults:
+        if self.has_fitted_default:
             chosen = self._defaults[self.fitted]
             notes.append(
                 f"the network has {self._needed_nodes()} nodes, so accord chose {self.fitted}={chosen}"

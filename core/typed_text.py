@@ -1,0 +1,91 @@
+"""Typed texts: the text form of a part with all the parameters that the user gave.
+
+The label of ``ring(n=20)`` is "ring", because it omits defaults. But a market gives "ring" the size that it needs,
+whereas ``ring(n=20)`` keeps its 20 nodes. A text from which the part is built again must therefore state them.
+"""
+
+from collections.abc import Collection, Mapping
+from typing import Any, get_origin
+
+from .by_party import ByParty
+from .parameters import Parameters, get_public_name, is_of_accord, list_changed_parameters
+from .text_form import text_to_value, written
+
+__all__ = ["format_as_typed", "format_parameter", "format_with_tuples", "keeps_given_type"]
+
+
+def format_as_typed(value: Any, without: Collection[str] = ()) -> str:
+    """Return a text form that also has the given parameters which equal their defaults, except those in `without`.
+
+    >>> from accord.models.networks.topologies import topologies
+    >>> network = topologies.choose("shuffled(of=grid(rows=10, columns=3))")
+    >>> str(network), format_as_typed(network)
+    ('shuffled(of=grid(columns=3))', 'shuffled(of=grid(rows=10, columns=3))')
+    """
+    if isinstance(value, list | tuple):
+        return f"[{', '.join(map(format_as_typed, value))}]"
+    if isinstance(value, ByParty):
+        return value.format_parts(format_as_typed)
+    if not _has_usual_text(value):
+        return written(value)
+    return " + ".join(_format_call(part, without) for part in value.joined)
+
+
+def format_parameter(part: Parameters, name: str) -> str:
+    """Return the typed text of a parameter's value. It keeps tuples only if the user's code can notice them."""
+    value = vars(part)[name]
+    return format_with_tuples(value) if keeps_given_type(part, name) else format_as_typed(value)
+
+
+def format_with_tuples(value: Any) -> str:
+    """Return the typed text of a value, but in Python's notation if its tuples would otherwise become lists.
+
+    >>> format_with_tuples((9, 0)), format_with_tuples(["a", "b"])
+    ('(9, 0)', '[a, b]')
+    """
+    return repr(value) if _is_literal_with_tuples(value) else format_as_typed(value)
+
+
+def keeps_given_type(part: Parameters, name: str) -> bool:
+    """Return whether the user's code gets a parameter without conversion, so that a tuple differs from a list."""
+    annotation = type(part).model_fields[name].annotation
+    is_converted = (get_origin(annotation) or annotation) in (list, tuple, type(vars(part)[name]))
+    return not is_of_accord(type(part)) and not is_converted
+
+
+def _has_usual_text(value: Any) -> bool:
+    return isinstance(value, Parameters) and type(value).__str__ is Parameters.__str__
+
+
+def _format_call(part: Parameters, without: Collection[str]) -> str:
+    """Return the text of one of the parts that ``+`` joins."""
+    if not _has_usual_text(part):
+        return str(part)
+
+    changed = list_changed_parameters(part)
+    settings = []
+    for name in type(part).model_fields:
+        value = vars(part)[name]
+        is_stated = name in part.model_fields_set and name not in without and _can_be_typed(value)
+        if name in changed or is_stated:
+            settings.append(f"{name}={format_parameter(part, name)}")
+
+    entry = get_public_name(type(part))
+    return f"{entry}({', '.join(settings)})" if settings else entry
+
+
+def _can_be_typed(value: Any) -> bool:
+    """Return whether a value has a text form. A default such as a function or an array has none."""
+    if type(value) in (list, tuple):
+        return all(map(_can_be_typed, value))
+    return type(value) in (bool, int, float, str, type(None)) or _has_usual_text(value)
+
+
+def _is_literal_with_tuples(value: Any) -> bool:
+    """Return whether Python's notation restores a value, and accord's does not, because it turns tuples into lists."""
+    if not isinstance(value, list | tuple | Mapping):
+        return False
+    text = repr(value)
+    restored = text_to_value(text)
+    is_literal = type(restored) is type(value) and repr(restored) == text
+    return is_literal and repr(text_to_value(written(value))) != text

@@ -1,0 +1,149 @@
+"""Retyped levels: a folder gets new runs only if its levels still mean what they meant for the stored runs.
+
+Two calls can have equal labels and identities, but other runs. For example, `network.n` keeps the five hubs of
+``complete-bipartite(a=5)``, but not those of "complete-bipartite".
+"""
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...core.errors import InputError, SettingWarning, shorten_text
+from ...core.typed_text import format_as_typed
+from ...core.user_line import warn_at_user_line
+from ...models.scenario import Scenario
+from ..designs.plan import Plan
+from ..designs.typed_levels import describe_typed_levels
+from ..folders.claiming import claim_folder
+from ..folders.layout import Layout
+from ..folders.manifest import read_manifest_and_layout
+from ..folders.refusal import ANOTHER_FOLDER, CannotContinueError
+from ..folders.restored_levels import is_network_known, list_ambiguous_factors, restore_typed_level
+from ..folders.shards import read_run_numbers_and_statuses
+from .growing import locate_points_in_larger_plan
+from .stored_networks import StoredNetworks
+
+__all__ = ["check_levels_mean_the_same", "warn_of_retyped_part"]
+
+
+def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None:
+    """Refuse a folder if a plan gives its runs other networks, and warn if it gives the user's code other types."""
+    if str(folder) in plan.history.opened:
+        return
+    manifest, layout = read_manifest_and_layout(folder)
+    typed = describe_typed_levels(plan.model, plan.design.levels)
+    ambiguous = {*list_ambiguous_factors(manifest), *typed["ambiguous"]}
+    if not ambiguous and "network" not in layout.design.levels:
+        return
+
+    places = locate_points_in_larger_plan(folder, plan)
+    if places is None:
+        claim_folder(folder, plan)  # refuses another sweep
+        places = np.arange(len(layout.design))
+    finished, statuses = _read_finished_runs(folder, layout)
+    if not len(finished):
+        return
+
+    def build_scenario(point: int) -> Scenario:
+        return plan.points.scenarios.get(int(places[point])) or plan.scenario(int(places[point]))
+
+    if not plan.origin.is_restored:
+        points = np.unique(finished // layout.replicates)
+        if "network" in ambiguous:
+            _refuse_retyped_networks(folder, manifest, layout, plan, places, points)
+        for factor in sorted(ambiguous - {"network"}):
+            _warn_of_other_types(folder, manifest, layout, plan, places, factor, typed["typed"])
+
+    is_complete = sum(status not in retry for status in statuses) >= plan.layout.wanted.sum()
+    _refuse_other_sizes(StoredNetworks(folder, manifest, layout, build_scenario), plan, is_complete)
+
+
+def warn_of_retyped_part(
+    folder: Path, manifest: Mapping[str, Any], part: Path, other: Mapping[str, Any]
+) -> None:
+    """Warn if two parts of a sweep got levels with the same labels in different forms."""
+    if "typed" not in manifest["plan"] or "typed" not in other["plan"]:
+        return
+    for factor in sorted({*list_ambiguous_factors(manifest), *list_ambiguous_factors(other)}):
+        if manifest["plan"]["typed"].get(factor) != other["plan"]["typed"].get(factor):
+            warn_at_user_line(
+                f"{folder} and {part} got {factor} in different forms, such as ring and ring(n=20), or a list and a "
+                "tuple, which can change the runs; compute all parts with the same call",
+                SettingWarning,
+            )
+
+
+def _read_finished_runs(folder: Path, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
+    with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
+        return read_run_numbers_and_statuses(folder, layout)
+    return np.zeros(0, dtype=np.int64), []
+
+
+def _refuse_other_sizes(stored: StoredNetworks, plan: Plan, is_complete: bool) -> None:
+    difference = stored.find_difference()
+    if difference is None:
+        return
+    if not plan.origin.is_restored:  # the user's call has the typed levels
+        difference = difference._replace(is_mixed=True)
+
+    advice = difference.advise()
+    # a correct and complete folder needs no runs, so it does not matter that its sweep cannot be rebuilt
+    if difference.has_other_cause or (is_complete and not difference.is_mixed):
+        warn_at_user_line(f"{difference.description}; {advice}", SettingWarning)
+    else:
+        raise CannotContinueError(difference.description, advice, stored.folder)
+
+
+def _refuse_retyped_networks(
+    folder: Path,
+    manifest: Mapping[str, Any],
+    layout: Layout,
+    plan: Plan,
+    places: NDArray[np.int64],
+    points: NDArray[np.int64],
+) -> None:
+    """Refuse a folder if its typed networks give other scenarios. Their sizes can be equal, as for two tori."""
+    indices = layout.design.find_level_indices(points)["network"]
+    for point, index in zip(places[points].tolist(), indices.tolist(), strict=True):
+        levels = plan.design.point(point)
+        before = restore_typed_level(manifest, "network", index)
+        now = format_as_typed(levels.get("network"))
+        if before == now or not is_network_known(manifest, index):
+            continue
+        try:
+            earlier = vars(plan.model.Scenario(**{**levels, "network": before}))["network"]
+        except InputError:  # the text names a class of the user
+            continue
+        if earlier.size_parameters and earlier != vars(plan.scenario(point))["network"]:
+            reason = f"{folder} contains another sweep: network was {before} and is now {now}"
+            raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
+
+
+def _warn_of_other_types(
+    folder: Path,
+    manifest: Mapping[str, Any],
+    layout: Layout,
+    plan: Plan,
+    places: NDArray[np.int64],
+    factor: str,
+    typed: Mapping[str, list[Any]],
+) -> None:
+    """Warn if a level is now a list in place of a tuple, for example. The user's code may well accept both."""
+    if "typed" not in manifest["plan"]:
+        return
+    old_indices = layout.design.find_level_indices(np.arange(len(places)))[factor]
+    new_indices = plan.design.find_level_indices(places)[factor]
+    for old, new in sorted({*zip(old_indices.tolist(), new_indices.tolist(), strict=True)}):
+        before = manifest["plan"]["typed"][factor][old] if factor in manifest["plan"]["typed"] else None
+        now = typed[factor][new] if factor in typed else None
+        if before != now:
+            warn_at_user_line(
+                f"{factor}={shorten_text(layout.design.levels[factor][old])} now has another type than in the runs in "
+                f"{folder}, such as a list for a tuple; if this matters to your code, use another folder",
+                SettingWarning,
+            )
+            return

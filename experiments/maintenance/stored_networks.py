@@ -1,0 +1,181 @@
+"""Stored networks: runs are added or repeated only with the networks that the stored runs had.
+
+The identity of a sweep has its levels, but not the sizes that a model derives from them. The columns `nodes` and
+`edges` show these in the folders of all versions. They also reveal a *mixed* folder, which a version up to 0.10.0 has
+resumed with other networks than the typed ones.
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+
+from ...core.errors import InputError, SettingWarning
+from ...core.parameters import has_own_code, is_of_accord
+from ...core.user_line import warn_at_user_line
+from ...models.networks.built import build
+from ...models.networks.topologies import Topology, find_innermost_topology
+from ...models.parties.fitted import FittedScenario
+from ...models.parties.scenario import PartyScenario
+from ...models.scenario import Scenario
+from ...models.seeds import Purpose, Seed
+from ..folders.layout import Layout
+from ..folders.restored_levels import is_network_known
+from ..folders.sessions import list_sessions_with_their_runs
+from ..folders.shards import read_run_numbers_and_statuses, read_table
+from ..user_code.provenance import read_package_versions
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["StoredNetworks"]
+
+_MAX_CHECKED_RUNS = 200
+_DRAWING_PACKAGES = ("networkx", "numpy", "scipy")
+
+
+class Difference(NamedTuple):
+    """A stored run whose network differs from the one that its settings give now."""
+
+    description: str
+    has_other_cause: bool
+    """Whether a new version of a package, or the user's code, can explain it."""
+    is_mixed: bool
+    """Whether the stored runs are wrong. Otherwise, the folder may only lack the typed form of the network."""
+
+    def advise(self) -> str:
+        """Return what the user can do."""
+        if self.has_other_cause:
+            return "a new version of a package or of your code can cause this; to be safe, use another folder"
+        if self.is_mixed:
+            return "to compute all runs again, repeat the sweep with another folder"
+        return (
+            "the folder does not say how this network was typed; repeat your call of sweep with this folder, which "
+            "completes it and keeps all runs"
+        )
+
+
+@dataclass(frozen=True)
+class StoredNetworks:
+    """The sizes of the networks in a folder. `build_scenario` returns the present scenario of one of its points."""
+
+    folder: Path
+    manifest: Mapping[str, Any]
+    layout: Layout
+    build_scenario: Callable[[int], Scenario]
+
+    def require_same(self, run: int | None = None) -> None:
+        """Raise InputError if a run, or any run, would be repeated on another network. Warn if this is uncertain."""
+        difference = self.find_difference(run)
+        if difference is None:
+            return
+        message = f"{difference.description}; {difference.advise()}"
+        if not difference.has_other_cause:
+            raise InputError(message)
+        warn_at_user_line(message, SettingWarning)
+
+    def find_difference(self, run: int | None = None) -> Difference | None:
+        """Compare a run, or some runs of each session, with the present settings. A certain difference comes first."""
+        if "network" not in self.layout.design.levels or "nodes" not in self.layout.columns["runs"]:
+            return None
+        if run is not None and not self._is_size_derived(self.build_scenario(run // self.layout.replicates)):
+            return None
+
+        differences = {}
+        agreeing = set()
+        for number, nodes, edges, session in self._sample_sizes(run):
+            scenario = self.build_scenario(number // self.layout.replicates)
+            if not self._is_size_derived(scenario):
+                continue
+            if description := self._describe_other_size(scenario, number, nodes, edges):
+                differences[number] = description, _has_other_cause(scenario, session)
+            else:
+                agreeing.add(self._name_network(number))
+        if not differences:
+            return None
+
+        first = min(differences, key=lambda number: differences[number][1])
+        (place,) = self.layout.design.find_level_indices([first // self.layout.replicates])["network"]
+        has_both_sizes = not agreeing.isdisjoint(map(self._name_network, differences))
+        return Difference(*differences[first], is_network_known(self.manifest, place) or has_both_sizes)
+
+    def _sample_sizes(self, run: int | None) -> list[tuple[int, int, int | None, Mapping[str, Any]]]:
+        """Return the number, the nodes, the edges and the session of some runs. Failed runs have no sizes."""
+        kept = None if run is None else np.array([run])
+        try:
+            table = read_table(self.folder, "runs", self.layout, kept, ("run", "nodes", "edges"))
+            finished, _ = read_run_numbers_and_statuses(self.folder, self.layout)
+        except InputError:  # the next session reports damaged shards, and repeats their runs
+            return []
+        sizes: pd.DataFrame = (
+            table.to_pandas().reindex(columns=["run", "nodes", "edges"]).dropna(subset="nodes")
+        )
+        if self.manifest["plan"].get("counts_final_links"):
+            sizes["edges"] = np.nan
+
+        sessions = list_sessions_with_their_runs(self.manifest, finished)
+        session_of_run = np.zeros(self.layout.total, dtype=np.intp)
+        for index, session in enumerate(sessions):
+            for first, last in session["runs"]:
+                session_of_run[first : last + 1] = index
+
+        # a session gives all runs of a point the same scenario, so two different sizes are enough
+        numbers = sizes["run"].to_numpy(dtype=np.int64)
+        sizes = sizes.assign(session=session_of_run[numbers], point=numbers // self.layout.replicates)
+        sizes = (
+            sizes.drop_duplicates(["session", "point", "nodes", "edges"])
+            .groupby(["session", "point"])
+            .head(2)
+        )
+        sample = sizes.iloc[:: len(sizes) // _MAX_CHECKED_RUNS + 1].astype(float)
+        return [
+            (int(number), int(nodes), None if np.isnan(edges) else int(edges), sessions[int(session)])
+            for number, nodes, edges, session, _ in sample.itertuples(index=False)
+        ]
+
+    def _is_size_derived(self, scenario: Scenario) -> bool:
+        """Return whether accord has chosen parameters of the network, or can fit other parameters to it."""
+        network = vars(scenario).get("network")
+        if not isinstance(scenario, PartyScenario) or not isinstance(network, Topology):
+            return False
+        has_parameter_n = "n" in type(find_innermost_topology(network)).model_fields
+        is_converted = "network.n" in self.layout.design.levels and not has_parameter_n
+        return is_converted or scenario.is_resized or isinstance(scenario, FittedScenario)
+
+    def _describe_other_size(self, scenario: Any, run: int, nodes: int, edges: int | None) -> str:
+        """Return how the network of a scenario differs from the stored sizes; empty if it does not."""
+        if not scenario.network.is_random and scenario.network.size == (nodes, edges):
+            return ""
+
+        point, replicate = divmod(run, self.layout.replicates)
+        seed = Seed(int(self.layout.design.derive_point_seeds(point, self.layout.seed)), replicate)
+        try:
+            network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
+        except InputError:  # the run itself reports this
+            return ""
+        # some models ignore the directions of links
+        if nodes == network.n and (edges in (None, network.m) or edges == network.undirected().m):
+            return ""
+
+        stored_size = f"{nodes} nodes" if edges is None else f"{nodes} nodes and {edges} links"
+        return (
+            f"run {run} in {self.folder} had {stored_size}, but its settings now give "
+            f"network={scenario.network} with {network.n} nodes and {network.m} links"
+        )
+
+    def _name_network(self, run: int) -> str:
+        """Return the labels of the factors that describe the network of a run."""
+        point = self.layout.design.point(run // self.layout.replicates)
+        return repr([level for factor, level in point.items() if factor.partition(".")[0] == "network"])
+
+
+def _has_other_cause(scenario: Any, session: Mapping[str, Any]) -> bool:
+    """Return whether something else than the settings can have changed the network of a session's run."""
+    if not is_of_accord(type(scenario)) or has_own_code(scenario.network):
+        return True
+    is_drawn = hasattr(find_innermost_topology(scenario.network), "draw")
+    before = session.get("versions", {})
+    now = read_package_versions()
+    return is_drawn and any(before.get(package) != now.get(package) for package in _DRAWING_PACKAGES)
