@@ -151,7 +151,7 @@ def _follow_recipe(form: Mapping[str, Any], plain: Any, find_class: Callable[[st
         if issubclass(kind, Enum):
             return kind[form["member"]] if form["recipe"] == "member" else kind(plain)
         if issubclass(kind, tuple):
-            return kind._make(plain)  # type: ignore[attr-defined]
+            return kind._make(plain)
     raise InputError(f"{form['class']} no longer has this value; undo this change")
 
 

@@ -15,12 +15,13 @@ import numpy as np
 from ...core.errors import InputError, SettingWarning
 from ...core.parameters import has_own_code, is_of_accord
 from ...core.user_line import warn_at_user_line
+from ...models.mesa_model.society_scenario import SocietyScenario
 from ...models.networks.built import build
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.fitted import FittedScenario
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
-from ...models.seeds import Purpose, Seed
+from ...models.seeds import ListedSeed, Purpose, Seed
 from ..folders.layout import Layout
 from ..folders.restored_levels import is_network_known
 from ..folders.sessions import list_sessions_with_their_runs
@@ -112,8 +113,6 @@ class StoredNetworks:
         sizes: pd.DataFrame = (
             table.to_pandas().reindex(columns=["run", "nodes", "edges"]).dropna(subset="nodes")
         )
-        if self.manifest["plan"].get("counts_final_links"):
-            sizes["edges"] = np.nan
 
         sessions = list_sessions_with_their_runs(self.manifest, finished)
         session_of_run = np.zeros(self.layout.total, dtype=np.intp)
@@ -146,11 +145,16 @@ class StoredNetworks:
 
     def _describe_other_size(self, scenario: Any, run: int, nodes: int, edges: int | None) -> str:
         """Return how the network of a scenario differs from the stored sizes; empty if it does not."""
+        # a society and the events of a dispatch change links, which their runs count at the end
+        if isinstance(scenario, SocietyScenario) or vars(scenario).get("events"):
+            edges = None
         if not scenario.network.is_random and scenario.network.size == (nodes, edges):
             return ""
 
         point, replicate = divmod(run, self.layout.replicates)
         seed = Seed(int(self.layout.design.derive_point_seeds(point, self.layout.seed)), replicate)
+        if self.layout.listed_seeds:
+            seed = ListedSeed(self.layout.listed_seeds[replicate])
         try:
             network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
         except InputError:  # the run itself reports this

@@ -78,6 +78,22 @@ class Walker(accord.Negotiator):
         self.opinion = float(self.door == (3, 0))
 
 
+class Faint(accord.Negotiator):
+    def step(self):
+        raise ValueError("no opinion")
+
+
+class Hermit(accord.Negotiator):
+    def step(self):
+        for neighbour in list(self.neighbours):
+            self.rewire(drop=neighbour)
+
+
+class Hermits(accord.Society):
+    def __init__(self, **settings):
+        super().__init__(Hermit, **settings)
+
+
 class Circle(accord.models.Topology):
     n: int = 20
 
@@ -223,6 +239,23 @@ def test_parts_with_other_forms_are_merged_with_a_warning():
         merge("folder")
     with pytest.raises(InputError, match="had 40 nodes and 400 links"):
         resume("folder")
+
+
+@pytest.mark.parametrize(
+    ("model", "factors"),
+    [
+        ("dispatch", {"network": "ring", "events": "link-fails(at=2, between=[0, 1])"}),
+        ("averaging", {"network": "adaptive(of=grid)", "network.n": 12, "max_steps": 5}),
+        ("averaging", {"network": "erdos-renyi(directed=true)", "initial": [[0.5] * 12], "max_steps": 1}),
+        ("market", {"network": "erdos-renyi(n=14, p=0.2, connected=giant, seed=1)", "periods": 1}),
+        ("corridor.py:Hermits", {"network": "grid", "network.n": 6, "max_steps": 2}),
+        ("averaging", {"network": "grid", "network.n": 6, "rule": "corridor.py:Faint"}),
+    ],
+)
+def test_other_correct_folders_grow(model, factors, corridor):
+    for replicates in (2, 3):
+        runs = sweep(model, factors, replicates=replicates, out="folder").runs
+    assert runs["status"].tolist() == ["failed" if "rule" in factors else "ok"] * 3
 
 
 def test_a_mesa_model_gets_the_types_of_its_levels(corridor):
