@@ -86,7 +86,7 @@ class Faint(accord.Negotiator):
 class Hermit(accord.Negotiator):
     def step(self):
         for neighbour in list(self.neighbours):
-            self.rewire(drop=neighbour)
+            self.model.rewire(self, neighbour, None)
 
 
 class Hermits(accord.Society):
