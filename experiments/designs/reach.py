@@ -12,13 +12,15 @@ from typing import Any, Self
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import Parameters, list_changed_parameters
 from ...models.agreement import AgreementModel
-from ...models.networks.topologies import Topology, find_innermost_topology
+from ...models.networks.topologies import Topology, find_innermost_topology, topologies
 from .factors import build_part
 from .levels import expand_levels, level_to_label
 
 __all__ = ["SIZE", "Reach"]
 
 SIZE = "network.n"
+_INNER = "network.of"
+_CONNECTED = "network.connected"
 
 
 @dataclass
@@ -61,6 +63,8 @@ class Reach:
                 reach._networks = treated
                 reach._add_size(dotted, controls, sizes_in_levels)
                 del dotted[SIZE]
+            if _INNER in dotted and _CONNECTED in dotted:
+                reach._add_inner_networks(dotted.pop(_INNER), dotted.pop(_CONNECTED), treated, controls)
             for factor, values in dotted.items():
                 reach._add(factor, values, treated, controls)
         reach.factors = {name: reach.factors[name] for name in factors if name in reach.factors}
@@ -80,6 +84,16 @@ class Reach:
             missed += [f"the control {level}" for level in controls if not _obstacle(level, parameter)]
             if missed:
                 self.notes.append(f"{factor} does not apply to {', '.join(missed)}")
+
+    def _add_inner_networks(
+        self, inner: tuple[Any, ...], connected: tuple[Any, ...], treated: list[Any], controls: list[Any]
+    ) -> None:
+        """Add `network.of` and `network.connected`. The latter concerns the networks that the former puts in place."""
+        self._add(_INNER, inner, treated, controls)
+        if _INNER not in self.factors:  # its column would replace the inner network of a changed level
+            return
+        kept = [level for level in treated if _obstacle(level, "of")]
+        self._add(_CONNECTED, connected, [*kept, *map(topologies.choose, inner)], controls)
 
     def _add_size(self, dotted: dict[str, tuple[Any, ...]], controls: list[Any], is_forced: bool) -> None:
         networks = [*self._networks, *controls]
@@ -107,7 +121,12 @@ class Reach:
             for factor, values in self.factors.items()
             if factor == SIZE or not _obstacle(point[factor.partition(".")[0]], factor.partition(".")[2])
         }
+        is_inner_replaced = _INNER in taken and _CONNECTED in self.factors
+        if is_inner_replaced:
+            taken[_CONNECTED] = self.factors[_CONNECTED]
         combinations = [dict(zip(taken, values, strict=True)) for values in product(*taken.values())]
+        if is_inner_replaced:
+            combinations = _drop_inapplicable_connected(combinations)
         if SIZE not in taken or not self._networks:
             return combinations
         kept: dict[str, dict[str, Any]] = {}
@@ -154,9 +173,21 @@ class Reach:
 
 def _obstacle(level: Any, parameter: str) -> str:
     """Return why a factor cannot set a parameter of a level; empty if it can."""
+    if parameter == "connected" and isinstance(level, Topology) and level._forwards_connected():
+        return _obstacle(vars(level)["of"], parameter)
     if not isinstance(level, Parameters) or parameter not in type(level).model_fields:
         return f"it has no {parameter}"
     return f"it has its own {parameter}" if parameter in list_changed_parameters(level) else ""
+
+
+def _drop_inapplicable_connected(combinations: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return combinations of levels, without `network.connected` where it cannot apply to `network.of`."""
+    kept: dict[tuple[int, ...], dict[str, Any]] = {}
+    for combination in combinations:
+        if _obstacle(topologies.choose(combination[_INNER]), "connected"):
+            del combination[_CONNECTED]
+        kept.setdefault(tuple(map(id, combination.values())), combination)
+    return [*kept.values()]
 
 
 def _is_free(network: Any) -> bool:

@@ -100,3 +100,52 @@ def test_released_folders_continue_unless_their_grid_was_skipped(tmp_path: Path)
     with pytest.warns(SettingWarning, match="grid has its default of 100 nodes"):
         resumed = resume(folder)
     assert resumed.runs["nodes"].tolist() == Result.open(folder).runs["nodes"].tolist() == [16, 100]
+
+
+WRAPPERS = [
+    *(f"{name}(of={{}})" for name in ("shuffled", "delayed", "failing", "switching", "adaptive")),
+    "failing(of=delayed(of=shuffled(of={})))",
+]
+
+
+def count_nodes(factors: dict[str, Any]) -> list[int]:
+    plan = build_plan("averaging", factors, 1, 1, ())
+    return [plan.start(run).network.n for run in range(len(plan.design))]
+
+
+@pytest.fixture
+def split_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
+    """A file with six nodes, of which four form the largest component."""
+    monkeypatch.chdir(tmp_path)
+    Path("links.csv").write_text("source,target\na,b\nb,c\nc,a\nc,d\nx,y\n")
+    return "links.csv"
+
+
+def test_connected_reaches_a_file_inside_each_wrapper_beside_plain_levels(split_file: str) -> None:
+    networks = [split_file, *(wrapper.format(split_file) for wrapper in WRAPPERS), "shuffled(of=ring(n=5))"]
+    assert count_nodes({"network": networks, "network.connected": ["giant", "any"]}) == [4, 6] * 7 + [5]
+
+
+def test_connected_gives_a_generator_the_same_size_inside_each_wrapper() -> None:
+    sparse = "erdos-renyi(n=30, p=0.05)"
+    networks = [sparse, *(wrapper.format(sparse) for wrapper in WRAPPERS)]
+    plain, *wrapped = count_nodes({"network": networks, "network.connected": "giant"})
+    assert plain < 30
+    assert wrapped == [plain] * 6
+
+
+def test_a_wrapped_network_keeps_its_own_connected(split_file: str, caplog: pytest.LogCaptureFixture) -> None:
+    networks = [split_file, f"shuffled(of=file(path={split_file}, connected=any))"]
+    runs = sweep("averaging", {"network": networks, "network.connected": "giant"}, max_steps=1).runs
+    assert runs["nodes"].tolist() == [4, 6]
+    assert "(it has its own connected)" in caplog.text
+
+
+def test_connected_follows_the_inner_networks_of_a_factor(split_file: str) -> None:
+    inner = {"network.of": [split_file, "ring(n=5)"], "network.connected": ["giant", "any"]}
+    assert count_nodes({"network": [split_file, "shuffled"], **inner}) == [4, 6, 4, 6, 5]
+    wrappers = ["shuffled", "delayed"]
+    assert count_nodes({"network": wrappers, "network.of": split_file, "network.connected": "giant"}) == [
+        4,
+        4,
+    ]
