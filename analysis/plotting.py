@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, Literal, overload
 import mesa
 import pandas as pd
 
+from ..core.calls import count_as_one_call
 from ..core.errors import InputError, quote_value
 from ..experiments.frames.interval_choice import use_interval
 from ..experiments.result import Result
@@ -50,6 +51,7 @@ def plot(
     width: float | None = None,
     **options: Any,
 ) -> "Figure": ...
+@count_as_one_call
 def plot(
     drawn: Any,
     *columns: str | Sequence[str],

@@ -41,6 +41,7 @@ from accord.commands.options import (
     widths_of,
 )
 from accord.commands.outcome_lines import show_result, show_summary, study_of, write_report
+from accord.core.calls import count_as_one_call
 from accord.core.errors import InputError
 from accord.core.shell import format_shell_command
 from accord.models.files.safe_names import file_name
@@ -150,6 +151,7 @@ def run(
     show_result(result)
 
 
+@count_as_one_call
 def sweep(
     model: ModelName,
     more: MoreSettings = None,

@@ -17,7 +17,7 @@ import os
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from functools import cache
+from functools import cache, lru_cache
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
@@ -25,6 +25,7 @@ from typing import Any, TypeVar, cast
 
 import numpy as np
 
+from .frozen_values import describe_frozen_values
 from .loop_cache import Loops, is_cached
 from .shell import format_install_command
 from .user_line import warn_at_user_line
@@ -127,11 +128,18 @@ def compiled_argument(signature: str, function: Callable[..., Any]) -> Any:
     """Compile a function that is an argument of compiled loops.
 
     A loop then works for many functions, but is compiled only once. The signature names numba's types, as in
-    "float64(float64, intp)".
+    "float64(float64, intp)". A function of the user is compiled again if the variables that it reads may have changed.
     """
+    return _compile_argument(signature, function, describe_frozen_values(function))
+
+
+@lru_cache(maxsize=128)
+def _compile_argument(signature: str, function: Callable[..., Any], frozen_values: tuple[str, ...]) -> Any:
     from numba import cfunc
 
     _announce()
+    if frozen_values:  # a stored function would keep these values in later processes
+        return cfunc(signature, **_OPTIONS)(function)
     with _stored_apart(function):
         try:
             _forget_outdated(function)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 from pydantic import AfterValidator, Field
 
+from ..core.calls import count_as_one_call
 from ..core.errors import InputError, quote_value
 from ..core.parameters import Parameters
 from ..core.permissions import is_existing_permitted_file
@@ -163,6 +164,7 @@ class Study(Parameters):
         )
         return small
 
+    @count_as_one_call
     def run(
         self,
         *,

@@ -9,6 +9,7 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, ParamSpec
 
+from ..core.calls import count_as_one_call
 from ..core.errors import InputError, UnknownNameError, quote_value
 from ..core.notebook_errors import shorten_tracebacks
 from ..models.mesa_model import MesaModel, add_open_parameters
@@ -82,6 +83,7 @@ def _explain_mesa_arguments(function: "Callable[Given, Result]") -> "Callable[Gi
 
 @shorten_tracebacks()
 @_explain_mesa_arguments
+@count_as_one_call
 def sweep(
     model: object,
     factors: Mapping[str, Any] | Design = MappingProxyType({}),
@@ -222,6 +224,7 @@ def _is_overwrite_a_factor(model: object, factors: Mapping[str, Any] | Design, o
     return "overwrite" in model_class.Scenario.model_fields
 
 
+@count_as_one_call
 def resume(
     folder: Path | str,
     *,

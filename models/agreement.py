@@ -20,6 +20,7 @@ from typing_extensions import TypeVar  # with a default, which `typing` has only
 
 from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import find_language_model_parts
+from ..core.calls import count_as_one_call, enter_call, identify_call
 from ..core.cautions import Caution
 from ..core.copies import copy_mutable_parameters
 from ..core.display import Displayed
@@ -167,6 +168,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     _usage: Usage | None = None
     """The answers that the run has used; None if it has no speakers."""
 
+    @count_as_one_call
     def __init__(
         self,
         scenario: AnyScenario | None = None,
@@ -219,6 +221,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         self.clock = 0
         self.record = parse_details(record)
         self._verdict: Verdict | None = None
+        self._call_id = identify_call()  # the steps belong to the call that has created the model
 
         if has_code:
             self.has_own_code = True
@@ -401,7 +404,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         attributes["_is_fixed"] = False
         try:
             if self.has_own_code or self._usage:
-                with self._numbers:
+                with self._numbers, enter_call(self._call_id):
                     self.advance()
                     if self.clock == 1 and not hasattr(
                         self, "mesa_class"

@@ -11,6 +11,7 @@ from pydantic import Field, model_validator
 from ..core.advice import COUNTS, advise_on_settings
 from ..core.agent_classes import add_advice_on_misplaced_class
 from ..core.by_party import PerParty, walk_named_parts
+from ..core.calls import count_as_one_call
 from ..core.cautions import Caution, CautionKind, issue_caution
 from ..core.dotted_parameters import merge_dotted_parameters
 from ..core.errors import InputError
@@ -163,6 +164,7 @@ class Scenario(Parameters):
 
     if not TYPE_CHECKING:
 
+        @count_as_one_call
         def __init__(self, /, *values: Any, **parameters: Any) -> None:
             try:
                 merged = self.merge_dotted_parameters(parameters)

@@ -16,6 +16,7 @@ from time import monotonic
 from typing import Any
 
 from ...agents.bargaining.turns import Reply, Turn, played_by
+from ...core.calls import enter_call, identify_call
 from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
@@ -102,7 +103,9 @@ class Playback:
         self._frames = frames
         self.kind, self.address = kind, address
         self.code_version = SITE.code.version
-        self.scenario = address.scenario(kind) if scenario is None else scenario
+        self._call_id = identify_call()  # going back must give the same network
+        with enter_call(self._call_id):
+            self.scenario = address.scenario(kind) if scenario is None else scenario
         self._generators = reserve_generators(kind, self.scenario)
         self.is_secret = has_person(self.scenario)
         if address.moves and not self.is_secret:
@@ -269,7 +272,8 @@ class Playback:
         """
         if self.is_secret or self._get_schedule() is not None:
             return []
-        return list(self.scenario.list_all_cautions())
+        with enter_call(self._call_id):
+            return list(self.scenario.list_all_cautions())
 
     def _get_schedule(self) -> Schedule | None:
         return SITE.schedules.get(str(self.address.at(None)))
@@ -288,7 +292,7 @@ class Playback:
         seed: int | Seed = self.address.seed
         if self._get_schedule() is not None:
             seed = Seed.of(seed, self.address.replicate)  # a model with a `Seed` issues no warnings
-        with self._generators, self._records():
+        with self._generators, self._records(), enter_call(self._call_id):
             self.model: AgreementModel = self.kind(
                 self.scenario,
                 rng=seed,

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
+from ...core.calls import enter_call, identify_call
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...core.parameters import Parameters
@@ -129,7 +130,12 @@ class SmallSweep:
             **{name: [*read_levels(text, name)] for name, text in held.items()},
             **levels,
         }
-        with without_answers(), reserve_generators(playback.kind, playback.scenario):
+        self._call_id = identify_call()
+        with (
+            without_answers(),
+            reserve_generators(playback.kind, playback.scenario),
+            enter_call(self._call_id),
+        ):
             self._plan = Plan.of(playback.kind, factors, replicates, address.seed, ())
             self._plan_warnings = [*list_plan_cautions(self._plan), *list_scenario_notes(self._plan)]
         self._cautions: dict[int, tuple[str, ...]] = {}  # of all finished runs, in the order of `_rows`
@@ -180,7 +186,8 @@ class SmallSweep:
         return bool(variants) and str(part) not in variants
 
     def _get_scenario(self, point: int) -> Scenario:
-        return self._plan.points.scenarios.get(point) or self._plan.scenario(point)
+        with enter_call(self._call_id):
+            return self._plan.points.scenarios.get(point) or self._plan.scenario(point)
 
     @property
     def results(self) -> list[str]:
@@ -240,7 +247,7 @@ class SmallSweep:
             replicate, point = divmod(self._finished, points)
             run = point * plan.replicates + replicate
             scenario = self._get_scenario(point)
-            with without_answers(), reserve_generators(plan.model, scenario):
+            with without_answers(), reserve_generators(plan.model, scenario), enter_call(self._call_id):
                 model = plan.start(run).run()
                 verdict = model.verdict
                 record = model.recorded()

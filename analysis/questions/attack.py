@@ -23,6 +23,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...agents.conducts.honest import Honest
+from ...core.calls import count_as_one_call
 from ...core.errors import InputError
 from ...core.notebook_errors import shorten_tracebacks
 from ...experiments.designs.given_factors import list_given_names, prepare_search
@@ -45,6 +46,7 @@ __all__ = ["Attack", "attack"]
 
 
 @shorten_tracebacks()
+@count_as_one_call
 @overwritable
 def attack(
     model: object,

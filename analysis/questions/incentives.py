@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...core.calls import count_as_one_call
 from ...core.cautions import Caution
 from ...core.errors import InputError, quote_value
 from ...core.parameters import get_name_for_errors
@@ -101,6 +102,7 @@ class Incentives:
         return f"{text} {outlook(self.equilibria, self.replies, choice)}"
 
 
+@count_as_one_call
 @overwritable
 def incentives(
     model: object,

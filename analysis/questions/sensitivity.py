@@ -16,6 +16,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.calls import count_as_one_call
 from ...core.errors import InputError, UnknownNameError, optional, quote_value
 from ...core.parameters import get_public_name
 from ...experiments.designs.design import Design
@@ -63,6 +64,7 @@ class ResponseError(InputError):
     """The runs have finished, but their response cannot be analysed. The folder keeps the runs."""
 
 
+@count_as_one_call
 def sensitivity(
     model: object,
     factors: Mapping[str, Any],

@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...core.calls import count_as_one_call
 from ...core.errors import InputError, quote_value
 from ...core.parameters import get_public_name
 from ...core.side_effects import SideEffectError
@@ -40,6 +41,7 @@ _SAVED = 10  # the search needs at most a tenth of the runs of the grid
 _REPLICATES = 100  # runs at each point of the grid of a model without a study
 
 
+@count_as_one_call
 @overwritable
 def threshold(
     study: Any,

@@ -12,8 +12,10 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...core.calls import identify_call
 from ...core.cautions import Caution
 from ...core.errors import InputError
+from ...core.parameters import is_of_accord
 from ...experiments.designs.setting_cautions import SettingCautions
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
@@ -53,7 +55,9 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
         if "#" in levels_json:
             return kind.Scenario(**json.loads(levels_json))
         checksums = tuple(files.checksums.values())
-        return _build_cached_scenario(kind, levels_json, checksums)  # type: ignore[arg-type]  # classes are hashable
+        has_user_code = ".py:" in levels_json or not is_of_accord(kind)
+        call_id = identify_call() if has_user_code else ""
+        return _build_cached_scenario(kind, levels_json, checksums, call_id)  # type: ignore[arg-type]  # classes are hashable
 
     columns = [name for name in list_settings(kind, row) if not _belongs_to_absent_rival(row, name)]
     # a cell such as "None" can stand for a value or a string, so this tries the possible levels until they are valid
@@ -67,9 +71,9 @@ def _belongs_to_absent_rival(row: Row, column: str) -> bool:
 
 @lru_cache(maxsize=4096)  # many runs differ only in their seeds, and share a scenario
 def _build_cached_scenario(
-    model_class: type[AgreementModel], levels_json: str, _checksums: tuple[str, ...]
+    model_class: type[AgreementModel], levels_json: str, _checksums: tuple[str, ...], _call_id: str
 ) -> Scenario:
-    """Return a scenario. `_checksums` is only part of the cache key, so that changed input files are read again."""
+    """Return a scenario. The last two arguments only renew the cache, for changed files and for the user's code."""
     return model_class.Scenario(**json.loads(levels_json))
 
 

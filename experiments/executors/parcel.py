@@ -4,9 +4,10 @@ Only the process that runs the model unpacks the values.
 """
 
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
+from ...core.calls import identify_call
 from ...core.pickling import Pickler
 from ...models.seeds import Seed
 
@@ -26,12 +27,13 @@ class Parcel:
     seeds: tuple[Seed, ...]
     record: "Record | None" = None
     """What is known of a run whose process dies."""
+    call_id: str = field(default_factory=identify_call)
+    """The call to which the runs belong. The process of a Dask worker can serve several calls."""
 
     def split(self) -> list["Parcel"]:
         """Return one parcel for each run."""
         return [
-            Parcel(self.values, (run,), (seed,), self.record)
-            for run, seed in zip(self.runs, self.seeds, strict=True)
+            replace(self, runs=(run,), seeds=(seed,)) for run, seed in zip(self.runs, self.seeds, strict=True)
         ]
 
 

@@ -21,6 +21,7 @@ from ...agents.language.answer_files import AnswerFiles
 from ...agents.language.meter import Meter, count_requests_with
 from ...agents.language.records import Answer
 from ...agents.language.server import HaltError, read_parallel_request_limit
+from ...core.calls import count_as_one_call
 from ...core.cautions import collect_cautions
 from ...core.errors import InputError
 from ...core.notebook_errors import shorten_tracebacks
@@ -97,6 +98,7 @@ class _Round:
 
 
 @shorten_tracebacks()
+@count_as_one_call
 def run_plan(
     plan: Plan,
     *,

@@ -6,6 +6,7 @@ from threading import Thread
 from typing import TypeVar
 
 from ...agents.language.waiting import Team
+from ...core.calls import enter_call, identify_call
 
 __all__ = ["in_threads"]
 
@@ -25,11 +26,12 @@ def in_threads(
     [1, 2, 3]
     """
     team, running = Team(), 0
+    call_id = identify_call()
     results: SimpleQueue[tuple[_Done] | BaseException] = SimpleQueue()
 
     def perform(task: _Task) -> None:
         try:
-            with team.member():
+            with team.member(), enter_call(call_id):
                 results.put((work(task),))
         except BaseException as error:
             results.put(error)

@@ -43,6 +43,7 @@ def main() -> None:
         with forbid_side_effects() if is_repeat else nullcontext():
             differing = pickle.load(source).adopt()  # before the job, which refers to members of the modules
             job = pickle.load(source)
+        from ...core.calls import enter_call
         from ...models.seeds import defer_restoring_generators
         from ..user_code.value_changes import Watch
         from .block import Block, perform_in_worker
@@ -60,8 +61,9 @@ def main() -> None:
             parcel = parcels.get()
             values = values if parcel.values is None else parcel.values
             # each block gets its own copy of the values, because a user's tactic or rule can have a state
-            block = Block(pickle.loads(values), parcel.runs, parcel.seeds)
-            _send(sink, watch.perform(perform_in_worker, job, block))
+            with enter_call(parcel.call_id):
+                block = Block(pickle.loads(values), parcel.runs, parcel.seeds)
+                _send(sink, watch.perform(perform_in_worker, job, block))
 
 
 def _pipes() -> tuple[BinaryIO, BinaryIO]:

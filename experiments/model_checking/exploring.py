@@ -22,6 +22,7 @@ from ...agents.messages.lockstep import Lockstep
 from ...agents.messages.machine import Value
 from ...agents.messages.protocols import protocols
 from ...agents.party.parts import Agents
+from ...core.calls import count_as_one_call
 from ...core.catalogue import OWN
 from ...core.errors import InputError, NoEffectWarning, UnknownNameError, quote_value
 from ...core.text_form import parse_text_form
@@ -50,6 +51,7 @@ _STATES = 50_000  # largest number of states that the explorer visits to include
 _CYCLES = 2  # how often the run file of an infinite run repeats its cycle
 
 
+@count_as_one_call
 def explore(
     protocol: Protocol | Lock | str,
     n: int | None = None,

@@ -25,6 +25,7 @@ from numpy.typing import NDArray
 
 from ...agents.party.deal_stage import DealStage
 from ...agents.trader import Buyer, Seller
+from ...core.calls import count_as_one_call
 from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
 from ..deals.base import DealingModel
@@ -278,6 +279,7 @@ class Market(DealingModel[MarketScenario]):
             return worths_by_node, ()
         return worths_by_node, tuple(known[trader] for trader in traders)
 
+    @count_as_one_call
     def run(self) -> Self:
         """Hold all periods that are left, and return the model."""
         if not (self.running and self.can_skip_steps):

@@ -296,7 +296,7 @@ class Matching(DealingModel[MatchingScenario]):
     @cached_property
     def _theory(self) -> Theory:
         scenario = self.scenario
-        if scenario.network.is_random:
+        if scenario.network.is_random or self.has_own_code:
             return scenario.matching.theory(self.links)
         return _same(Same(scenario.topology), Same(scenario.matching))
 

@@ -8,6 +8,7 @@ from functools import wraps
 from typing import TYPE_CHECKING
 
 from ...agents.language.speaker import find_language_model_parts
+from ...core.calls import count_as_one_call
 from ...core.cautions import collect_cautions
 from ...core.copies import is_immutable
 from ...core.parameters import is_of_accord
@@ -46,6 +47,7 @@ def guard_batch_simulation(run_many: Callable[..., list[Record]]) -> Callable[..
     """
 
     @wraps(run_many)
+    @count_as_one_call
     def run(
         model: type["AgreementModel[Scenario]"],
         scenario: Scenario,
@@ -67,6 +69,7 @@ def guard_batch_simulation(run_many: Callable[..., list[Record]]) -> Callable[..
     return run
 
 
+@count_as_one_call
 def run_one_by_one(
     model: type["AgreementModel[Scenario]"],
     scenario: Scenario,

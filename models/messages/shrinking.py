@@ -19,6 +19,7 @@ References
 from collections.abc import Callable, Hashable, Sequence
 from typing import TYPE_CHECKING, TypeGuard, TypeVar
 
+from ...core.calls import count_as_one_call
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import get_public_name
 from ..agreement import AgreementModel
@@ -34,6 +35,7 @@ __all__ = ["minimised", "shrink"]
 T = TypeVar("T")
 
 
+@count_as_one_call
 def shrink(
     model: AgreementModel, violated: str | None = None, watch: Callable[[Schedule], None] | None = None
 ) -> Schedule:

@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 
 from ...core.by_party import walk_named_parts
+from ...core.calls import identify_call
 from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code, is_of_accord
 from ..seeds import seed_global_numbers
@@ -40,12 +41,15 @@ class Same:
     The canonical form of a part identifies its runs in a folder: it has all parameters, and the checksums of files. A
     cache needs a stricter key, because it returns the same object for equal keys. The key therefore also has the class
     of the part, and all details of the networks, matrices and bargains in it. This also applies to its inner parts.
+
+    If the part has code of the user, the key is valid only during the present call; see `accord.core.calls`.
     """
 
     def __init__(self, part: Any) -> None:
         self.part = part
         self._key = (
             _written(part.canonical()),
+            identify_call() if has_own_code(part) else "",
             _details(part),
             *(_details(inner) for _, inner in walk_named_parts(part)),
         )
@@ -66,7 +70,7 @@ def _details(part: Any) -> tuple[Any, ...]:
             # `Given` has only the resulting links in its canonical form, but an option such as `undirected` adds a note
             details.append(value)
         elif field == "function":  # the key keeps the part alive, so no other function gets this id
-            details.append(id(value))
+            details.append((id(value), identify_call()))
         elif isinstance(value, Network):
             details.append(value.fingerprint)
         elif hasattr(type(value), "digest"):  # a bargain or a matrix, whose digest leaves these out
@@ -79,7 +83,7 @@ def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any
 
     A part that is not random is built once. A random part is drawn with `rng`, unless the same part was drawn from the
     same state of a generator before. This occurs in sweeps, because a replicate uses the same random numbers at every
-    point. Only small bargains are cached in this way.
+    point. Only small bargains are cached in this way. A part of the user is built anew in each call.
 
     Raises
     ------

@@ -4,8 +4,6 @@ Import this module only if `accord.core.compiled.is_fast` returns true. The rule
 form of the method `for_one_party`. A loop therefore works for every rule that has this method.
 """
 
-from collections.abc import Callable
-from functools import cache
 from typing import Any
 
 import numpy as np
@@ -25,12 +23,7 @@ def form(rule: Rule) -> tuple[Any, Any, bool]:
     """Return the compiled form of a rule, its parameters, and whether it needs opinions in ascending order."""
     function = type(rule).form_for_one_party()
     assert function is not None
-    return _compile_rule(function), np.array([*rule.numbers, 0.0]), type(rule).ranks_opinions
-
-
-@cache
-def _compile_rule(function: Callable[..., float]) -> Any:
-    return compiled_argument(_SIGNATURE, function)
+    return compiled_argument(_SIGNATURE, function), np.array([*rule.numbers, 0.0]), type(rule).ranks_opinions
 
 
 @compiled

@@ -3,7 +3,6 @@
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import cache
 from typing import Any, ClassVar, NamedTuple, Protocol
 
 import numpy as np
@@ -228,7 +227,6 @@ class Form(NamedTuple):
     memory: Values
 
 
-@cache
 def compiled_quote(function: Callable[..., float]) -> Any:
     """Compile the function `quote` of a `Form`."""
     callable_in_loops(in_ticks)
@@ -237,7 +235,6 @@ def compiled_quote(function: Callable[..., float]) -> Any:
     )
 
 
-@cache
 def compiled_hear(function: Callable[..., Values]) -> Any:
     """Compile the function `hear` of a `Form`."""
     enable()

@@ -25,6 +25,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import softmax
 
+from ....core.calls import count_as_one_call
 from ....core.errors import InputError, quote_value
 from ....core.parameters import get_public_name
 from ....experiments.designs.plan import check_integer, check_seed
@@ -53,6 +54,7 @@ MOST_STATISTICS = 2_000
 _DRAWS = 2000
 
 
+@count_as_one_call
 @overwritable
 def fit(
     model: object,

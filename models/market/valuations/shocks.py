@@ -27,14 +27,15 @@ True
 from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import cached_property
 from itertools import pairwise
 from typing import Annotated, Self
 
 import numpy as np
 from pydantic import Field, model_validator
 
+from ....core.calls import cache_on_part
 from ....core.errors import InputError
+from ....core.parameters import has_own_code
 from ...limits import UNITS
 from ..supply_demand import Schedules
 from . import Valuation
@@ -82,10 +83,12 @@ class Shocks(Valuation):
     def _starts(self) -> Sequence[int]:
         return self.starts or range(1, len(self.valuations) + 1)
 
-    @cached_property
+    @property
     def _example(self) -> Schedules:
         """One draw. All draws have its labels and its price ranges."""
-        return self.build(np.random.default_rng(0))
+        return cache_on_part(
+            self, "example", lambda: self.build(np.random.default_rng(0)), has_user_code=has_own_code(self)
+        )
 
     @property
     def _origins(self) -> list[Valuation]:

@@ -1,13 +1,13 @@
 """A random network that a function of the user draws."""
 
 from collections.abc import Callable
-from functools import cached_property
 from inspect import Parameter
 from typing import Any, NamedTuple
 
 import numpy as np
 from pydantic import Field
 
+from ....core.calls import cache_on_part, count_as_one_call
 from ....core.errors import InputError
 from ....core.parameters import OWN_NAME, list_changed_parameters
 from ....core.signatures import read_signature
@@ -41,17 +41,17 @@ class FromFunction(RandomTopology):
     @property
     def size(self) -> tuple[float, float] | None:
         """Numbers of nodes and links of one example; None if the examples differ in their nodes."""
-        first = self._examples[0]
-        return (
-            (first.nodes, first.links)
-            if all(example.nodes == first.nodes for example in self._examples)
-            else None
-        )
+        first, *others = self._examples
+        return (first.nodes, first.links) if all(other.nodes == first.nodes for other in others) else None
 
     @property
     def room(self) -> None:
         """Unknown, because the function builds the graph."""
         return None
+
+    @count_as_one_call
+    def build(self, rng: np.random.Generator | None = None) -> Network:
+        return super().build(rng)
 
     def draw(self, rng: np.random.Generator) -> Network:
         network = self._call_function(int(rng.integers(2**32)))
@@ -82,13 +82,9 @@ class FromFunction(RandomTopology):
         function = getattr(self.function, "func", self.function)  # inside a `functools.partial`
         return str(getattr(function, "__name__", type(function).__name__)).strip("<>")
 
-    @cached_property
+    @property
     def _examples(self) -> list[_Example]:
-        return self._draw_examples()
-
-    def has_changed(self) -> bool:
-        """Return whether the function now draws other graphs than those that identify it in a folder."""
-        return self._draw_examples() != self._examples
+        return cache_on_part(self, "examples", self._draw_examples, has_user_code=True)
 
     def _draw_examples(self) -> list[_Example]:
         networks = map(self._call_function, range(_EXAMPLES))
