@@ -5,6 +5,7 @@ from contextlib import AbstractContextManager
 from functools import update_wrapper
 from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
 
+from ...core.calls import count_as_one_call
 from ...core.errors import InputError
 from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, parse_enum_members
@@ -159,6 +160,7 @@ class Figure:
 
         return caption(self.__doc__)
 
+    @count_as_one_call
     def __call__(
         self,
         frame: "DataFrame | Result | AgreementModel",
@@ -306,6 +308,7 @@ class Figure:
         from pandas import DataFrame
 
         from ..runs.frames import require_model_declarations, require_rows_and_columns, select_finished_runs
+        from ..runs.rebuilding import warn_of_changed_parts
         from ..runs.scenarios import described, join_run_settings
         from ..runs.separation import describe_shown_levels, select_unmixed_runs
         from ..runs.setting_columns import explain_missing_columns
@@ -315,6 +318,7 @@ class Figure:
 
         name = f"figure {self._name}"
         require_model_declarations(result, self.features, self.theory, name)
+        warn_of_changed_parts(result)
         every = select_finished_runs(result.runs)
         require_rows_and_columns(every, (), name)
         with explain_missing_columns(result.runs, name):
@@ -356,6 +360,7 @@ class Figure:
             names = [*list_settings(find_model_class(frame), self.needs), "nodes"]
         return frame[[each for each in names if each in frame.columns]]
 
+    @count_as_one_call
     def page(self, result: "Result", *, width: float | None = None, **options: Any) -> "Page":
         """Draw a result, with a panel for each combination of the levels of `rows` and `columns`.
 

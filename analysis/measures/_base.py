@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Sequence
 from functools import partial, update_wrapper
 from typing import TYPE_CHECKING
 
+from ...core.calls import count_as_one_call
 from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, parse_enum_members
 
@@ -86,6 +87,7 @@ class Measure:
         """The line that says what the table compares: the first sentence of `caption`."""
         return "".join(self.caption.partition(". ")[:2]).strip()
 
+    @count_as_one_call
     def of(self, result: "Result", runs: "DataFrame | None" = None, *, named: bool = True) -> "DataFrame":
         """Return the measure's table for a result, or for some of its runs.
 
@@ -100,14 +102,17 @@ class Measure:
         """
         from ..runs.frames import require_model_declarations
         from ..runs.level_names import name_text_columns
+        from ..runs.rebuilding import warn_of_changed_parts
         from ..runs.scenarios import add_default_settings
 
         require_model_declarations(result, self.features, self.theory, f"measure {self._name}")
+        warn_of_changed_parts(result)
         constant = [each for each in self.needs if each not in result.factors]
         runs = self._used(add_default_settings(result.runs if runs is None else runs, constant))
         table = self._table(runs, getattr(result.only(runs["run"]), self.beside) if self.beside else None)
         return name_text_columns(result, table) if named else table
 
+    @count_as_one_call
     def __call__(self, runs: "DataFrame", beside: "DataFrame | None" = None) -> "DataFrame":
         """Return the measure's table for the given runs, or for a result or a model.
 

@@ -13,6 +13,7 @@ from ...experiments.designs.plan import Plan, check_integer
 from ...experiments.executors.running import check_options, run_plan_quietly
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
+from ...experiments.sharing.replaying import warn_of_changed_builders
 from ...experiments.user_code.origins import list_names_without_full_checksum
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
@@ -124,6 +125,7 @@ def _repeat_original(
 
     points = [setting.levels for setting in settings]
     plan = original.build_plan(points, [1] * len(points))
+    warn_of_changed_builders(result.manifest, plan.points.builders.values())
     can_reuse_runs = is_stored.sum() == sum(counts) and _has_same_code(result, plan)
     if not can_reuse_runs:
         plan = original.build_plan(points, counts)

@@ -17,7 +17,9 @@ from ...core.errors import InputError
 from ...core.side_effects import guard_repeat
 from ...experiments.designs.plan import Plan
 from ...experiments.result import Result
+from ...experiments.sharing.replaying import warn_of_changed_builders
 from ...experiments.sharing.stored_run import StoredRun
+from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.model_types import has_network
 from ...models.catalogue.dispatch import Dispatch
 from ...models.mesa_model.society_run import SocietyRun
@@ -73,15 +75,21 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
     # the first versions recorded node ids even if the nodes had names
     records_names = "names" in result.columns["runs"]["traitor_nodes"].meaning
 
+    compared: set[str] = set()
+    has_warned = False
     for _, replicates in runs.groupby(runs["run"] // result.replicates):
         plan = _rebuild_plan(result, int(replicates["run"].iloc[0]))
         scenario = plan.model.Scenario(**plan.constants, **plan.design.point(0))
         counts_final_links = issubclass(plan.model, SocietyRun | Dispatch)
+        builders = {builder.key: builder for builder in find_builders(scenario)}
+        if not has_warned and not builders.keys() <= compared:
+            has_warned = warn_of_changed_builders(result.manifest, builders.values())
+            compared.update(builders)
 
         for run, replicate, traitors, edges in replicates.itertuples(index=False):
             with recorded_in(folder):
                 network, labels = _rebuild_network(plan, scenario, int(replicate))
-            if not counts_final_links and pd.notna(edges) and edges != network.m:
+            if not (has_warned or counts_final_links) and pd.notna(edges) and edges != network.m:
                 raise InputError(
                     f"run {run} had {edges} links, but its settings now give a network with {network.m}; repeat the "
                     "sweep in another folder"

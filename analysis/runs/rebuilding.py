@@ -14,19 +14,24 @@ from typing import Any
 import pandas as pd
 
 from ...agents.language.records import recorded_in
+from ...core.calls import cache_on_part, count_as_one_call, enter_call, identify_call
 from ...core.errors import InputError, quote_value
 from ...core.shell import format_shell_command
 from ...core.side_effects import guard_repeat
+from ...experiments.result import Result
+from ...experiments.sharing.replaying import warn_of_changed_builders
+from ...experiments.user_code.built_parts import find_builders, has_fingerprints
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, read_seed_of_row
 from .setting_columns import Row, find_design_points, list_settings
-from .stored_scenarios import read_scenario
+from .stored_scenarios import read_scenario, sample_scenarios
 
-__all__ = ["rebuild_model", "rebuild_models", "repeat_run"]
+__all__ = ["rebuild_model", "rebuild_models", "repeat_run", "warn_of_changed_parts"]
 
 
+@count_as_one_call
 def rebuild_model(row: Row, record: Iterable[str] = ()) -> AgreementModel:
     """Return the model of a run before its first step.
 
@@ -77,16 +82,33 @@ def rebuild_models(
 
     # runs with the same settings (a design point) share one scenario, and differ only in their seeds
     points = find_design_points(runs, list_settings(model_class, runs.columns))
-    scenarios = [read_scenario(model_class, row) for row in points.rows]
+    call_id = identify_call()
+    with enter_call(call_id):
+        scenarios = [read_scenario(model_class, row) for row in points.rows]
     seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
 
     for point, seed in zip(points.point_of_run, map(read_seed_of_row, seed_rows), strict=True):
         scenario = scenarios[point]
-        with guard_repeat(model_class, scenario):
+        with guard_repeat(model_class, scenario), enter_call(call_id):
             model = None if build_substitute is None else build_substitute(model_class, scenario, seed)
             if model is None:
                 model = _start_model(model_class, scenario, seed, record=(), row=points.rows[point])
         yield model
+
+
+def warn_of_changed_parts(result: Result) -> None:
+    """Warn, once in each call, if the user's parts that the rows name no longer build what the runs had."""
+    if has_fingerprints(result.manifest):
+        whole = result if result._whole is None else result._whole
+        cache_on_part(whole, "comparison", lambda: _compare_builders(whole), has_user_code=True)
+
+
+def _compare_builders(result: Result) -> None:
+    model_class = find_known_model(result.model)
+    if model_class is not None:
+        scenarios = sample_scenarios(model_class, result.runs)
+        builders = [builder for scenario in scenarios for builder in find_builders(scenario)]
+        warn_of_changed_builders(result.manifest, builders)
 
 
 def _start_model(

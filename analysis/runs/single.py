@@ -1,9 +1,13 @@
 """Single runs: the result that figures and measures need, from a result or from a model."""
 
+from collections.abc import Mapping
 from typing import Any
 
+from ...core.user_line import warn_at_user_line
 from ...experiments.result import Result
+from ...experiments.sharing.replaying import VersionWarning, list_differing_columns
 from ...experiments.sweeps import sweep
+from ...experiments.user_code.built_parts import find_builders
 from ...models.agreement import AgreementModel
 from ...models.seeds import ListedSeed
 
@@ -41,4 +45,17 @@ def convert_to_result(given: Any) -> Result | None:
         record=("steps", "parties"),
         progress=False,
     )
+    if not given.running and any(find_builders(scenario)):
+        _warn_of_other_ending(given, result._read_outcomes(seed.replicate))
     return result.only([seed.replicate])
+
+
+def _warn_of_other_ending(model: AgreementModel, repeated: Mapping[str, Any]) -> None:
+    """Warn if the repetition of a model differs, as it can because the user's parts were built again."""
+    columns = list_differing_columns(model, repeated)
+    if columns:
+        warn_at_user_line(
+            f"accord has repeated the run of this model, and {columns[0]} differs; restore the code, variables and "
+            "files that your parts read, or create the model again",
+            VersionWarning,
+        )

@@ -1,11 +1,12 @@
 """Replaying: repeat a run, and compare it with its record."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from logging import getLogger
 from typing import Any
 
 from ...core.debugging import interrupt_on_quit
+from ...core.errors import shorten_text
 from ...core.generator_states import STATE_COLUMNS
 from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
@@ -15,11 +16,12 @@ from ..executors.block import one_line, status_of
 from ..executors.packet import CAUTIONS_COLUMN, Outcome, Packet, RunStatus, unpack
 from ..frames.unanswered import status_by_ending
 from ..maintenance.meanings import PARTIES
+from ..user_code.built_parts import Builder, list_changed_builders
 from ..user_code.model_types import has_network
 from ..user_code.origins import describe_differing_versions
 from ..user_code.table_differences import are_close_floats
 
-__all__ = ["VersionWarning", "replay_and_compare_run"]
+__all__ = ["VersionWarning", "list_differing_columns", "replay_and_compare_run", "warn_of_changed_builders"]
 
 _LOG = getLogger(__name__)
 _FLOAT = re.compile(r"(?<![^\s(\[{])(-?\d+(?:\.\d+(?:e[-+]\d+)?|e[-+]\d+))(?![^,)\]}])")
@@ -97,6 +99,25 @@ def replay_and_compare_run(
         raise
     compare(_row(model), model)
     return model
+
+
+def warn_of_changed_builders(manifest: Mapping[str, Any], builders: Iterable[Builder]) -> bool:
+    """Warn if parts of the user now build something else than for the runs in a folder. Return whether they do."""
+    labels = list_changed_builders(manifest, builders)
+    if labels:
+        warn_at_user_line(
+            f"what {shorten_text(labels[0])} builds has changed since the sweep, so tables, figures and replays that "
+            "build it again do not show the recorded runs; restore the code, variables and files that it reads, "
+            "or repeat the sweep",
+            VersionWarning,
+        )
+    return bool(labels)
+
+
+def list_differing_columns(model: AgreementModel, recorded: Mapping[str, Any]) -> list[str]:
+    """Return the columns in which a finished model differs from the recorded row of a run."""
+    row = _row(model)
+    return [name for name in row if name in recorded and not _same(recorded[name], row[name])]
 
 
 def _row(model: AgreementModel) -> dict[str, Any]:

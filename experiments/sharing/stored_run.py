@@ -19,6 +19,7 @@ from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.layout import Layout
 from ..folders.manifest import get_original_defaults, get_stored_files
+from ..user_code.built_parts import find_builders, has_fingerprints
 from ..user_code.class_loading import ClassLoader
 from ..user_code.given_classes import describe_unlisted_code
 from ..user_code.loading import get_model_address
@@ -26,6 +27,7 @@ from ..user_code.model_source import ModelSource
 from ..user_code.origins import VALUE
 from ..user_code.own_parts import import_trusted_parts, select_named_parts
 from ..user_code.read_values import ReadValues
+from .replaying import warn_of_changed_builders
 
 __all__ = ["StoredRun", "read_point_levels"]
 
@@ -54,6 +56,9 @@ class StoredRun:
         `sweep_plan` is the plan of the whole sweep, if this process still has it. A given `model` takes precedence.
         """
         plan, identity = self.prepare_plan(sweep_plan, model)
+        if has_fingerprints(self.manifest):
+            scenario = plan.model.Scenario(**plan.constants, **plan.design.point(0))
+            warn_of_changed_builders(self.manifest, find_builders(scenario))
 
         def repeat_run() -> AgreementModel:
             with recorded_in(self.folder):
@@ -85,8 +90,8 @@ class StoredRun:
 
         code = (sweep_plan or plan).hash_code()
         identity = files.restore_original_paths(json.loads(json.dumps({**plan.identity(), "code": code})))
+        self._check_network_functions(plan, contents)
         self._check_identity(identity, contents, seed)
-        self._check_network_functions(plan)
         return replace(plan, constants=get_original_defaults(self.manifest)), identity
 
     def _rebuild_plan(self, model: type[AgreementModel] | str | None, design: Design, seed: int) -> Plan:
@@ -114,7 +119,7 @@ class StoredRun:
                 f"run {self.number} cannot be repeated from the settings in its folder: {error}; {advice}"
             ) from None
 
-    def _check_network_functions(self, plan: Plan) -> None:
+    def _check_network_functions(self, plan: Plan, contents: Mapping[str, Any]) -> None:
         """Raise InputError if a function draws other networks now, as it can after a global variable has changed."""
         levels = plan.design.point(0)
         if "network" in plan.model.Scenario.model_fields:
@@ -122,22 +127,30 @@ class StoredRun:
             levels = {"network": getattr(default, "function", default), **levels}
 
         for factor, level in levels.items():
-            if self._draws_other_networks(factor, level):
+            if self._draws_other_networks(factor, level, contents.get(factor)):
                 raise InputError(
                     f"run {self.number} cannot be repeated, because the function in {factor} no longer draws the "
                     "networks of the sweep; restore the variables that it reads, and take its random numbers from seed"
                 )
 
-    def _draws_other_networks(self, factor: str, level: Any) -> bool:
+    def _draws_other_networks(self, factor: str, level: Any, content: Any) -> bool:
+        """Return whether the functions in a level have changed. `content` is its recorded form; None for a default."""
         if isinstance(level, Parameters):
             parts = [level, *(part for _, part in walk_named_parts(level))]
-            return any(part.has_changed() for part in parts if isinstance(part, FromFunction))
-        if factor.partition(".")[0] != "network" or not is_function(level):
-            return False
+            drawing = [part for part in parts if isinstance(part, FromFunction)]
+            if content is None:
+                return any(self._reads_other_values(part.function) for part in drawing)
+            return any(
+                json.dumps(part.canonical()["examples"]) not in json.dumps(content) for part in drawing
+            )
+        return (
+            factor.partition(".")[0] == "network" and is_function(level) and self._reads_other_values(level)
+        )
 
-        # a default and the level of a dotted factor have no recorded examples, so their variables must tell
+    def _reads_other_values(self, function: Callable[..., Any]) -> bool:
+        """Compare the variables of a function. A default and the level of a dotted factor have no recorded examples."""
         recorded = self.manifest["identity"]["code"]
-        values = ReadValues(None, [level], []).code
+        values = ReadValues(None, [function], []).code
         names = [name for name in values.keys() & recorded.keys() if name.startswith(VALUE)]
         return any(values[name] != recorded[name] for name in names)
 

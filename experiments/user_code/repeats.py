@@ -57,6 +57,7 @@ class Repeat:
     that accord cannot restore, and `is_withheld` is true if they have prevented the repeats. `has_run` is true if
     any repeat has started, `covers_levels` if a run of each level was compared, and `precedes_new_runs` if the folder
     is about to gain runs. `changed_inputs` names the files and environment variables that differ from the stored ones.
+    `changed_builds` names what the user's parts now build differently.
     """
 
     left_out: str = ""
@@ -71,6 +72,7 @@ class Repeat:
     covers_levels: bool = False
     precedes_new_runs: bool = False
     changed_inputs: list[str] = field(default_factory=list)
+    changed_builds: list[str] = field(default_factory=list)
 
     @property
     def confirms_all(self) -> bool:
