@@ -15,6 +15,8 @@ from ...experiments.designs.levels import restore_level
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
 from ...experiments.result import Result
+from ...experiments.sharing.replaying import warn_of_changed_builders
+from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.class_labels import rename_content, rename_label
 from ...experiments.user_code.class_loading import ClassLoader
 from ...experiments.user_code.given_classes import read_given_classes, select_classes
@@ -58,6 +60,7 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
                 settings[part] = build_part(field, settings[part])
         scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
         changed = _difference(result, contents, kind, scenario, files)
+        warn_of_changed_builders(result.manifest, find_builders(scenario))
         seed = int(result._layout.design.derive_point_seeds(point, result._layout.seed))
         if listed_seeds := result.manifest["plan"].get("listed_seeds"):
             seed = listed_seeds[replicate]

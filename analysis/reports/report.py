@@ -14,6 +14,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from ...core.calls import count_as_one_call
 from ...core.files_in_use import write_text_file
 from ...experiments.expected_cautions import read_expected_cautions
 from ...experiments.folders.links import check_destination
@@ -53,6 +54,7 @@ _INTERVALS_NOTE = (
 )
 
 
+@count_as_one_call
 def write_report(
     result: Result,
     study: Study,

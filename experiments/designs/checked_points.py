@@ -14,6 +14,7 @@ from ...core.parameters import Parameters, has_own_code, is_of_accord
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies import Topology
 from ...models.scenario import Scenario
+from ..user_code.built_parts import MAX_BUILDERS, Builder, find_builders
 from .setting_cautions import SettingCautions
 
 __all__ = ["MAX_KEPT_SCENARIOS", "CheckedPoints", "check_points"]
@@ -39,6 +40,8 @@ class CheckedPoints:
         The network of each point at which the model chose its size.
     drawn : list
         The points whose network is random.
+    builders : dict
+        The parts of the user that build something, such as a network, by their keys.
     """
 
     scenarios: dict[int, Scenario] = field(default_factory=dict)
@@ -46,6 +49,7 @@ class CheckedPoints:
     cautions: SettingCautions = field(default_factory=SettingCautions)
     resized: dict[int, Parameters] = field(default_factory=dict)
     drawn: list[int] = field(default_factory=list)
+    builders: dict[str, Builder] = field(default_factory=dict)
 
 
 def check_points(
@@ -65,6 +69,8 @@ def check_points(
         if found := find_language_model_parts(scenario):
             checked.speakers[point] = found
         checked.cautions.add(scenario)
+        if len(checked.builders) < MAX_BUILDERS:
+            checked.builders.update({builder.key: builder for builder in find_builders(scenario)})
 
         network: Any = scenario.__dict__.get("network")
         if getattr(scenario, "is_resized", False):

@@ -42,6 +42,7 @@ from ..user_code.origins import (
     list_names_without_full_checksum,
 )
 from ..user_code.own_parts import collect_part_origins as origins_of_parts
+from ..user_code.plan_fingerprints import describe_changed_builds
 from ..user_code.provenance import get_command_and_platform
 from ..user_code.repeats import Amount, Repeat, repeat_stored_runs
 from .claiming import claim_folder
@@ -105,6 +106,8 @@ def check_user_code_unchanged(
     if overwrite and comparison.repeat.difference and not _list_reasons_repeat_may_differ(comparison):
         reason = f"{comparison.names} no longer gives the results in {folder}: {comparison.repeat.difference}"
         raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
+
+    _check_built_parts(comparison, time_limit, overwrite=overwrite)
 
     if not is_quiet:
         for caution in _list_warnings_about_resuming(comparison):
@@ -233,12 +236,25 @@ def _refuse_changed_files(comparison: _Comparison, *, overwrite: bool) -> None:
         raise CannotContinueError(reason, remedy, comparison.folder)
 
 
+def _check_built_parts(comparison: _Comparison, time_limit: float | None, *, overwrite: bool) -> None:
+    """Note the user's parts that now build something else, which a few repeats can miss. `overwrite` refuses them."""
+    repeat = comparison.repeat
+    repeat.changed_builds = describe_changed_builds(comparison.manifest, comparison.plan, time_limit)
+    if repeat.changed_builds and overwrite:
+        reason = f"{describe_changed_inputs(repeat.changed_builds)} in {comparison.folder}"
+        raise CannotContinueError(reason, ANOTHER_FOLDER, comparison.folder)
+
+
 def _list_warnings_about_resuming(comparison: _Comparison) -> list[str]:
     """Return the warnings about a folder that continues."""
     cautions: list[str] = []
     if inputs := comparison.repeat.doubtful_inputs:
         change = describe_changed_inputs(inputs)
         text = f"{change} in {comparison.folder}; if the runs read this input, use another folder"
+        cautions.append(Caution(text, CautionKind.DIFFERING_REPEAT))
+    elif comparison.repeat.changed_builds and not comparison.repeat.difference:
+        change = describe_changed_inputs(comparison.repeat.changed_builds)
+        text = f"{change} in {comparison.folder}, so new runs would not fit them; use another folder"
         cautions.append(Caution(text, CautionKind.DIFFERING_REPEAT))
 
     uncompared = (
@@ -372,6 +388,12 @@ def _list_reasons_repeat_may_differ(comparison: _Comparison) -> list[str]:
         explanations.append(
             "the stored runs may be wrong, because they are from before the correction installed-code "
             "(see docs/upgrading.md)"
+        )
+
+    if "own-parts" not in manifest.get("corrections", ()) and comparison.plan.points.builders:
+        explanations.append(
+            "the stored runs may have used what your part built for an earlier sweep, because they are from before "
+            "the correction own-parts (see docs/upgrading.md)"
         )
 
     identity = comparison.identity

@@ -34,10 +34,12 @@ from ..maintenance.growing import grow
 from ..maintenance.mixtures import check_same_corrections
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
 from ..maintenance.verifying import mend
+from ..user_code.built_parts import FINGERPRINTS
 from ..user_code.given_classes import collect_given_classes
 from ..user_code.model_source import ModelSource
 from ..user_code.origins import INCOMPLETE, VALUE
 from ..user_code.own_parts import collect_part_origins, store_parts
+from ..user_code.plan_fingerprints import take_fingerprints
 from ..user_code.provenance import (
     fingerprint_accord_code,
     get_command_and_platform,
@@ -134,6 +136,7 @@ class Store:
                     self._drop_runs_to_repeat(retry, is_mended=has_grown)
                 self._start_session()
                 self._record_meanings()
+                self._record_fingerprints()
                 self._write_manifest_and_copies()
             with self._writing():
                 self._record_choices()
@@ -249,7 +252,8 @@ class Store:
         self._changed = repeat.changed
         self._lasting = repeat.lasting
         self._is_noted |= repeat.is_withheld or bool(repeat.has_run and repeat.lasting)
-        findings = {"repeat_differed": bool(repeat.difference), "changed_inputs": repeat.doubtful_inputs}
+        changes = repeat.doubtful_inputs or repeat.changed_builds
+        findings = {"repeat_differed": bool(repeat.difference), "changed_inputs": changes}
         self._doubts = get_doubts(findings)
         return repeat
 
@@ -326,6 +330,11 @@ class Store:
         if not self.done[self._layout.wanted].all():
             for frame, columns in self._layout.described.items():
                 self._manifest["plan"]["columns"][frame].update(columns)
+
+    def _record_fingerprints(self) -> None:
+        """Record what the user's parts build in this session, if it computes any runs."""
+        if self.plan.points.builders and not self.done[self._layout.wanted].all():
+            self._session[FINGERPRINTS] = take_fingerprints(self.plan, self._time_limit)
 
     def _record_choices(self) -> None:
         """Store the assumptions of a user's model for readers without its class. This can read the copies of files."""
