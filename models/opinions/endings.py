@@ -2,6 +2,7 @@
 
 A run settles when its honest opinions are at rest, whether they agree or not. One step without movement does not always
 show this, because a new lie, a new link, another random contact or a delayed opinion can move the parties again.
+So can the latest move of a traitor whose fault has not begun.
 If links change, a run with traitors or without agreement settles only if `Finality` shows that its result is certain.
 """
 
@@ -142,6 +143,8 @@ class Endings:
             if len(unsure) and self._is_time_to_test_contacts(stretch.first_step):
                 is_at_rest[unsure] = engine.are_absorbed(columns[unsure], limit)
 
+        if engine.faults.is_any_pending and is_at_rest.any():
+            is_at_rest &= ~self._mark_runs_with_news_from_traitors()[columns]
         if engine.memory:  # an earlier state can still move the parties
             self._count_steps_at_rest(runs[is_at_rest])
             is_at_rest &= self._steps_at_rest[runs] > engine.memories[columns]
@@ -149,6 +152,19 @@ class Endings:
             for index in np.flatnonzero(is_at_rest & has_agreed & ~has_traitors):
                 is_at_rest[index] = not self._has_jumped_in_unison(columns[index])
         return is_at_rest | is_final
+
+    def _mark_runs_with_news_from_traitors(self) -> Flags:
+        """Mark the runs that go on because a truthful traitor has just moved, as they would if it were honest, (R,)."""
+        engine = self._engine
+        is_faultless = engine.faults.mark_faultless_parties()
+        has_moved = np.abs(engine.get_last_changes()) > self._tolerance
+        has_news: Flags = (has_moved & is_faultless & ~engine.honest).any(axis=0)
+
+        coming_changes = engine.predict_changes() if has_news.any() else None
+        if coming_changes is not None:
+            will_move = np.abs(coming_changes) > self._tolerance
+            has_news &= (will_move & is_faultless).any(axis=0) | (engine.memories > 0)
+        return has_news
 
     def _test_finality(self, stretch: Stretch, places: Indices, needs_proof: Flags) -> Flags:
         """Return for each place whether it needs a proof that its result is certain, and has one."""

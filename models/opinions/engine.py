@@ -6,7 +6,7 @@ is its true opinion. Its lies are kept apart as quotes, with one quote for each 
 **One step.** All runs make a step together:
 
 1. If the network is dynamic, its links change.
-2. The conduct chooses the traitors' quotes. NaN means silence.
+2. The conduct chooses the traitors' quotes. NaN means silence. `PendingFaults` notes which quotes are still true.
 3. `Replacements` lists what listeners hear instead of a current opinion: a quote, or an old opinion on a link with a
    delay. These numbers are called `said`.
 4. The rule computes the next state. If parties hear all their neighbours, `Averages` applies a linear rule, and
@@ -27,25 +27,27 @@ In the shapes of arrays, n counts the nodes of a run, R the runs, and s the step
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
-from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, QuotePattern, View
+from ...agents.conducts._honest_quotes import ask_for_quotes
 from ...agents.opinions.rules import Contact, Rule
 from ...core.compiled import is_worthwhile
 from ...core.loop_cache import Loops
+from ...core.parameters import has_own_code
 from ..networks.routes import is_complete
 from .all_neighbours import AllNeighbours
 from .averages import Averages
+from .extras import collect_extras, draw_luck
 from .layout import Layout
 from .odds import Odds
+from .pending_faults import PendingFaults
 from .random_contacts import RandomContacts
 from .replacements import Replacements
-from .setup import Setting
-from .statistics import Statistics
+from .setup import Setting, change_links
+from .statistics import Lies, Statistics
 from .transit import Transit
 
 __all__ = ["Lies", "Opinions", "Setting"]
@@ -54,17 +56,6 @@ Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
 
 _STEP_OVERHEAD = 300  # microseconds for numpy's calls in a step, in addition to about one for each party
-
-
-class Lies(NamedTuple):
-    """How the traitors' quotes differed from their own opinions in the last steps."""
-
-    lied: NDArray[np.bool_]
-    """Whether a traitor stayed silent or quoted another opinion than its own, (s, R)."""
-    sizes: Values
-    """The greatest difference between a quote and the traitor's own opinion, (s, R)."""
-    silent: NDArray[np.int64]
-    """Number of listeners that heard nothing in each of these steps, (s, R)."""
 
 
 class Opinions:
@@ -113,6 +104,7 @@ class Opinions:
         self.transit: Transit | None = None
         if rule.contact is Contact.PUSH and self.longest_delay:
             self.transit = Transit(self.longest_delay, *self._openings.shape)
+        self.faults = PendingFaults(self._openings.shape, has_own_code=has_own_code(conduct))
         self._is_compiled = False  # whether to use compiled loops
         self._arrange_runs(self._openings.copy())
         self._before = self._state  # the state before the last step
@@ -210,7 +202,7 @@ class Opinions:
         if self.is_changing:
             self._change_links()
         self._update_quotes(clock)
-        said = self._replaced.opinions(self.quotes, self._past)
+        said = self._list_said_opinions()
 
         before = self._state
         self._is_compiled = is_worthwhile(before.size + _STEP_OVERHEAD, Loops.OPINIONS)
@@ -222,19 +214,25 @@ class Opinions:
             self._past = [*self._past[1:], self._layout.by_run(before).copy()]
         self._update_statistics()
 
+    def _list_said_opinions(self) -> Values:
+        return self._replaced.opinions(self.quotes, self._past, self.faults.mark_true_quotes(self._replaced))
+
     def _compute_next_state(self, before: Values, said: Values, earlier: Values) -> Values:
         """Return the next state, given the present one, the replaced opinions, and the state one step earlier."""
         if self._averages is not None:
             return self._averages.step(before, said)
 
         if self._neighbours is not None:
-            extras = self._collect_extras(earlier) | self._draw_luck()
+            extras = collect_extras(self._needs, self._layout, self._openings, earlier)
+            if "luck" in self._needs:
+                extras["luck"] = draw_luck(self._layout, self._generators)
             return self._neighbours.step(before, said, extras, is_compiled=self._is_compiled)
 
         assert self._contacts is not None
-        extras = {name: values.reshape(-1) for name, values in self._collect_extras(earlier).items()}
+        extras = self._collect_flat_extras(earlier)
+        is_true = self.faults.mark_true_quotes(self._replaced)
         after = self._contacts.step(
-            before.reshape(-1), self._generators, said, extras, is_compiled=self._is_compiled
+            before.reshape(-1), self._generators, said, extras, is_compiled=self._is_compiled, is_true=is_true
         )
         return after.reshape(before.shape)
 
@@ -253,7 +251,7 @@ class Opinions:
         """Whether the next opinions depend only on the current ones and the clock, so that `leap` is possible."""
         if self._rule.contact is not Contact.ALL or self._needs or self._complete:
             return False
-        if self.is_changing or self.longest_delay:
+        if self.is_changing or self.longest_delay or self.faults.is_any_pending:
             return False
         return self.has_fixed_quotes or self._quote_pattern is QuotePattern.MEMORYLESS
 
@@ -340,14 +338,16 @@ class Opinions:
         view = self._build_view(clock)
         previous = self.quotes
         self.honest_quotes = view.own
-        self.quotes = self._ask_for_quotes(view)
+        self.quotes, is_passed_on = self._ask_for_quotes(view)
+        if not self.has_fixed_quotes:
+            self.faults.note_quotes(self._replaced, self.quotes, is_passed_on, self._state, self._openings)
 
         stays_silent = np.isnan(previous) & np.isnan(self.quotes)  # NaN differs from itself
         has_changed = (self.quotes != previous) & ~stays_silent
         self.restless[0] = np.bincount(self.runs, weights=has_changed, minlength=self._layout.runs) > 0
 
-    def _ask_for_quotes(self, view: View) -> Values:
-        return self._conduct.quote_by(self.speakers, view)
+    def _ask_for_quotes(self, view: View) -> tuple[Values, NDArray[np.bool_]]:
+        return ask_for_quotes(self._conduct, self.speakers, view)
 
     def _change_links(self) -> None:
         """Let the links of each run change, and compute their weights."""
@@ -355,39 +355,16 @@ class Opinions:
         before = self._layout.by_run(self._before)
         mass = self.mass
 
-        for run, setting in enumerate(self._settings):
-            if setting.network.changes is None or setting.links is None or setting.scheme is None:
-                continue
-            if run and self.is_joined:  # all coordinates have the links of the first one
-                network, matrix = self._settings[0].network, self._settings[0].matrix
-            else:
-                network = setting.network.advanced(setting.links, now[:, run])
-                matrix = setting.scheme.matrix(network)
-            self._settings[run] = replace(setting, network=network, matrix=matrix)
-
+        self._settings = change_links(self._settings, now, joined=self.is_joined)
         self._arrange_runs(now, mass)
         self._before = self._layout.state(before)
         self._states = None
         self.quotes = self.honest_quotes = np.full(len(self.runs), np.nan)
 
-    def _collect_extras(self, earlier: Values) -> dict[str, Values]:
-        """Return the earlier opinions and the node ids that the rule needs, arranged like the state."""
-        extras: dict[str, Any] = {}
-        if "first" in self._needs:
-            extras["first"] = self._layout.state(self._openings)
-        if "previous" in self._needs:
-            extras["previous"] = earlier
-        if "node" in self._needs:
-            nodes = np.tile(np.arange(self._layout.n)[:, None], self._layout.runs)
-            extras["node"] = self._layout.state(nodes)
-        return extras
-
-    def _draw_luck(self) -> dict[str, Values]:
-        """Return the random numbers that the rule needs, arranged like the state."""
-        if "luck" not in self._needs:
-            return {}
-        luck = np.stack([generator.random(self._layout.n) for generator in self._generators], axis=1)
-        return {"luck": self._layout.state(luck)}
+    def _collect_flat_extras(self, earlier: Values) -> dict[str, Values]:
+        """Return the further arguments of the rule, with one entry for each party."""
+        extras = collect_extras(self._needs, self._layout, self._openings, earlier)
+        return {name: values.reshape(-1) for name, values in extras.items()}
 
     @property
     def _generators(self) -> list[np.random.Generator]:
@@ -431,7 +408,7 @@ class Opinions:
         `steps` are indices of the last steps, as in `measures`.
         """
         if self._states is None:
-            changes = self._layout.by_run(self._state - self._before)[:, runs]
+            changes = self.get_last_changes()[:, runs]
         elif self._is_compiled:
             from .loops import greatest_changes
 
@@ -442,6 +419,19 @@ class Opinions:
             states = self._layout.each_by_run(self._states)
             changes = (states[steps + 1, :, runs] - states[steps, :, runs]).T
         return self._statistics.greatest(changes, runs)
+
+    def get_last_changes(self) -> Values:
+        """Return how the opinions of all parties have changed in the latest step, (n, R)."""
+        return self._layout.by_run(self._state - self._before)
+
+    def predict_changes(self) -> Values | None:
+        """Return the changes in the next step if no lie changes, (n, R); None if the rule needs random numbers."""
+        if self._rule.is_random():
+            return None
+        said = self._list_said_opinions().copy()
+        (true,) = np.nonzero(self.faults.mark_true_quotes(self._replaced))
+        said[true] = self.now[self.speakers[true], self.runs[true]]
+        return self._layout.by_run(self._compute_next_state(self._state, said, self._before) - self._state)
 
     def get_opinions_after(self, step: int, run: int) -> Values:
         """Return the opinions in a run after one of the last steps, (n,)."""
@@ -498,8 +488,8 @@ class Opinions:
         """Return for each of the given runs whether no random contact can change an opinion by more than `limit`."""
         if self._contacts is None:
             return np.ones(len(runs), dtype=np.bool_)
-        extras = {name: values.reshape(-1) for name, values in self._collect_extras(self._before).items()}
-        said = self._replaced.opinions(self.quotes, self._past)
+        extras = self._collect_flat_extras(self._before)
+        said = self._list_said_opinions()
         return self._contacts.are_absorbed(self._state.reshape(-1), runs, limit, said, extras)
 
     def keep_runs(self, runs: Indices) -> None:
@@ -519,6 +509,7 @@ class Opinions:
         self._hull_low = self._hull_low[runs]
         self._hull_high = self._hull_high[runs]
         self._longest_delays = self._longest_delays[runs]
+        self.faults.keep_runs(runs)
         if self.transit is not None:
             self.transit.keep_runs(runs)
 

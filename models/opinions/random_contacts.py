@@ -34,7 +34,7 @@ class RandomContacts:
     odds
         The probabilities of the neighbours; None if all neighbours are equally likely.
     transit, delays
-        The mass on its way, and the delay of each link in `said_by`. Only the contact "push" with delays needs them.
+        The mass on its way, for the contact "push" with delays, and the delay of each link in `said_by`.
 
     Attributes
     ----------
@@ -56,11 +56,12 @@ class RandomContacts:
         delays: Indices | None = None,
     ) -> None:
         self._transit = transit
-        self._delays = delays
+        self._delays = np.zeros_like(said_by) if delays is None else delays
         self._odds = odds
         self._rule = rule
         self._layout = layout
         self._honest = honest
+        self._is_quote = ~honest[said_by] & honest[said_to]
         self.mass = mass
         self._needs_luck = "luck" in rule.needs()
 
@@ -83,22 +84,28 @@ class RandomContacts:
         extras: Mapping[str, Values],
         *,
         is_compiled: bool = False,
+        is_true: NDArray[np.bool_] | None = None,
     ) -> Values:
         """Return the opinions of all parties after one step, (p,).
 
         Each run has one generator in `chances`. The rule's `extras` have one entry for each party. With `is_compiled`,
-        a compiled loop over the meetings is used if there is one for this rule and these parties.
+        a compiled loop over the meetings is used if there is one for this rule and these parties. `is_true` marks the
+        traitors' quotes that are no lies. These quotes come first in `quotes`, before the delayed opinions.
         """
         if is_compiled and self._has_loop:
             return self._meet_in_compiled_loop(before, chances)
 
+        is_lie = self._is_quote.copy()
+        if is_true is not None:
+            is_lie[: len(is_true)] = ~is_true
+
         meetings = Meetings.draw(self._rule, self._layout, chances, self._odds)
-        lies = self._find_quotes(meetings.speakers, self._find_addressees(meetings))
+        lies = self._find_replacements(meetings, is_lie)
         self.sent = self._count_messages(meetings, lies, quotes)
 
         contact = self._rule.contact
         if contact is Contact.PUSH:
-            return self._push_mass(before, meetings, lies, quotes)
+            return self._push_mass(before, meetings, lies, quotes, is_lie)
 
         after = before.copy()
         if contact is Contact.SAMPLE:
@@ -195,7 +202,14 @@ class RandomContacts:
         weights = np.full((partners, 1), 1 / (1 + partners))
         return self._rule(mine, others, weights, **more)[:size].reshape(own.shape)
 
-    def _push_mass(self, before: Values, meetings: Meetings, lies: Indices | None, quotes: Values) -> Values:
+    def _push_mass(
+        self,
+        before: Values,
+        meetings: Meetings,
+        lies: Indices | None,
+        quotes: Values,
+        is_lie: NDArray[np.bool_],
+    ) -> Values:
         """Return the opinions after all parties sent half of their mass to themselves and half to another party."""
         mass = np.ones_like(before) if self.mass is None else self.mass
         speakers, listeners = meetings.speakers.ravel(), meetings.listeners.ravel()
@@ -205,8 +219,8 @@ class RandomContacts:
         difference = np.where(is_silent, 0.0, heard - before[listeners])
 
         layout, transit = self._layout, self._transit
-        if transit is not None and self._delays is not None and lies is not None:
-            delays = np.where(lies >= 0, self._delays[lies], 0).ravel()
+        if transit is not None and lies is not None:
+            delays = np.where((lies >= 0) & ~is_lie[lies], self._delays[lies], 0).ravel()
             late = np.flatnonzero(delays)
             nodes = layout.row_of(listeners[late]) % layout.n
             runs = layout.run_of(listeners[late])
@@ -232,13 +246,26 @@ class RandomContacts:
         heard = state[speakers]
         return heard if lies is None else np.where(lies >= 0, quotes[lies], heard)
 
+    def _find_replacements(self, meetings: Meetings, is_lie: NDArray[np.bool_]) -> Indices | None:
+        """Return for each opinion that is heard the index of a lie or of a delayed opinion, or -1; None without any."""
+        places = self._find_quotes(meetings.speakers, meetings.told)
+        if places is None:
+            return None
+
+        if self._rule.contact is Contact.CHAIN:
+            relayed = self._find_quotes(meetings.speakers, self._find_addressees(meetings))
+            assert relayed is not None
+            is_readdressed = (relayed >= 0) & is_lie[relayed]
+            places = np.where(is_readdressed, relayed, places)
+
+        # a true quote without a delay is the speaker's present opinion, which earlier meetings may have changed
+        return np.where(is_lie[places] | (self._delays[places] > 0), places, -1)
+
     def _find_addressees(self, meetings: Meetings) -> Indices:
         """Return the party for which each opinion is meant, in the shape of the speakers.
 
-        Traitors tell each other the truth. But if two of them form a chain, both address its honest listener.
+        Traitors tell each other the truth. But if two of them form a chain, their lies address its honest listener.
         """
-        if self._rule.contact is not Contact.CHAIN or not len(self._keys):
-            return meetings.told
         listeners = meetings.listeners[:, :, None]
         is_between_traitors = ~self._honest[meetings.speakers] & ~self._honest[meetings.told]
         return np.where(is_between_traitors & self._honest[listeners], listeners, meetings.told)

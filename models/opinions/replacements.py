@@ -29,9 +29,9 @@ class _DelayedLinks(NamedTuple):
 class Replacements:
     """The links on which listeners do not hear the speaker's current opinion.
 
-    The q links from traitors to honest neighbours come first, ordered by run. The links with a delay follow. Quotes of
-    traitors have no delay. `traitors` has the node ids in each run, and `honest` has the shape (n, R). With
-    `has_chains`, a traitor also has a quote for each honest party that hears it through another traitor.
+    The q links from traitors to honest neighbours come first, ordered by run. The other links with a delay follow.
+    `traitors` has the node ids in each run, and `honest` has the shape (n, R). With `has_chains`, a traitor also has a
+    quote for each honest party that hears it through another traitor.
 
     Attributes
     ----------
@@ -42,7 +42,7 @@ class Replacements:
     said_by, said_to : (k,)
         The numbers of the speaker and the listener on each link, as parties of the layout.
     delays : (k,)
-        The delay on each link.
+        The delay on each link. Lies arrive at once, so it applies to a quote only if this is true.
     """
 
     def __init__(
@@ -62,7 +62,7 @@ class Replacements:
         self.listeners = listener % layout.n
 
         self._delayed = _list_delayed_links(layout, honest)
-        self.delays = np.concatenate([np.zeros_like(run), self._delayed.delay])
+        self.delays = np.concatenate([_look_up_delays(layout, speaker, listener), self._delayed.delay])
         run = np.concatenate([run, self._delayed.run])
         self.said_by = layout.party(np.concatenate([speaker, self._delayed.speaker]), run)
         self.said_to = layout.party(np.concatenate([listener, self._delayed.listener]), run)
@@ -79,16 +79,24 @@ class Replacements:
         listener, speaker = layout.row_of(self.said_to), layout.row_of(self.said_by)
         return layout.links[0][listener] + layout.place(listener, speaker)
 
-    def opinions(self, quotes: Values, past: Sequence[Values]) -> Values:
+    def opinions(
+        self, quotes: Values, past: Sequence[Values], is_true: NDArray[np.bool_] | None = None
+    ) -> Values:
         """Return the opinion that is heard on each link, (k,).
 
-        `quotes` has the shape (q,). `past` has the earlier opinions, each (n, R), with the oldest ones first.
+        `quotes` has the shape (q,), and `is_true` marks those that are no lies. `past` has the earlier opinions, each
+        (n, R), with the oldest ones first.
         """
-        links = self._delayed
-        if not len(links.delay):
+        if not past:
             return quotes
 
         history = np.stack(past)  # (steps, nodes, runs)
+        if is_true is not None:
+            late = np.flatnonzero(is_true & (self.delays[: len(quotes)] > 0))
+            quotes = np.array(quotes, dtype=np.float64)
+            quotes[late] = history[len(past) - self.delays[late], self.speakers[late], self.runs[late]]
+
+        links = self._delayed
         delayed = history[len(past) - links.delay, links.speaker % self._layout.n, links.run]
         return np.concatenate([quotes, delayed])
 
@@ -143,6 +151,16 @@ def _add_chains(
     relays = csr_array((np.ones(is_relay.sum()), (traitor[is_relay], listener[is_relay])), shape=shape)
     reached = (direct + relays @ links).sorted_indices().tocoo()
     return reached.row.astype(np.intp), reached.col.astype(np.intp)
+
+
+def _look_up_delays(layout: Layout, speakers: Indices, listeners: Indices) -> Indices:
+    """Return the delay from each of these rows to its listener; 0 if only a chain connects them."""
+    delays = np.zeros_like(speakers)
+    if layout.delays is not None:
+        places = layout.place(listeners, speakers)
+        is_link = places >= 0
+        delays[is_link] = layout.delays[layout.heard[0][listeners[is_link]] + places[is_link]]
+    return delays
 
 
 def _list_delayed_links(layout: Layout, honest: NDArray[np.bool_]) -> _DelayedLinks:

@@ -1,6 +1,7 @@
 """Setup: the network, the weights, the traitors and the initial opinions of a run."""
 
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
@@ -18,7 +19,7 @@ from .equal_weights import Weights, weights_of
 if TYPE_CHECKING:
     from ..catalogue.averaging import AveragingScenario
 
-__all__ = ["Setting", "build_fixed_network_and_weights", "draw_initial_settings"]
+__all__ = ["Setting", "build_fixed_network_and_weights", "change_links", "draw_initial_settings"]
 
 
 @dataclass(frozen=True, eq=False)
@@ -101,6 +102,26 @@ def draw_initial_settings(scenario: "AveragingScenario", seed: Seed) -> list[Set
         )
         for traitors in candidates
     ]
+
+
+def change_links(
+    settings: Sequence[Setting], opinions: NDArray[np.float64], *, joined: bool
+) -> list[Setting]:
+    """Return the settings with the links and the weights of the next step. `opinions` has the shape (n, R).
+
+    If the runs are `joined`, they are the coordinates of vectors, and all have the links of the first one.
+    """
+    changed = list(settings)
+    for run, setting in enumerate(settings):
+        if setting.network.changes is None or setting.links is None or setting.scheme is None:
+            continue
+        if run and joined:
+            network, matrix = changed[0].network, changed[0].matrix
+        else:
+            network = setting.network.advanced(setting.links, opinions[:, run])
+            matrix = setting.scheme.matrix(network)
+        changed[run] = replace(setting, network=network, matrix=matrix)
+    return changed
 
 
 def build_fixed_network_and_weights(topology: Topology, scheme: Scheme) -> tuple[Network, Weights]:

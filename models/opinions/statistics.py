@@ -1,15 +1,28 @@
 """Statistics of the honest opinions in several runs, after one or several steps."""
 
+from typing import NamedTuple
+
 import numpy as np
 from numpy.typing import NDArray
 
 from .layout import Layout
 from .reductions import from_each_node, over_nodes
 
-__all__ = ["Statistics"]
+__all__ = ["Lies", "Statistics"]
 
 Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
+
+
+class Lies(NamedTuple):
+    """How the traitors' quotes differed from their own opinions in the last steps."""
+
+    lied: NDArray[np.bool_]
+    """Whether a traitor stayed silent or quoted another opinion than its own, (s, R)."""
+    sizes: Values
+    """The greatest difference between a quote and the traitor's own opinion, (s, R)."""
+    silent: NDArray[np.int64]
+    """Number of listeners that heard nothing in each of these steps, (s, R)."""
 
 
 class Statistics:

@@ -71,6 +71,12 @@ class _Engine(Opinions):
         self.has_new_quotes = False
         super().__init__(settings, rule, conduct)
 
+        # a traitor with a step of its own can lie by choosing its opinion
+        honest_steps = [kind.step for kind in rule.classes] if isinstance(rule, Agents) else []
+        for node, liar in stage.liars.items():
+            if liar.defines("step") and type(liar).step not in honest_steps:
+                self.faults.begin_fault(node, 0)
+
     def _arrange_runs(self, now: Values, mass: Values | None = None) -> None:
         super()._arrange_runs(now, mass)
         network, matrix = self._settings[0].network, self._settings[0].matrix
@@ -95,18 +101,27 @@ class _Engine(Opinions):
         for node, weights in self._weights.items():
             self._stage.names.check(self._stage.followers[node], weights=weights)
 
-    def _ask_for_quotes(self, view: View) -> Values:
+    def _ask_for_quotes(self, view: View) -> tuple[Values, NDArray[np.bool_]]:
         stage = self._stage
         if not stage.liars:
             return super()._ask_for_quotes(view)
 
-        others = view.own if isinstance(self._conduct, Agents) else super()._ask_for_quotes(view)
+        if isinstance(self._conduct, Agents):
+            others, is_passed_on = view.own, np.zeros(len(view.own), dtype=np.bool_)
+        else:
+            others, is_passed_on = super()._ask_for_quotes(view)
+
+        quotes = others.tolist()
         links = zip(self.speakers.tolist(), self.listeners.tolist(), view.own.tolist(), strict=True)
-        quotes = [
-            stage.quote(speaker, listener, truth) if speaker in stage.liars else other
-            for (speaker, listener, truth), other in zip(links, others.tolist(), strict=True)
-        ]
-        return np.array(quotes, dtype=np.float64)  # None becomes NaN
+        for link, (speaker, listener, truth) in enumerate(links):
+            if speaker in stage.liars:
+                quotes[link] = stage.quote(speaker, listener, truth)
+                is_passed_on[link] = quotes[link] is truth
+        return np.array(quotes, dtype=np.float64), is_passed_on  # None becomes NaN
+
+    def predict_changes(self) -> Values | None:
+        """Return None if agents act, because they cannot take a step back."""
+        return None if self._stage.followers else super().predict_changes()
 
     def _update_quotes(self, clock: int) -> None:
         super()._update_quotes(clock)
