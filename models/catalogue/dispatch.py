@@ -43,6 +43,7 @@ from ..dispatch.supply import Supply
 from ..dispatch.units import Units
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
+from ..opinions.padding import NeighbourTable, Padding
 from ..records import Column, has_traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
@@ -166,6 +167,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._luck = self.seed.stream(Purpose.CONDUCT)
         self._fate = self._luck.random(len(self.liars))
         self._rule: Rule = scenario.rule.facing(scenario.traitors)
+        self._padding = Padding(self._rule, warns=self.issues_warnings)
         self._feedback = scenario.gentle(self.course)
         self._leader = scenario.find_leader(network)
         self._coming = {each.start: each for each in self.course[1:]}
@@ -197,6 +199,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._matrix: csr_array = scenario.weights.matrix(network)
         weights = csr_array(self._matrix[np.arange(network.n), self._quotes.neighbours]).toarray()
         self._heeded = np.where(self._quotes.silent, 0.0, weights)
+        self._table = NeighbourTable(self._rule, self._quotes.silent, self._padding)
 
     def _usual_limit(self) -> int:
         """Return the step limit for the final situation. Large cases on a ring need many rounds."""
@@ -238,7 +241,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         if self._few is not None:
             self._append(*self._few.after(price, power, missing))
         else:
-            averaged = self._rule(price, self._quotes.heard(price), self._heeded)
+            averaged = self._table.apply_rule(price, self._quotes.heard(price), self._heeded)
             target = self._matrix @ missing + power
             if self.clock in self._coming:
                 target += self._enter(self._coming[self.clock]) / self.units.n
@@ -354,6 +357,9 @@ class Dispatch(DealingModel[DispatchScenario]):
         """Return the prices that a unit quotes to its neighbours in the next round, by neighbour; NaN means silence."""
         held = float(self.prices[-1][node])
         return self._quotes.of(node) or dict.fromkeys(map(int, self.neighbours(node)), held)
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return (*super().cautions_of_run(), *self._padding.cautions)
 
     def gains(self) -> Values:
         """Return each unit's payment minus its true variable cost, (n,)."""

@@ -34,6 +34,7 @@ from ..networks.network import Network
 from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
+from ..opinions.padding import Padding
 from ..opinions.reductions import disagreement
 from ..optimisation.data_sets import DataSet, data_sets
 from ..optimisation.exchange import Exchange
@@ -321,14 +322,17 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         self._first = np.column_stack(
             [scenario.initial.opinions(self.network, initial) for _ in self.best.coefficients]
         ).astype(float)
+        rule = scenario.rule.facing(scenario.traitors)
+        self._padding = Padding(rule, warns=self.issues_warnings)
         self._exchange = Exchange(
             self.losses,
             self.network,
             self.matrix,
-            scenario.rule.facing(scenario.traitors),
+            rule,
             self.traitors,
             scenario.conduct,
             self.seed.stream(Purpose.CONDUCT),
+            self._padding,
         )
         self._state: State = scenario.algorithm.start(self._first, self._exchange)
         self._still = 0  # number of the last steps in which the estimates did not change
@@ -398,6 +402,9 @@ class Optimisation(AgreementModel[OptimisationScenario]):
                 lied=self._exchange.lied,
             )
         )
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return self._padding.cautions
 
     # Columns ------------------------------------------------------------------------------------
 

@@ -35,6 +35,7 @@ from ..deals.frame import build_deal_columns, deal_outcomes
 from ..declarations import Assumptions, Feature, Theory
 from ..market.supply_demand import Schedules, dues, equilibrium
 from ..networks.built import build
+from ..opinions.padding import Padding
 from ..records import Column
 from ..seeds import Purpose
 from ..settlement.book import Book, Broken
@@ -233,12 +234,14 @@ class Settlement(DealingModel[SettlementScenario]):
         ends = self.schedules.low, self.schedules.high
         forwarding = Forwarding(network, self.liars, self.conduct, ends, self._luck, scenario.proofs)
         self._rule: Rule = scenario.rule.facing(tolerated(network.n))
+        self._padding = Padding(self._rule, warns=self.issues_warnings)
         self.search = PriceSearch(
             buys,
             ends,
             self._rule,
             forwarding,
             np.array([float(np.mean(units)) for units in self.endowments.worths]),
+            self._padding,
         )
         # the servers' votes use other keys, so that no vote is a signature of a trader
         secret = f"settlement {self.seed.number}/{self.seed.replicate}".encode()
@@ -407,6 +410,9 @@ class Settlement(DealingModel[SettlementScenario]):
         """Create a `Buyer` or a `Seller` for each node."""
         for node, buys in enumerate(self.endowments.buys.tolist()):
             (Buyer if buys else Seller)(self, node)
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return (*super().cautions_of_run(), *self._padding.cautions)
 
     def gains(self) -> Values:
         """Return the gain of each trader so far, (n,)."""

@@ -30,6 +30,7 @@ from ..opinions.batch import Batch
 from ..opinions.finality import has_own_steps
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
+from ..opinions.padding import Padding
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
 from ..placements._search import find_worst_placement
@@ -163,9 +164,10 @@ class Vectors(AgreementModel[VectorsScenario]):
         conserves = None if scenario.rule.is_linear else bool(scenario.rule.conserves_average)
         if self.network.delays is not None and self.network.delays.any():
             conserves = False
+        rule = scenario.rule.facing(scenario.traitors)
         self._batch = Batch(
             self._coordinates(setting),
-            scenario.rule.facing(scenario.traitors),
+            rule,
             scenario.conduct,
             tolerance=scenario.tolerance,
             max_steps=scenario.max_steps,
@@ -173,6 +175,7 @@ class Vectors(AgreementModel[VectorsScenario]):
             record=self.record,
             joined=True,
             may_be_disturbed=has_own_steps(type(self)),
+            padding=Padding(rule, warns=self.issues_warnings),
         )
 
     def _coordinates(self, setting: Setting) -> list[Setting]:
@@ -240,6 +243,9 @@ class Vectors(AgreementModel[VectorsScenario]):
         """Judge the four properties. A property holds if it holds in each coordinate."""
         found = [judge(self._batch.build_account_for_judge(each)) for each in self._each]
         return [_combine_judgements(each) for each in zip(*found, strict=True)]
+
+    def cautions_of_run(self) -> tuple[str, ...]:
+        return self._batch.opinions.padding.cautions
 
     def outcome(self) -> dict[str, Any]:
         found = [self._batch.outcome(each) for each in self._each]

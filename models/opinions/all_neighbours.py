@@ -10,7 +10,8 @@ from ...agents.opinions.rules import Coordinates, Rule
 from .equal_weights import EqualWeights, Weights
 from .isolation import mark_isolated_parties, update_isolated_parties
 from .layout import Layout
-from .neighbourhoods import Crowd, Neighbourhoods
+from .neighbourhoods import Crowd, LinksByDegree, Neighbourhoods
+from .padding import Padding
 from .replacements import Replacements
 
 __all__ = ["AllNeighbours"]
@@ -41,8 +42,10 @@ class AllNeighbours:
         replaced: Replacements,
         complete: Sequence[int],
         joined: bool,
+        padding: Padding | None = None,
     ) -> None:
         self._rule = rule
+        self._padding = padding or Padding(rule)
         self._layout = layout
         self._complete = complete
         self._orders: dict[int, Indices] = {}  # the parties of complete runs in the order of their opinions
@@ -88,8 +91,7 @@ class AllNeighbours:
             self.fill(states, said)
             after: Values = states[1]
         else:
-            after = before.copy()
-            self._apply_rule_to_buckets(before, after, said, extras)
+            after = self._apply_rule_to_listeners(before, said, extras)
             if len(self._isolated):
                 after[self._isolated] = self._update_isolated_parties(before, extras)
 
@@ -132,12 +134,29 @@ class AllNeighbours:
         assert isinstance(links, Neighbourhoods)
         updates(*form(self._rule), self._layout.n, *links.short, links.weights, links.said_at, said, states)
 
-    def _apply_rule_to_buckets(
-        self, before: Values, after: Values, said: Values, extras: Mapping[str, Values]
-    ) -> None:
-        """Apply the rule to arrays of the opinions that the parties hear."""
+    def _apply_rule_to_listeners(self, before: Values, said: Values, extras: Mapping[str, Values]) -> Values:
+        """Return the state in which all parties with neighbours have applied the rule."""
+        links = self._neighbourhoods
+        if self._padding.is_used or not isinstance(links, Neighbourhoods) or links.is_regular:
+            return self._apply_rule_to_buckets(before, said, extras)
+        return self._padding.update_opinions(
+            partial(self._apply_rule_by_degree, links.by_degree, before, said, extras),
+            partial(self._apply_rule_to_buckets, before, said, extras),
+        )
+
+    def _apply_rule_by_degree(
+        self, links: LinksByDegree, before: Values, said: Values, extras: Mapping[str, Values]
+    ) -> Values:
+        """Apply the rule to arrays with exactly one entry for each neighbour."""
+        heard = before.take(links.speakers, axis=0)  # (links, columns)
+        heard[links.places] = said
+        return links.groups.apply_rule(self._apply_rule, before, heard, links.weights, extras)
+
+    def _apply_rule_to_buckets(self, before: Values, said: Values, extras: Mapping[str, Values]) -> Values:
+        """Apply the rule to arrays that are padded to a few sizes, unless all parties have the same degree."""
+        after = before.copy()
         if self._neighbourhoods is None:
-            return
+            return after
 
         for bucket in self._neighbourhoods.buckets:
             heard = before[bucket.neighbours]  # (neighbours, listeners, columns)
@@ -146,15 +165,14 @@ class AllNeighbours:
 
             own = before[bucket.hearers]
             more = {name: values[bucket.hearers] for name, values in extras.items()}
-            after[bucket.nodes] = self._apply_rule(own, heard, bucket.weights, more)[: len(bucket.nodes)]
+            after[bucket.nodes] = self._apply_rule(own, heard, bucket.weights, **more)[: len(bucket.nodes)]
+        return after
 
     def _update_isolated_parties(self, before: Values, extras: Mapping[str, Values]) -> Values:
         more = {name: values[self._isolated] for name, values in extras.items()}
-        return update_isolated_parties(
-            self._rule, partial(self._apply_rule, more=more), before[self._isolated]
-        )
+        return update_isolated_parties(self._rule, partial(self._apply_rule, **more), before[self._isolated])
 
-    def _apply_rule(self, own: Values, heard: Values, weights: Values, more: Mapping[str, Values]) -> Values:
+    def _apply_rule(self, own: Values, heard: Values, weights: Values, **more: Values) -> Values:
         if self._adds_axis:
             return self._rule(own[..., None], heard[..., None], weights[..., None])[..., 0]
         return self._rule(own, heard, weights, **more)

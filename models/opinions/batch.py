@@ -35,6 +35,7 @@ from .engine import Lies, Opinions
 from .equal_weights import EqualWeights
 from .judge import Account
 from .monitor import CONSERVED, Monitor
+from .padding import Padding
 from .setup import Setting
 from .stretch import Stretch
 
@@ -68,7 +69,7 @@ class Batch:
 
     Parameters
     ----------
-    settings, rule, conduct
+    settings, rule, conduct, padding
         See `Opinions`.
     tolerance
         Largest range of honest opinions that counts as agreement.
@@ -101,6 +102,7 @@ class Batch:
         joined: bool = False,
         engine: Opinions | None = None,
         may_be_disturbed: bool = False,
+        padding: Padding | None = None,
     ) -> None:
         self._settings = list(settings)
         self._rule = rule
@@ -111,7 +113,7 @@ class Batch:
         self._joined = joined
 
         self.clock = 0
-        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined)
+        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined, padding=padding)
         self._endings = Endings(self.opinions, rule, self._tolerance, may_be_disturbed=may_be_disturbed)
         self._monitor = Monitor(self.opinions)
         self._rates: dict[int, float] = {}  # spectral rates, by the identity of the weight matrix

@@ -43,6 +43,7 @@ from .averages import Averages
 from .extras import collect_extras, draw_luck
 from .layout import Layout
 from .odds import Odds
+from .padding import Padding
 from .pending_faults import PendingFaults
 from .random_contacts import RandomContacts
 from .replacements import Replacements
@@ -84,10 +85,17 @@ class Opinions:
     measures: Values
 
     def __init__(
-        self, settings: Sequence[Setting], rule: Rule, conduct: Conduct, *, joined: bool = False
+        self,
+        settings: Sequence[Setting],
+        rule: Rule,
+        conduct: Conduct,
+        *,
+        joined: bool = False,
+        padding: Padding | None = None,
     ) -> None:
         self._settings = list(settings)
         self._rule = rule
+        self.padding = padding or Padding(rule)
         self._conduct = conduct.under(str(rule)) if conduct.needs_briefing else conduct
         self._quote_pattern = self._conduct._find_quote_pattern()
         self.is_joined = joined
@@ -138,6 +146,7 @@ class Opinions:
         self.listeners = self._replaced.listeners
         self._quotes_per_run: list[int] = np.bincount(self.runs, minlength=len(settings)).tolist()
 
+        self._generators = [setting.chance for setting in settings if setting.chance is not None]
         self._prepare_updates(mass)
 
     def _prepare_updates(self, mass: Values | None) -> None:
@@ -155,7 +164,9 @@ class Opinions:
         if rule.contact is Contact.ALL and rule.is_linear:
             self._averages = Averages(layout, matrices, replaced)
         elif rule.contact is Contact.ALL:
-            self._neighbours = AllNeighbours(rule, layout, matrices, replaced, self._complete, self.is_joined)
+            self._neighbours = AllNeighbours(
+                rule, layout, matrices, replaced, self._complete, self.is_joined, self.padding
+            )
 
         # a random rule that hears all neighbours needs the contacts too, but only for `are_absorbed`
         self._contacts: RandomContacts | None = None
@@ -365,11 +376,6 @@ class Opinions:
         """Return the further arguments of the rule, with one entry for each party."""
         extras = collect_extras(self._needs, self._layout, self._openings, earlier)
         return {name: values.reshape(-1) for name, values in extras.items()}
-
-    @property
-    def _generators(self) -> list[np.random.Generator]:
-        """The generators of random numbers for the rule."""
-        return [setting.chance for setting in self._settings if setting.chance is not None]
 
     def _build_view(self, clock: int) -> View:
         """Return what the traitors know when they choose their quotes, with one entry for each quote."""

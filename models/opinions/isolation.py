@@ -7,14 +7,16 @@ of its own opinion, because such a move cannot be an artefact of the missing nei
 
 import warnings
 from collections.abc import Callable
+from contextlib import suppress
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Rule
+from ...core.parameters import has_own_code
 from ..networks.network import Network
 
-__all__ = ["mark_isolated_parties", "update_isolated_parties"]
+__all__ = ["mark_isolated_parties", "update_isolated_parties", "update_without_neighbours"]
 
 Values = NDArray[np.float64]
 Update = Callable[[Values, Values, Values], Values]
@@ -35,16 +37,27 @@ def mark_isolated_parties(rule: Rule, network: Network) -> NDArray[np.bool_]:
 
 def update_isolated_parties(rule: Rule, update: Update, own: Values) -> Values:
     """Return the next opinions of isolated parties, (k, columns). `update(own, heard, weights)` applies the rule."""
-    silence = np.full((1, *own.shape), np.nan)
-    no_weights = np.zeros((1, len(own), 1))
     if rule.promises_to_handle_isolation():
-        return update(own, silence, no_weights)
+        return update_without_neighbours(rule, update, own)
 
     try:
         with warnings.catch_warnings(action="ignore"):
-            alone = update(own.copy(), silence, no_weights)
-            in_company = update(own.copy(), own[None].copy(), np.full_like(no_weights, 0.5))
+            alone = update_without_neighbours(rule, update, own)
+            in_company = update(own.copy(), own[None].copy(), np.full((1, len(own), 1), 0.5))
             is_same = np.abs(alone - in_company) <= _ROUNDING * (np.abs(own) + np.abs(alone))
     except Exception:  # the user's code can reject an empty neighbourhood in any way
         return own
     return np.where(is_same & np.isfinite(alone), alone, own)
+
+
+def update_without_neighbours(rule: Rule, update: Update, own: Values) -> Values:
+    """Apply a rule to parties that hear nobody. One entry of NaN stands in for the neighbours if the rule needs it."""
+    unpadded = np.full_like(own, np.nan)
+    if has_own_code(rule):  # it might count that entry
+        with suppress(Exception), warnings.catch_warnings(action="ignore"):
+            unpadded[:] = update(own.copy(), np.zeros((0, *own.shape)), np.zeros((0, len(own), 1)))
+        if np.isfinite(unpadded).all():
+            return unpadded
+
+    padded = update(own.copy(), np.full((1, *own.shape), np.nan), np.zeros((1, len(own), 1)))
+    return np.where(np.isfinite(unpadded), unpadded, padded)

@@ -7,7 +7,9 @@ from functools import cached_property
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["Bucket", "Crowd", "Neighbourhoods"]
+from .degree_groups import DegreeGroups
+
+__all__ = ["Bucket", "Crowd", "LinksByDegree", "Neighbourhoods"]
 
 Values = NDArray[np.float64]
 Indices = NDArray[np.intp]
@@ -28,6 +30,16 @@ class Bucket:
     # for each quote: the traitor's position among the listener's neighbours, the listener's position in `nodes`, and
     # the column of the state
     places: tuple[Indices, Indices, Indices]
+
+
+@dataclass(frozen=True, eq=False)
+class LinksByDegree:
+    """The links in the order of `groups.links`, and the positions of the traitors' quotes."""
+
+    groups: DegreeGroups
+    speakers: Indices  # (e,)
+    weights: Values  # (e, 1)
+    places: tuple[Indices, Indices]  # for each quote: the position of its link, and the column of the state
 
 
 @dataclass(frozen=True, eq=False)
@@ -72,6 +84,23 @@ class Neighbourhoods:
         said_at = np.full((len(self.indices), self.columns), -1, dtype=np.int32)
         said_at[self.link, self.column] = np.arange(len(self.link))
         return said_at
+
+    @cached_property
+    def is_regular(self) -> bool:
+        """Whether all nodes that hear anybody have the same degree, so that their bucket needs no padding."""
+        degrees = np.diff(self.indptr)
+        return bool(((degrees == 0) | (degrees == degrees.max())).all())
+
+    @cached_property
+    def by_degree(self) -> LinksByDegree:
+        """Nodes of equal degree, whose neighbourhoods need no padding."""
+        groups = DegreeGroups(np.diff(self.indptr))
+        return LinksByDegree(
+            groups=groups,
+            speakers=self.indices[groups.links],
+            weights=self.weights[groups.links, None],
+            places=(groups.find_places(self.link), self.column),
+        )
 
     @cached_property
     def buckets(self) -> list[Bucket]:

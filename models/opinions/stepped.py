@@ -23,6 +23,7 @@ from ...core.errors import InputError
 from ..records import Detail
 from .batch import Batch
 from .engine import Opinions
+from .padding import Padding
 from .setup import Setting
 
 if TYPE_CHECKING:
@@ -61,7 +62,12 @@ class _Engine(Opinions):
     """The engine of one run, in which the followers of a stage update their own opinions."""
 
     def __init__(
-        self, stage: Stage["Averaging"], settings: Sequence[Setting], rule: Rule, conduct: Conduct
+        self,
+        stage: Stage["Averaging"],
+        settings: Sequence[Setting],
+        rule: Rule,
+        conduct: Conduct,
+        padding: Padding | None,
     ) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
@@ -69,7 +75,7 @@ class _Engine(Opinions):
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         self.has_new_quotes = False
-        super().__init__(settings, rule, conduct)
+        super().__init__(settings, rule, conduct, padding=padding)
 
         # a traitor with a step of its own can lie by choosing its opinion
         honest_steps = [kind.step for kind in rule.classes] if isinstance(rule, Agents) else []
@@ -217,9 +223,12 @@ class SteppedRun(Batch):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
+        *,
+        padding: Padding | None = None,
         **options: Any,
     ) -> None:
-        super().__init__(settings, rule, conduct, engine=_Engine(stage, settings, rule, conduct), **options)
+        engine = _Engine(stage, settings, rule, conduct, padding)
+        super().__init__(settings, rule, conduct, engine=engine, **options)
         self._stage = stage
 
         # a traitor with a clock, memory or chance can wait for its moment, so the run waits for its first lie

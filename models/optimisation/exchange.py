@@ -10,6 +10,7 @@ from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Coordinates, Rule
 from ..deals.quotes import Quotes, average_quotes
 from ..networks.network import Network
+from ..opinions.padding import NeighbourTable, Padding
 from .private_losses import PrivateLosses
 
 __all__ = ["Exchange"]
@@ -36,6 +37,8 @@ class Exchange:
         honest parties.
     luck
         Random generator of the traitors.
+    padding
+        The padding of this run's rule; by default, one that issues no warning.
 
     Attributes
     ----------
@@ -54,6 +57,7 @@ class Exchange:
         traitors: NDArray[np.intp],
         conduct: Conduct,
         luck: np.random.Generator,
+        padding: Padding | None = None,
     ) -> None:
         self.gradient, self.minimum = losses.gradient, losses.minimum
         self.messages = 0
@@ -61,6 +65,7 @@ class Exchange:
         self._links, self._rule, self._matrix = len(network.indices), rule, matrix
         self._honest = np.setdiff1d(np.arange(network.n), traitors)
         self._quotes = Quotes(network, traitors, conduct, (0.0, 0.0), luck)
+        self._table = NeighbourTable(rule, self._quotes.silent, padding or Padding(rule))
         self.influence: Values = 1 - matrix.diagonal()[:, None]
         # in the order of network.indices; an old csr_matrix returns the same type in all versions of scipy
         self._given = np.asarray(csr_matrix(matrix)[network.rows, network.indices]).ravel()
@@ -91,7 +96,7 @@ class Exchange:
         columns = zip(vectors.T, opening.T, strict=True)
         if self._rule.coordinates is Coordinates.TOGETHER:
             heard = np.stack([self._heard(*column) for column in columns], axis=2)
-            return self._rule(vectors, heard, self._weights[..., None])
+            return self._table.apply_rule(vectors, heard, self._weights[..., None])
         return np.column_stack([self._combined(*column) for column in columns])
 
     def stated(self, own: Values) -> Values:
@@ -128,7 +133,7 @@ class Exchange:
     def _combined(self, values: Values, opening: Values) -> Values:
         """Return each party's new value of one coefficient, (n,)."""
         if not self._rule.is_linear:
-            return self._rule(values, self._heard(values, opening), self._weights)
+            return self._table.apply_rule(values, self._heard(values, opening), self._weights)
         self._lie(values, opening)
         lies = self._quotes.lies
         speakers, listeners = lies.speakers, lies.listeners

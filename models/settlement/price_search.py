@@ -29,6 +29,7 @@ from numpy.typing import NDArray
 from ...agents.opinions.resilient import ResilientRule
 from ...agents.opinions.rules import Rule
 from ..deals.quotes import average_quotes
+from ..opinions.padding import NeighbourTable, Padding
 from .forwarding import Forwarding
 
 __all__ = ["PriceSearch", "ignored", "tolerated"]
@@ -52,7 +53,7 @@ class PriceSearch:
     """Traders that search for the price at which supply meets demand.
 
     `ends` has the lowest and the highest permitted price. `opening` has the price that each trader expects before it
-    hears any bid. All prices have the same weight in the rule.
+    hears any bid. All prices have the same weight in the rule. By default, the `padding` issues no warning.
 
     Attributes
     ----------
@@ -75,8 +76,10 @@ class PriceSearch:
         rule: Rule,
         forwarding: Forwarding,
         opening: Values,
+        padding: Padding | None = None,
     ) -> None:
-        self._buys, self._ends, self._rule, self._forwarding = buys, ends, rule, forwarding
+        self._buys, self._ends, self._forwarding = buys, ends, forwarding
+        self._table = NeighbourTable(rule, np.eye(len(buys), dtype=np.bool_), padding or Padding(rule))
         self._weights = (1 - np.eye(len(buys))) / len(buys)
         self._opening, self.prices, self.sent = opening, opening, 0
         self._owners = self._units = np.empty(0, dtype=np.intp)
@@ -166,7 +169,7 @@ class PriceSearch:
                 errors = np.abs(heard[liars][:, honest] - self.prices[liars, None])
                 self.misquoting.update(liars[(errors > 0).any(axis=1)].tolist())  # silence is no false price
             np.fill_diagonal(heard, np.nan)
-            self.prices = np.clip(self._rule(self.prices, heard, self._weights), *self._ends)
+            self.prices = np.clip(self._table.apply_rule(self.prices, heard, self._weights), *self._ends)
             self.sent += len(self.prices) * self._forwarding.copies
 
     def _clearing(self, excluded: frozenset[int]) -> Values:

@@ -71,9 +71,10 @@ class Rule(Parameters, ABC):
         negative. `trimmed_per_side` and `heeds_distance` can narrow this range. With this promise, a run on changing
         links can end as soon as its result is certain. A subclass must repeat it.
     handles_isolation
-        True if `__call__` is also right for a party without neighbours, which hears only NaN with the weight 0.
-        Otherwise, a party that has lost all its links makes only a move that it would also make beside a neighbour of
-        its own opinion. This concerns only the contact "all". A subclass with its own `__call__` must repeat it.
+        True if `__call__` is also right for a party without neighbours. `heard` is then empty, or has one NaN with the
+        weight 0 if the rule gives no finite result otherwise. Without this promise, a party that has lost all its links
+        makes only a move that it would also make beside a neighbour of its own opinion. This concerns only the contact
+        "all". A subclass with its own `__call__` must repeat it.
     coordinates : Coordinates
         How the rule treats opinions that are vectors.
     uses_weights
@@ -110,7 +111,8 @@ class Rule(Parameters, ABC):
             The parties' own opinions. The array can have any shape, such as one axis for parties and one for runs.
         heard : (d, ...)
             The opinions that the parties received. **The first axis has one entry for each neighbour.** NaN means that
-            the neighbour sent nothing. If a party has fewer than d neighbours, the remaining entries are NaN.
+            the neighbour sent nothing. Only built-in rules get further entries of NaN, so that parties with different
+            numbers of neighbours can share an array.
         weights : (d, ...)
             The weight of each neighbour, in a shape that numpy can broadcast to that of `heard`; 0 for entries without
             a neighbour. A party's own weight is one minus the sum of its neighbours' weights. If a party hears random
