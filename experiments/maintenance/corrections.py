@@ -3,8 +3,8 @@
 A folder can contain runs from before a correction. accord still opens it, but adds no runs, because the results would
 be a mixture. The manifest of a folder lists the corrections that all its runs include.
 
-This file is the table. `affected_runs.py` and `stored_parts.py` have its longer conditions. `outdated.py` applies the
-table when a folder is opened, and `mixtures.py` when runs are added.
+This file is the table. `affected_runs.py`, `truthful_traitors.py` and `stored_parts.py` have its longer conditions.
+`outdated.py` applies the table when a folder is opened, and `mixtures.py` when runs are added.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -26,7 +26,7 @@ from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
-from . import affected_runs, stored_parts
+from . import affected_runs, stored_parts, truthful_traitors
 from .affected_runs import has_lost_control_seats
 
 if TYPE_CHECKING:
@@ -651,6 +651,41 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         affected_runs.may_lose_listed_quorums,
         symptom=affected_runs.has_unexplained_stall,
         fits_levels=stored_parts.may_list_quorums,
+    ),
+    "stale-gossip": Correction(
+        "averaging",
+        "until its fault begins, a traitor quotes its present opinion in each meeting",
+        truthful_traitors.has_stale_gossip,
+        other_models=("vectors",),
+        fits_levels=lambda factors: stored_parts.may_tell_truth(factors) and stored_parts.may_gossip(factors),
+    ),
+    "undelayed-quotes": Correction(
+        "averaging",
+        "until its fault begins, the quotes of a traitor have the delays of its links",
+        truthful_traitors.has_undelayed_quotes,
+        other_models=("vectors",),
+        fits_levels=lambda factors: (
+            stored_parts.may_tell_truth(factors) and stored_parts.may_delay_links(factors)
+        ),
+    ),
+    "early-rest": Correction(
+        "averaging",
+        "a run goes on while a traitor whose fault has not begun passes on a new opinion",
+        truthful_traitors.may_rest_too_early,
+        symptom=truthful_traitors.has_suspicious_rest,
+        other_models=("vectors",),
+        fits_levels=stored_parts.may_tell_truth,
+    ),
+    "own-true-quotes": Correction(
+        OWN_CODE,
+        "in averaging and vectors, your traitor is heard like an honest party until its first lie",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "padded-neighbours": Correction(
+        OWN_CODE,
+        "your rule hears one entry for each neighbour, without further entries of NaN; rules that ignore NaN keep "
+        "their results, but those that draw random numbers stay equal only in distribution",
+        lambda scenario: False,  # only a repeated run shows whether it concerns the code
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

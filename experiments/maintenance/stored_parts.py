@@ -6,6 +6,7 @@ Each function takes the recorded levels by factor, and returns False only if the
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ...agents.opinions.rules import rules
 from ...models.networks.changing import ChangingTopology
 from ...models.networks.topologies import topologies
 
@@ -14,7 +15,9 @@ __all__ = [
     "may_change_links",
     "may_delay_links",
     "may_derive_f",
+    "may_gossip",
     "may_list_quorums",
+    "may_tell_truth",
     "may_wrap_network",
 ]
 
@@ -43,15 +46,38 @@ def may_wrap_network(factors: Mapping[str, Any]) -> bool:
 
 def may_derive_f(factors: Mapping[str, Any]) -> bool:
     """Return whether a rule with further parameters may take `f` from the number of traitors."""
-    rules = [rule for rule in factors.get("rule", ()) if isinstance(rule, Mapping) and "f" in rule]
+    levels = [rule for rule in factors.get("rule", ()) if isinstance(rule, Mapping) and "f" in rule]
     can_unset_f = None in factors.get("rule.f", ())
-    return any((rule["f"] is None or can_unset_f) and rule.keys() > {"name", "f"} for rule in rules)
+    return any((rule["f"] is None or can_unset_f) and rule.keys() > {"name", "f"} for rule in levels)
 
 
 def may_list_quorums(factors: Mapping[str, Any]) -> bool:
     """Return whether some protocol may have a list of quorums."""
     protocols = [protocol for protocol in factors.get("protocol", ()) if isinstance(protocol, Mapping)]
     return "protocol.quorums" in factors or any(protocol.get("quorums") for protocol in protocols)
+
+
+def may_gossip(factors: Mapping[str, Any]) -> bool:
+    """Return whether the parties of some rule may update their opinions one after another."""
+    names = (_get_name(level) for level in factors.get("rule", ()))
+    return any(name not in rules or rules[name].contact.is_sequential for name in names)
+
+
+def may_tell_truth(factors: Mapping[str, Any]) -> bool:
+    """Return whether some traitor may have the conduct `honest` or `crash`. A table of parties can assign them."""
+    if "conduct" not in factors:
+        return "parties" in factors
+
+    levels = list(factors["conduct"])
+    for level in factors["conduct"]:
+        if isinstance(level, Mapping) and level.get("name") == "conduct":  # conducts by name
+            levels += [conduct for _, conduct in level.get("parties", ())]
+    return any(_get_name(level) in ("honest", "crash", "attribute") for level in levels)
+
+
+def _get_name(level: Any) -> str:
+    """Return the name of the catalogue entry or of the user's class in a level."""
+    return str(level.get("name") if isinstance(level, Mapping) else level).partition("(")[0]
 
 
 def _list_networks(factors: Mapping[str, Any]) -> Iterator[str]:
