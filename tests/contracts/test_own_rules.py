@@ -1,0 +1,174 @@
+"""A user's rule hears only its neighbours: in every model that accepts a rule, on every network, and in every batch."""
+
+from functools import wraps
+from typing import ClassVar
+
+import networkx as nx
+import numpy as np
+import pytest
+from accord import sweep
+from accord.agents.opinions.rules import Rule, rules
+from accord.core.errors import SettingWarning
+from accord.models import Averaging, models
+from accord.models.networks.topologies import topologies
+from accord.models.seeds import Seed
+
+# the nodes have 2 to 5 neighbours
+NETWORK = nx.Graph(
+    [(0, 1), (0, 2), (0, 3), (0, 4), (0, 5), (1, 2), (2, 3), (3, 4), (4, 5), (5, 6), (1, 6), (1, 4)]
+)
+UNITS = [[0.02, cost, 0, 0, 50] for cost in (1, 9, 3.5, 2, 7.5, 6, 4)]
+SETTINGS = {
+    "dispatch": {"case": f"given(units={UNITS}, demand=120)", "max_steps": 4},
+    "optimisation": {"algorithm": "gradient-descent", "max_steps": 4},
+    "settlement": {"valuation": "uniform(buyers=4, sellers=3, units=2)", "periods": 1, "faulty_servers": 0},
+}
+HEARING_EVERYBODY = {"settlement"}  # its traders forward all prices
+MODELS = [
+    name
+    for name, model in models.items()
+    if "rule" in model.Scenario.model_fields and model.Scenario.model_fields["rule"].annotation is Rule
+]
+NEEDING_A_COMPLETE_NETWORK = [name for name in rules if rules[name]().has_groups]
+
+
+class Census(Rule):
+    """Adopt the number of entries that the party hears."""
+
+    handles_isolation: ClassVar[bool] = True
+
+    def __call__(self, own, heard, weights):
+        return np.full_like(own, len(heard))
+
+
+class Third(Rule):
+    """Move a little towards the third neighbour, if there is one."""
+
+    def __call__(self, own, heard, weights):
+        return own + 0.3 * np.nan_to_num(heard[2] - own)
+
+
+class CarefulThird(Third):
+    def __call__(self, own, heard, weights):
+        return super().__call__(own, heard, weights) if len(heard) > 2 else own
+
+
+class CountingThird(Third):
+    """Show the padding in the opinions."""
+
+    def __call__(self, own, heard, weights):
+        return super().__call__(own, heard, weights) + 0.01 * len(heard)
+
+
+def copy_as_own_rule(name, calls):
+    """Return a user's subclass of a built-in rule. It appends each array `heard` to `calls`."""
+    built_in = rules[name]
+
+    @wraps(built_in.__call__)
+    def call(self, own, heard, weights, **more):
+        calls.append(np.array(heard))
+        return built_in.__call__(self, own, heard, weights, **more)
+
+    members = {"__call__": call, "__module__": __name__, "is_linear": False}
+    return type(f"Own{built_in.__name__}", (built_in,), members)()
+
+
+def build_scenario(model, **settings):
+    return models[model].Scenario(network=NETWORK, **SETTINGS.get(model, {"max_steps": 4}), **settings)
+
+
+def run_model(model, **settings):
+    return models[model](build_scenario(model, **settings), rng=1, record=["parties"]).run()
+
+
+def list_numbers_of_parties(run):
+    columns = run.recorded().parties.values()
+    return np.array([column for column in map(np.asarray, columns) if column.dtype.kind == "f"])
+
+
+def test_the_models_with_rules_are_found():
+    assert {"averaging", "vectors", "optimisation", "dispatch", "settlement"} <= set(MODELS)
+
+
+@pytest.mark.parametrize("model", MODELS)
+def test_a_rule_hears_one_number_for_each_neighbour(model):
+    calls = []
+    run_model(model, rule=copy_as_own_rule("median", calls))
+    assert {len(heard) for heard in calls} == ({6} if model in HEARING_EVERYBODY else {2, 3, 4, 5})
+    assert not any(np.isnan(heard).any() for heard in calls)
+
+
+@pytest.mark.parametrize("conduct", ["silent", "equivocating"])
+@pytest.mark.parametrize("name", ["linear", "w-msr"])
+@pytest.mark.parametrize("model", MODELS)
+def test_lies_silence_and_weights_reach_the_right_entries(model, name, conduct):
+    traitors = {"traitors": 1, "placement": "given(nodes=[4])", "conduct": conduct}
+    own = run_model(model, rule=copy_as_own_rule(name, []), **traitors)
+    built_in = run_model(model, rule=name, **traitors)
+    assert list_numbers_of_parties(own) == pytest.approx(list_numbers_of_parties(built_in), nan_ok=True)
+
+
+@pytest.mark.parametrize("name", list(rules))
+def test_a_copy_of_a_built_in_rule_hears_no_padding_and_keeps_its_numbers(name):
+    network = "complete(n=9)" if name in NEEDING_A_COMPLETE_NETWORK else "karate"
+    calls = []
+    own = Averaging(network=network, rule=copy_as_own_rule(name, calls), max_steps=2, rng=1).run()
+    built_in = Averaging(network=network, rule=name, max_steps=2, rng=1).run()
+
+    assert not any(np.isnan(heard).any() for heard in calls)
+    # a built-in linear rule multiplies by a matrix instead, which rounds differently
+    assert own.opinions == pytest.approx(built_in.opinions, rel=0, abs=1e-14 if rules[name].is_linear else 0)
+
+
+@pytest.mark.parametrize(
+    "network",
+    [
+        *(name for name in topologies if name not in ("file", "given")),  # these two need the user's data
+        "erdos-renyi(n=12, p=0.3, directed=true)",
+        "failing(of=star(n=6), p=0.7)",
+    ],
+)
+def test_the_number_of_entries_is_the_degree_alone_and_in_a_batch(network):
+    scenario = Averaging.Scenario(network=network, rule=Census(), max_steps=1)
+    seeds = [Seed(5, replicate) for replicate in range(2)]
+    for seed, record in zip(seeds, Averaging.run_many(scenario, seeds, ["parties"]), strict=True):
+        model = Averaging(scenario, rng=seed).run()
+        degrees = model.network.in_degrees.tolist()
+        assert model.opinions.tolist() == degrees
+        assert record.parties["opinion"][-len(degrees) :].tolist() == degrees
+
+
+@pytest.mark.parametrize("model", sorted(set(MODELS) - HEARING_EVERYBODY))
+def test_a_rule_that_needs_padding_gets_it_with_one_warning(model):
+    expected = list_numbers_of_parties(run_model(model, rule=CarefulThird()))
+    for _ in range(2):  # the first run changes nothing for the second
+        with pytest.warns(SettingWarning, match="raised IndexError .* entries of NaN") as warned:
+            padded = run_model(model, rule=Third())
+        assert [warning.message.args[0] for warning in warned] == list(padded.recorded().cautions)
+        assert len(warned) == 1
+        assert np.array_equal(list_numbers_of_parties(padded), expected, equal_nan=True)
+
+
+def test_each_run_of_a_batch_decides_alone_whether_it_needs_padding():
+    scenario = Averaging.Scenario(network="gnm(n=8, m=18)", rule=CountingThird(), max_steps=3)
+    seeds = [Seed(2, replicate) for replicate in range(8)]
+    runs = [Averaging(scenario, rng=seed).run() for seed in seeds]
+    singles = [run.recorded() for run in runs]
+
+    assert Averaging.run_many(scenario, seeds) == singles
+    is_padded = [bool(record.cautions) for record in singles]
+    assert is_padded == [run.network.degrees.min() < 3 for run in runs]
+    assert set(is_padded) == {False, True}
+
+
+def test_a_sweep_warns_once_of_the_padding():
+    with pytest.warns(SettingWarning, match="entries of NaN") as warned:
+        result = sweep(
+            "averaging", {"rule": [Third()]}, network=NETWORK, max_steps=2, replicates=3, seed=1, workers=1
+        )
+    assert (len(warned), result.counts) == (1, {"ok": 3})
+
+
+def test_a_rule_that_also_fails_with_padding_shows_its_own_error():
+    with pytest.raises(IndexError, match="index 2"):
+        Averaging(network="star(n=5)", rule=Third(), rng=1).run()
