@@ -91,9 +91,13 @@ def test_a_crash_changes_nothing_before_it_happens(name, network):
     if rules[name].contact is not Contact.ALL and rules[name].coordinates is not Coordinates.NEVER:
         models.append(Vectors)
 
+    settings = {"network": network, "rule": rule}
+    if name in ("majority", "q-voter", "sznajd"):  # they need neighbours that agree
+        settings["initial"] = [1, 0, 1, 0, 1, 0, 0, 1, 0]
+
     for model in models:
-        plain = list_states(4, model, network=network, rule=rule)
-        crashing = list_states(4, model, network=network, rule=rule, conduct="crash(at=4)", **TRAITORS)
+        plain = list_states(4, model, **settings)
+        crashing = list_states(4, model, **settings, conduct="crash(at=4)", **TRAITORS)
         assert crashing == pytest.approx(plain, abs=1e-12)
 
 
@@ -110,6 +114,22 @@ def test_a_crash_changes_nothing_before_it_happens(name, network):
 def test_each_way_to_tell_the_truth_gives_the_gossip_of_honest_parties(traitors, network):
     settings = {"network": network, "rule": "pairwise-gossip"}
     assert np.array_equal(list_states(5, **settings, **traitors), list_states(5, **settings))
+
+
+def test_a_chain_of_two_truthful_traitors_has_the_delays_of_its_links():
+    settings = {
+        "network": "delayed(of=ring(n=6), low=2, high=2)",
+        "rule": "sznajd",
+        "initial": [1, 1, 0, 0, 1, 0],
+    }
+    scenarios = [
+        Averaging.Scenario(**settings, max_steps=4, traitors=traitors, conduct="honest", placement="first")
+        for traitors in (0, 3)
+    ]
+    seeds = [Seed(1, replicate) for replicate in range(30)]
+    plain, control = (Averaging.run_many(scenario, seeds, ["parties"]) for scenario in scenarios)
+    for one, other in zip(plain, control, strict=True):
+        assert np.array_equal(one.parties["opinion"], other.parties["opinion"])
 
 
 def test_gossip_conserves_the_sum_until_the_crash_and_then_among_the_survivors():
