@@ -172,3 +172,14 @@ def test_a_sweep_warns_once_of_the_padding():
 def test_a_rule_that_also_fails_with_padding_shows_its_own_error():
     with pytest.raises(IndexError, match="index 2"):
         Averaging(network="star(n=5)", rule=Third(), rng=1).run()
+
+
+@pytest.mark.filterwarnings("ignore:dispatch cannot converge")
+def test_a_unit_without_neighbours_hears_nothing():
+    calls = []
+    settings = SETTINGS["dispatch"] | {"network": "gnm(n=7, m=3, connected=any, seed=1)"}
+    own = models["dispatch"](**settings, rule=copy_as_own_rule("median", calls), rng=1).run()
+    built_in = models["dispatch"](**settings, rule="median", rng=1).run()
+
+    assert {len(heard) for heard in calls} == {0, *own.network.degrees.tolist()}
+    assert np.array_equal(own.opinions, built_in.opinions)
