@@ -158,7 +158,7 @@ class Endings:
         engine = self._engine
         is_faultless = engine.faults.mark_faultless_parties()
         has_moved = np.abs(engine.get_last_changes()) > self._tolerance
-        has_news: Flags = (has_moved & is_faultless & ~engine.honest).any(axis=0)
+        has_news: Flags = np.count_nonzero(has_moved & is_faultless & ~engine.honest, axis=0) > 0
 
         coming_changes = engine.predict_changes() if has_news.any() else None
         if coming_changes is not None:

@@ -78,7 +78,8 @@ class _Engine(Opinions):
         super().__init__(settings, rule, conduct, padding=padding)
 
         # a traitor with a step of its own can lie by choosing its opinion
-        honest_steps = [kind.step for kind in rule.classes] if isinstance(rule, Agents) else []
+        honest_classes: Iterable[Any] = rule.classes if isinstance(rule, Agents) else ()
+        honest_steps = [kind.step for kind in honest_classes]
         for node, liar in stage.liars.items():
             if liar.defines("step") and type(liar).step not in honest_steps:
                 self.faults.begin_fault(node, 0)
