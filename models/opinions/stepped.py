@@ -23,6 +23,7 @@ from ...core.errors import InputError
 from ..records import Detail
 from .batch import Batch
 from .engine import Opinions
+from .padding import Padding
 from .setup import Setting
 
 if TYPE_CHECKING:
@@ -61,7 +62,12 @@ class _Engine(Opinions):
     """The engine of one run, in which the followers of a stage update their own opinions."""
 
     def __init__(
-        self, stage: Stage["Averaging"], settings: Sequence[Setting], rule: Rule, conduct: Conduct
+        self,
+        stage: Stage["Averaging"],
+        settings: Sequence[Setting],
+        rule: Rule,
+        conduct: Conduct,
+        padding: Padding | None,
     ) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
@@ -69,7 +75,14 @@ class _Engine(Opinions):
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         self.has_new_quotes = False
-        super().__init__(settings, rule, conduct)
+        super().__init__(settings, rule, conduct, padding=padding)
+
+        # a traitor with a step of its own can lie by choosing its opinion
+        honest_classes: Iterable[Any] = rule.classes if isinstance(rule, Agents) else ()
+        honest_steps = [kind.step for kind in honest_classes]
+        for node, liar in stage.liars.items():
+            if liar.defines("step") and type(liar).step not in honest_steps:
+                self.faults.begin_fault(node, 0)
 
     def _arrange_runs(self, now: Values, mass: Values | None = None) -> None:
         super()._arrange_runs(now, mass)
@@ -95,18 +108,27 @@ class _Engine(Opinions):
         for node, weights in self._weights.items():
             self._stage.names.check(self._stage.followers[node], weights=weights)
 
-    def _ask_for_quotes(self, view: View) -> Values:
+    def _ask_for_quotes(self, view: View) -> tuple[Values, NDArray[np.bool_]]:
         stage = self._stage
         if not stage.liars:
             return super()._ask_for_quotes(view)
 
-        others = view.own if isinstance(self._conduct, Agents) else super()._ask_for_quotes(view)
+        if isinstance(self._conduct, Agents):
+            others, is_passed_on = view.own, np.zeros(len(view.own), dtype=np.bool_)
+        else:
+            others, is_passed_on = super()._ask_for_quotes(view)
+
+        quotes = others.tolist()
         links = zip(self.speakers.tolist(), self.listeners.tolist(), view.own.tolist(), strict=True)
-        quotes = [
-            stage.quote(speaker, listener, truth) if speaker in stage.liars else other
-            for (speaker, listener, truth), other in zip(links, others.tolist(), strict=True)
-        ]
-        return np.array(quotes, dtype=np.float64)  # None becomes NaN
+        for link, (speaker, listener, truth) in enumerate(links):
+            if speaker in stage.liars:
+                quotes[link] = stage.quote(speaker, listener, truth)
+                is_passed_on[link] = quotes[link] is truth
+        return np.array(quotes, dtype=np.float64), is_passed_on  # None becomes NaN
+
+    def predict_changes(self) -> Values | None:
+        """Return None if agents act, because they cannot take a step back."""
+        return None if self._stage.followers else super().predict_changes()
 
     def _update_quotes(self, clock: int) -> None:
         super()._update_quotes(clock)
@@ -202,9 +224,12 @@ class SteppedRun(Batch):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
+        *,
+        padding: Padding | None = None,
         **options: Any,
     ) -> None:
-        super().__init__(settings, rule, conduct, engine=_Engine(stage, settings, rule, conduct), **options)
+        engine = _Engine(stage, settings, rule, conduct, padding)
+        super().__init__(settings, rule, conduct, engine=engine, **options)
         self._stage = stage
 
         # a traitor with a clock, memory or chance can wait for its moment, so the run waits for its first lie
