@@ -67,11 +67,15 @@ def _parse_detail(name: str) -> Detail:
 
 @dataclass(frozen=True)
 class Column:
-    """A column of a frame: its dtype in pandas, its unit ("1" if it has none) and its meaning."""
+    """A column of a frame: its dtype in pandas, its unit ("1" if it has none) and its meaning.
+
+    `can_be_bit` marks a final opinion, which is a yes or no in runs that have only the opinions 0 and 1.
+    """
 
     dtype: str
     unit: str
     meaning: str
+    can_be_bit: bool = field(default=False, compare=False, repr=False)  # results folders do not store it
 
 
 TRAITOR_NODES = Column(

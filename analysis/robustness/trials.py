@@ -40,6 +40,8 @@ class _Values(NamedTuple):
     """The result as a summary reads it, which determines the kind of interval."""
     is_lower_bound: NDArray[np.bool_]
     """For each setting, whether so many durations had not ended that the mean is only a lower bound."""
+    is_special: NDArray[np.bool_]
+    """Whether each run belongs to the special case of the outcome: (settings, replicates)."""
 
 
 def try_alternatives(
@@ -166,12 +168,18 @@ def _read_values(result: Result, column: str, points: Sequence[int], size: int) 
 
     places = pd.MultiIndex.from_arrays([runs["run"] // result.replicates, runs["replicate"]])
     table = pd.DataFrame(np.column_stack(outcome.compute_range()), index=places, dtype=float)
-    ends = table.reindex(pd.MultiIndex.from_product([list(points), list(range(size))])).to_numpy()
+    wanted = pd.MultiIndex.from_product([list(points), list(range(size))])
+    ends = table.reindex(wanted).to_numpy()
     finite_ends = np.where(np.isfinite(ends), ends, np.nan).reshape(len(points), size, 2)
 
     is_unfinished = outcome.gaps.get("unfinished", pd.Series(False, index=runs.index))
     shares = is_unfinished.groupby(runs["run"] // result.replicates).mean().reindex(list(points))
-    return _Values(finite_ends, outcome, shares.to_numpy(dtype=float) > _MAX_UNFINISHED_SHARE)
+    is_lower_bound = shares.to_numpy(dtype=float) > _MAX_UNFINISHED_SHARE
+
+    is_special = np.ones(len(wanted), dtype=bool)
+    if outcome.special_case:
+        is_special = outcome.special_case.runs.set_axis(places).reindex(wanted, fill_value=True).to_numpy()
+    return _Values(finite_ends, outcome, is_lower_bound, is_special.reshape(len(points), size))
 
 
 def _judge_variant(
@@ -182,6 +190,8 @@ def _judge_variant(
     new = _read_values(result, column, range(len(changed)), max(counts))
     after = before.ends.copy()
     after[changed] = new.ends
+    is_special = before.is_special.copy()
+    is_special[changed] = new.is_special
     remarks = list(describe_unusual_endings(result.runs, column))
 
     parameter = variant.parameter
@@ -198,7 +208,7 @@ def _judge_variant(
         remarks.append("numbers of traitors with unequal thresholds are not compared")
 
     resolution = MAX_CONVERGED_ERROR if has_converged(original.result.runs, before.outcome) else 0.0
-    outcome = _join_values(before, new._replace(ends=after))
+    outcome = _join_values(before, new._replace(ends=after, is_special=is_special))
     finding = judge_alternative(outcome, counts, changed, comparisons, resolution=resolution)
     if _rests_on_lower_bounds(finding, variant, before, new):
         finding = finding._replace(verdict=Verdict.UNCLEAR, lacks_values=True)
@@ -250,14 +260,18 @@ def _join_values(before: _Values, after: _Values) -> Outcome:
     greatest = pd.Series(ends[:, 1])
     is_inconclusive = least < greatest
 
-    # a count that happens to be 0 or 1 on one side is not a share
+    joined = before.outcome._replace(
+        values=least.mask(is_inconclusive), gaps={"inconclusive": is_inconclusive}, possible=(least, greatest)
+    )
+
+    if case := before.outcome.special_case:
+        # an outcome whose runs all belong to the special case no longer shows the usual kind of interval
+        usual = after.outcome if case.runs.all() else before.outcome
+        joined = joined._replace(is_share=usual.is_share, bounds=usual.bounds, padding=usual.padding)
+        is_special = pd.Series(np.concatenate([before.is_special, after.is_special]).ravel())
+        return joined.add_special_case(case._replace(runs=is_special))
+
+    # a user's count that happens to be 0 or 1 on one side is not a share
     is_yes_or_no = before.outcome.is_share and bool(least.dropna().isin([0, 1]).all())
     has_same_bounds = is_yes_or_no or before.outcome.bounds == after.outcome.bounds
-    return Outcome(
-        least.mask(is_inconclusive),
-        is_share=is_yes_or_no,
-        gaps={"inconclusive": is_inconclusive},
-        bounds=before.outcome.bounds if has_same_bounds else (None, None),
-        possible=(least, greatest),
-        padding=before.outcome.padding,
-    )
+    return joined._replace(is_share=is_yes_or_no, bounds=joined.bounds if has_same_bounds else (None, None))

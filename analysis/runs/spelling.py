@@ -14,7 +14,7 @@ from ...models.agreement import AgreementModel
 from .setting_columns import find_model_class
 from .stored_fields import holds_objects, read_field
 
-__all__ = ["spell_out_objects", "spell_out_texts"]
+__all__ = ["find_changed_parameters", "spell_out_objects", "spell_out_texts"]
 
 
 def spell_out_texts(kind: type[AgreementModel] | None, field: str, texts: Iterable[Any]) -> dict[Any, Any]:
@@ -30,7 +30,7 @@ def spell_out_texts(kind: type[AgreementModel] | None, field: str, texts: Iterab
         return {text: text for text in distinct_texts}
 
     objects = {text: read_field(declaration, field, {field: text}) for text in distinct_texts}
-    parameters_to_show = _find_changed_parameters(objects.values())
+    parameters_to_show = find_changed_parameters(objects.values())
     return {
         text: spelled(value, parameters_to_show) if isinstance(value, Parameters) else text
         for text, value in objects.items()
@@ -56,7 +56,7 @@ def spell_out_objects(frame: pd.DataFrame) -> pd.DataFrame:
     return frame.assign(**changed_columns)
 
 
-def _find_changed_parameters(values: Iterable[Any]) -> dict[str, set[str]]:
+def find_changed_parameters(values: Iterable[Any]) -> dict[str, set[str]]:
     """Return the parameters that differ from their default in any object, as in ``{"harary": {"k", "n"}}``."""
     changed: dict[str, set[str]] = {}
     for value in values:

@@ -129,9 +129,15 @@ def _summarise_changes(
     has_interval = summary["change_low"].notna()
     t_p_values = _run_t_tests(rises, setting_of_pair, change.padding, has_interval)
     sign_p_values = _run_sign_tests(rises, setting_of_pair)
+    is_yes_or_no = pd.Series(outcome.is_share, index=t_p_values.index)
+    if outcome.special_case and change.special_case:
+        is_special = change.special_case.runs.groupby(setting_of_pair).all()
+        special_p_values = _run_t_tests(rises, setting_of_pair, change.special_case.padding, has_interval)
+        t_p_values = t_p_values.mask(is_special, special_p_values)
+        is_yes_or_no = is_yes_or_no.mask(is_special, outcome.special_case.is_share)
 
     # where a change must pass both tests, the larger p-value decides
-    needs_both_tests = _mark_constant_rises(rises, setting_of_pair) | outcome.is_share
+    needs_both_tests = _mark_constant_rises(rises, setting_of_pair) | is_yes_or_no
     sign_test_decides = needs_both_tests & (sign_p_values > t_p_values)
     p_values = t_p_values.mask(sign_test_decides, sign_p_values)
     is_significant = _mark_significant(p_values, directions)

@@ -29,7 +29,8 @@ import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import is_of_accord
-from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share
+from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share, mark_bounded_runs
+from ...experiments.frames.column_owners import is_column_of_accord
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
     decide_properties,
@@ -52,11 +53,13 @@ from ...models.verdict import Kind
 from ..runs.frames import as_floats, require_rows_and_columns
 from ..runs.quantities import Quantity, quantities
 from ..runs.setting_columns import find_model_class
+from .binary_opinions import mark_binary_opinions
 
 __all__ = [
     "GAPS",
     "MAX_CONVERGED_ERROR",
     "Outcome",
+    "SpecialCase",
     "has_converged",
     "is_cut",
     "judge_properties",
@@ -79,6 +82,19 @@ class ValueRange(NamedTuple):
     upper: "pd.Series[float]"
 
 
+class SpecialCase(NamedTuple):
+    """Another kind of interval, for each row of a table whose runs are all marked in `runs`.
+
+    For example, `deal_share` is a yes or no in a row whose runs have one session each, whatever the other rows have.
+    The other fields replace those of the `Outcome`.
+    """
+
+    runs: Marks
+    is_share: bool
+    bounds: tuple[float | None, float | None]
+    padding: Padding | None
+
+
 class Outcome(NamedTuple):
     """One result of each run. All series have the index of the runs.
 
@@ -97,6 +113,8 @@ class Outcome(NamedTuple):
     padding
         Two extreme values that join the sample when its interval is computed, to allow for rare extreme runs. They are
         0 and 1 for a fraction such as the efficiency, and -1 and 1 for a difference of shares.
+    special_case
+        The kind of interval of some rows, if the result has two kinds. Add it with `add_special_case`.
     """
 
     values: "pd.Series[float]"
@@ -105,6 +123,16 @@ class Outcome(NamedTuple):
     bounds: tuple[float | None, float | None] = (None, None)
     possible: "tuple[pd.Series[float] | float, pd.Series[float] | float] | None" = None
     padding: Padding | None = None
+    special_case: SpecialCase | None = None
+
+    def add_special_case(self, case: SpecialCase) -> "Outcome":
+        """Return the outcome with a special case. If this covers all runs, it also decides labels and axes."""
+        outcome = self._replace(special_case=case)
+        return outcome.apply_case(case) if case.runs.all() else outcome
+
+    def apply_case(self, case: SpecialCase) -> "Outcome":
+        """Return the outcome with the kind of interval of a special case."""
+        return self._replace(is_share=case.is_share, bounds=case.bounds, padding=case.padding)
 
     def pad_as_fraction(self) -> "Outcome":
         """Return the outcome with the padding 0 and 1, as for a fraction. This does not change `is_share`."""
@@ -237,14 +265,30 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     if unfinished is not None:  # the column is a duration
         return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
 
-    # A model can declare that a column, such as the efficiency, takes any value between 0 and 1. Such a fraction
-    # is not a yes or no, even if these runs happen to have only 0 and 1.
-    is_fraction = has_declared_share(runs, name)
-    is_yes_or_no = pd.api.types.is_bool_dtype(column) or (_has_zeros_and_ones(values) and not is_fraction)
-    bounds = (0, 1) if is_yes_or_no else find_bounds(runs, name, find_declaration(runs, name))
-    is_missing = values.isna() & is_ok(runs)
-    outcome = Outcome(values, is_share=is_yes_or_no, gaps={"missing": is_missing}, bounds=bounds)
-    return outcome.pad_as_fraction() if is_fraction else outcome
+    gaps = {"missing": values.isna() & is_ok(runs)}
+    if _is_yes_or_no(runs, name, values):
+        return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
+
+    declaration = find_declaration(runs, name)
+    padding = SHARE if has_declared_share(runs, name) else None
+    outcome = Outcome(values, gaps=gaps, bounds=find_bounds(runs, name, declaration), padding=padding)
+    if declaration is not None and declaration.can_be_bit:
+        is_binary = mark_binary_opinions(runs, values)
+        return outcome.add_special_case(SpecialCase(is_binary, is_share=True, bounds=(0, 1), padding=None))
+    is_bounded = mark_bounded_runs(runs, name)
+    if is_bounded is None:
+        return outcome
+    return outcome.add_special_case(SpecialCase(is_bounded, is_share=False, bounds=(0, 1), padding=padding))
+
+
+def _is_yes_or_no(runs: pd.DataFrame, name: str, values: "pd.Series[float]") -> bool:
+    """Return whether a column has truth values. Only a user's numbers count as such because they are 0 and 1."""
+    if pd.api.types.is_bool_dtype(runs[name]):
+        return True
+    if is_column_of_accord(runs, name):
+        declaration = find_declaration(runs, name)
+        return declaration is not None and declaration.dtype == "bool"
+    return _has_zeros_and_ones(values) and not has_declared_share(runs, name)
 
 
 def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome:
@@ -265,13 +309,12 @@ def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome
     # the remaining quantities lie between 0 and 1
     has_gap = np.any(list(gaps.values()), axis=0)
     final_values = values.mask(has_gap)
-    has_partial_values = values.between(0, 1, inclusive="neither").any()
-    # a derived fraction can be a yes or no, too: `deal_share` is 0 or 1 if each run has one negotiation
-    is_yes_or_no = quantity.is_share or not has_partial_values
-    if is_yes_or_no:
+    if quantity.is_share:
         return Outcome(final_values, is_share=True, gaps=gaps, bounds=(0, 1)).pad_as_fraction()
     # the fraction that an inconclusive run has reached could still rise to 1
-    return Outcome(final_values, gaps=gaps, bounds=(0, 1), possible=(values, 1)).pad_as_fraction()
+    fraction = Outcome(final_values, gaps=gaps, bounds=(0, 1), possible=(values, 1)).pad_as_fraction()
+    is_yes_or_no = quantity.mark_yes_or_no(runs)
+    return fraction.add_special_case(SpecialCase(is_yes_or_no, is_share=True, bounds=(0, 1), padding=SHARE))
 
 
 def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:

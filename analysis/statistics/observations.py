@@ -74,9 +74,16 @@ class Observations:
             groups = groups[np.flatnonzero(self._select_finished(marks))]
         return np.bincount(groups, minlength=self._group_count)
 
-    def estimate_means(self, column: "pd.Series[float]", outcome: Outcome) -> Estimates:
-        """Return the means of a column, with the kind of interval that suits the outcome."""
+    def estimate_means(
+        self, column: "pd.Series[float]", outcome: Outcome, is_wanted: NDArray[np.bool_] | None = None
+    ) -> Estimates:
+        """Return the means of a column, with the kind of interval that suits the outcome.
+
+        If `is_wanted` marks some groups, the others get NaN.
+        """
         values = self._select_finished(column)
+        if is_wanted is not None:
+            values = np.where(is_wanted[self._group_of_run], values, np.nan)
         sums = self._sum_values(values)
         if outcome.is_share:
             return self._estimate_shares(sums)

@@ -13,11 +13,11 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quote_value
-from ...experiments.frames.padding import CHANGE
+from ...experiments.frames.padding import CHANGE, Padding
 from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..runs.frames import number_groups
-from .endings import Outcome
+from .endings import Outcome, SpecialCase
 
 __all__ = ["Pairs", "list_varied_factors", "pair_runs", "pair_with_baseline"]
 
@@ -81,17 +81,25 @@ class Pairs(NamedTuple):
         least_change = self._subtract(least_value, greatest_value)
         greatest_change = self._subtract(greatest_value, least_value)
 
-        # Padding adds two extreme values to a sample, so that its confidence interval allows for rare extreme runs.
-        # A difference of shares, or of padded fractions such as the efficiency, gets the values `CHANGE`: -1 and 1.
-        needs_padding = outcome.is_share or outcome.padding is not None
-
-        return Outcome(
+        change = Outcome(
             self._subtract(outcome.values, outcome.values),
             is_share=False,
             gaps=self._combine_gaps(outcome.gaps, is_known=least_change.notna()),
             bounds=_bound_difference(*outcome.bounds),
             possible=(least_change, greatest_change),
-            padding=CHANGE if needs_padding else None,
+            padding=_pad_difference(outcome),
+        )
+        case = outcome.special_case
+        return change if case is None else change.add_special_case(self._pair_special_case(case))
+
+    def _pair_special_case(self, case: SpecialCase) -> SpecialCase:
+        """Return the special case of the differences. A pair belongs to it if both its runs do."""
+        is_partner_marked = case.runs.to_numpy()[self.partners] | (self.partners < 0)
+        return SpecialCase(
+            case.runs.iloc[self.treated] & is_partner_marked,
+            is_share=False,
+            bounds=_bound_difference(*case.bounds),
+            padding=_pad_difference(case),
         )
 
     def _subtract(self, left: "pd.Series[float]", right: "pd.Series[float]") -> "pd.Series[float]":
@@ -120,6 +128,14 @@ class Pairs(NamedTuple):
         is_unexplained = ~is_known & ~is_counted
         pair_gaps["missing"] = pair_gaps.get("missing", False) | is_unexplained
         return pair_gaps
+
+
+def _pad_difference(kind: Outcome | SpecialCase) -> Padding | None:
+    """Return the padding of a difference: -1 and 1 for shares, and for padded fractions such as the efficiency.
+
+    These extreme values join a sample, so that its confidence interval allows for rare extreme runs.
+    """
+    return CHANGE if kind.is_share or kind.padding is not None else None
 
 
 def _bound_difference(low: float | None, high: float | None) -> tuple[float | None, float | None]:

@@ -131,8 +131,7 @@ def summarise(
 
     for name, outcome in all_outcomes.items():
         column = column_names.results[name]
-        bounds = (ranges or {}).get(name, outcome.bounds)
-        table |= _estimate_columns(observations, column, outcome, bounds)
+        table |= _estimate_columns(observations, column, outcome, (ranges or {}).get(name))
         table |= _count_gap_columns(observations, column, outcome)
     return pd.DataFrame(table)
 
@@ -144,21 +143,44 @@ def _count_gap_columns(observations: Observations, name: str, outcome: Outcome) 
 
 
 def _estimate_columns(
-    observations: Observations, name: str, outcome: Outcome, bounds: tuple[float | None, float | None]
+    observations: Observations, name: str, outcome: Outcome, bounds: tuple[float, float] | None
 ) -> dict[str, NDArray[Any]]:
-    """Return the columns with a result's mean, its upper end if runs are inconclusive, and its interval."""
+    """Return the columns with a result's mean, its upper end if runs are inconclusive, and its interval.
+
+    `bounds` replaces the bounds of the outcome. The runs of each row decide whether it belongs to the special case.
+    """
+    case = outcome.special_case
+    if case is None or case.runs.all():
+        return _estimate_rows(observations, name, outcome, bounds)
+
+    is_special = observations.count_runs(~case.runs) == 0
+    usual = _estimate_rows(observations, name, outcome, bounds, ~is_special)
+    if not is_special.any():
+        return usual
+    special = _estimate_rows(observations, name, outcome.apply_case(case), bounds, is_special)
+    return {column: np.where(is_special, special[column], usual[column]) for column in usual}
+
+
+def _estimate_rows(
+    observations: Observations,
+    name: str,
+    outcome: Outcome,
+    bounds: tuple[float, float] | None,
+    is_wanted: NDArray[np.bool_] | None = None,
+) -> dict[str, NDArray[Any]]:
+    """Return the columns of a result with one kind of interval, for the wanted rows or for all."""
     # inconclusive runs count first as failures, and then as successes
     pessimistic_values, optimistic_values = outcome.compute_range()
-    pessimistic = observations.estimate_means(pessimistic_values, outcome)
+    pessimistic = observations.estimate_means(pessimistic_values, outcome, is_wanted)
     mean, low, high = pessimistic
     columns = {name: mean}
 
     if not pessimistic_values.equals(optimistic_values):
-        optimistic = observations.estimate_means(optimistic_values, outcome)
+        optimistic = observations.estimate_means(optimistic_values, outcome, is_wanted)
         columns[f"{name}_upper"] = optimistic.mean
         low, high = _join_intervals(pessimistic, optimistic)
 
-    low, high = np.clip([low, high], *bounds)
+    low, high = np.clip([low, high], *(bounds or outcome.bounds))
     if outcome.padding is not None:
         # Padding widens the interval of a fraction to allow for a rare collapse. The interval must stay within the
         # fraction's own bounds, even if the caller has passed wider ones.

@@ -9,14 +9,29 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ...experiments.frames.bounds import find_bounds, find_declaration, is_declared_share
-from ...experiments.frames.outcomes import find_quantity, has_lists, is_stopped, judges_termination
+from ...experiments.frames.outcomes import (
+    find_model_of_runs,
+    find_quantity,
+    has_lists,
+    is_stopped,
+    judges_termination,
+)
+from ...experiments.frames.padding import SHARE, mark_within
 from ...experiments.result import Result
+from ...models.records import Column
 from ..labels import heading
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import average_reporters
 from ..statistics.ending_notes import describe_endings
-from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, is_cut, read_outcome
+from ..statistics.endings import (
+    MAX_CONVERGED_ERROR,
+    Outcome,
+    SpecialCase,
+    has_converged,
+    is_cut,
+    read_outcome,
+)
 from ..statistics.misleading_means import describe_misleading_mean
 from ..statistics.of_result import has_built_in_covered_column
 from ..statistics.pairs import Pairs
@@ -126,14 +141,15 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     every = np.sort(steps[STEP].unique())
     wanted = every[_choose_places(len(every), int(np.clip(_VALUES // len(runs), 20, _STEPS)))]
     values = read_values_at_steps(steps, runs, name, wanted)
-    column = result.columns.get("steps", {}).get(name)
+    column = _find_step_declaration(result, name)
     is_share = _reports_truth_values(result, steps, name)
     bounds = (0, 1) if is_share else find_bounds(steps, name, column)
+    case = _find_bounded_case(runs, steps, name) if is_declared_share(name, column) else None
     outcomes = {}
     for place in range(len(wanted)):
         outcome = Outcome(values.iloc[:, place], is_share, bounds=bounds)
-        if is_declared_share(name, column):
-            outcome = outcome.pad_as_fraction()
+        if case is not None:
+            outcome = outcome.pad_as_fraction().add_special_case(case)
         outcomes[str(place)] = outcome if pairs is None else pairs.subtract_partners(outcome)
 
     if pairs is not None:
@@ -166,6 +182,21 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         label = _label_share(heading(name))
         return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1))
     return Estimates(levels, numbers, values, heading(name), note)
+
+
+def _find_step_declaration(result: Result, name: str) -> Column | None:
+    """Return the declaration of a column of the steps. That of the model replaces an older one in the folder."""
+    stored = result.columns.get("steps", {}).get(name)
+    model = find_model_of_runs(result.runs)
+    if model is None or stored is None or stored.meaning == name:  # a reporter has its name as its meaning
+        return stored
+    return model.step_outcomes.get(name, stored)
+
+
+def _find_bounded_case(runs: pd.DataFrame, steps: pd.DataFrame, name: str) -> SpecialCase:
+    """Return the special case of the runs in which a share lies between 0 and 1 at all steps."""
+    unbounded_runs = steps.loc[~mark_within(steps[name], (0, 1)), "run"]
+    return SpecialCase(~runs["run"].isin(unbounded_runs), is_share=False, bounds=(0, 1), padding=SHARE)
 
 
 def _mark_uncovered_groups(runs: pd.DataFrame, groups: "pd.Series[int]") -> NDArray[np.bool_]:

@@ -1,18 +1,19 @@
 """The labels of a factor's levels. They show what differs between the levels, in the same form for all of them."""
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError
 from ...core.fields import list_entry_names
-from ...core.parameters import Parameters, get_public_name, list_changed_parameters, spelled
+from ...core.parameters import Parameters, get_public_name, spelled
 from ...experiments.designs.factors import build_part
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ..labels import number
+from ..runs.spelling import find_changed_parameters
 
 __all__ = ["define_named_levels", "factor_labels", "run_labels", "setting_name"]
 
@@ -21,8 +22,8 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     """Return a label for each level of a factor. The keys are the levels as the frame of runs has them.
 
     The text of a level omits parameters that have their default. Its label has each parameter that the text of any
-    level has. Different levels have different labels, and a named level has its name. An unknown factor raises
-    InputError.
+    level of the same class has, and the size `n` if any level has it. Different levels have different labels, and a
+    named level has its name. An unknown factor raises InputError.
 
     >>> from accord import sweep
     >>> result = sweep("averaging", {"network": ["complete(n=10)", "ring(n=10)", "petersen"]})
@@ -33,14 +34,7 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
         raise UnknownNameError("factor", factor, list(result.factors))
     levels = [each if isinstance(each, Hashable) else str(each) for each in result.factors[factor]]
     objects = _objects(result, factor)
-    parts = [part for each in objects.values() for part in each.joined]
-    shown = {
-        name
-        for part in parts
-        for name in list_changed_parameters(part)
-        if f"{factor}.{name}" not in result.factors
-    }
-    also = {get_public_name(type(part)): shown for part in parts}
+    also = _list_shown_parameters(result, factor, objects.values())
     texts = {level: spelled(objects[level], also) if level in objects else level for level in levels}
     short = {level: "none" if text is None else number(text) for level, text in texts.items()}
     short |= {level: _visible(short[level]) for level in levels if isinstance(level, str)}
@@ -87,6 +81,16 @@ def setting_name(levels: Mapping[Any, str]) -> str:
     'rule = linear, traitors = 2'
     """
     return ", ".join(f"{factor} = {label}" for factor, label in levels.items())
+
+
+def _list_shown_parameters(result: Result, factor: str, levels: Iterable[Parameters]) -> dict[str, set[str]]:
+    """Return the parameters that the labels of each class show, by its name. Those that are factors are left out."""
+    shown = find_changed_parameters(levels)
+    # only the size means the same in different classes: the `share` of a bluff is not that of a breach
+    if any("n" in names for names in shown.values()):
+        shown = {entry: names | {"n"} for entry, names in shown.items()}
+    swept = {name.removeprefix(f"{factor}.") for name in result.factors if name.startswith(f"{factor}.")}
+    return {entry: names - swept for entry, names in shown.items()}
 
 
 def _visible(text: str) -> str:

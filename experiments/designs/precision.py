@@ -27,9 +27,9 @@ from scipy.special import betaincinv, stdtrit
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...models.records import Column
-from ..frames.bounds import find_bounds, find_declaration, has_declared_share
+from ..frames.bounds import clip_limits, has_declared_share
 from ..frames.derived import list_derived_quantities
-from ..frames.outcomes import gaps_of, may_end_later, outcome_ends
+from ..frames.outcomes import find_quantity, gaps_of, may_end_later, outcome_ends
 from ..frames.padding import SHARE, Padding, describe_samples
 from ..frames.trade_names import depends_on_domain
 
@@ -125,9 +125,27 @@ class Precision:
         if ends[0].dtype.kind == "b" or not has_declared_share(runs, outcome):
             return [intervals(end, points, size, len(self.rounds)) for end in ends]
 
-        bounds = find_bounds(runs, outcome, find_declaration(runs, outcome))
-        limits = [intervals(end, points, size, len(self.rounds), SHARE) for end in ends]
-        return [(np.clip(low, *bounds), np.clip(high, *bounds)) for low, high in limits]
+        return [self._compute_share_limits(runs, outcome, end, points, size) for end in ends]
+
+    def _compute_share_limits(
+        self,
+        runs: "pd.DataFrame",
+        outcome: str,
+        values: "pd.Series[Any]",
+        points: NDArray[np.int64],
+        size: int,
+    ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+        """Return the padded limits of a share, or exact ones at the points where it is a yes or no in all runs."""
+        padded = intervals(values, points, size, len(self.rounds), SHARE)
+        limits = clip_limits(np.array(padded), runs, outcome, points)
+        if quantity := find_quantity(runs, outcome):
+            is_yes_or_no = quantity.mark_yes_or_no(runs)
+            answers = values.where(is_yes_or_no).astype("boolean")
+            fraction_counts = np.bincount(points[~is_yes_or_no.to_numpy()], minlength=size)
+            limits = np.where(
+                fraction_counts == 0, intervals(answers, points, size, len(self.rounds)), limits
+            )
+        return limits[0], limits[1]
 
     def wide(
         self, runs: "pd.DataFrame", points: NDArray[np.int64], size: int

@@ -3,15 +3,26 @@
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+import numpy as np
+from numpy.typing import NDArray
+
 from ...models.records import Column
-from ..user_code.loading import find_known_model
-from .outcomes import find_quantity, is_count
-from .padding import is_within
+from .column_owners import is_column_of_accord, is_issue_column
+from .outcomes import find_model_of_runs, find_quantity, is_count
+from .padding import is_within, mark_within
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["declare_shares", "find_bounds", "find_declaration", "has_declared_share", "is_declared_share"]
+__all__ = [
+    "clip_limits",
+    "declare_shares",
+    "find_bounds",
+    "find_declaration",
+    "has_declared_share",
+    "is_declared_share",
+    "mark_bounded_runs",
+]
 
 
 def find_bounds(frame: "pd.DataFrame", name: str, column: Column | None) -> tuple[float | None, float | None]:
@@ -29,14 +40,39 @@ def find_bounds(frame: "pd.DataFrame", name: str, column: Column | None) -> tupl
         return 0, None
 
     values = frame[name].dropna()
-    if column is None or column.meaning == name:
-        can_be_share = values.dtype.kind == "f" and name != "seconds"
-    else:
+    if column is not None and column.meaning != name:
         can_be_share = is_declared_share(name, column)
+    elif is_column_of_accord(frame, name):
+        can_be_share = has_declared_share(frame, name) or is_issue_column(frame, name)
+    else:
+        can_be_share = values.dtype.kind == "f" and name != "seconds"
 
     if values.dtype.kind == "b" or (can_be_share and is_within(values, (0, 1))):
         return 0, 1
     return (0 if is_count(frame, name) else None), None
+
+
+def mark_bounded_runs(runs: "pd.DataFrame", name: str) -> "pd.Series[bool] | None":
+    """Mark the runs in which a share or an issue lies between 0 and 1. Return None for other columns.
+
+    Some shares can leave this range, as the efficiency does after bad trades. The interval of a setting ends at 0 and 1
+    if all its own runs are marked.
+    """
+    if has_declared_share(runs, name) or is_issue_column(runs, name):
+        return mark_within(runs[name], (0, 1))
+    return None
+
+
+def clip_limits(
+    limits: NDArray[np.float64], runs: "pd.DataFrame", name: str, points: NDArray[np.int64]
+) -> NDArray[np.float64]:
+    """Return the limits of a column's mean, (2, points), within their bounds. `points` has the point of each run."""
+    clipped = np.clip(limits, *find_bounds(runs, name, find_declaration(runs, name)))
+    is_bounded = mark_bounded_runs(runs, name)
+    if is_bounded is None:
+        return clipped
+    outliers = np.bincount(points[~is_bounded.to_numpy()], minlength=limits.shape[1])
+    return np.where(outliers == 0, np.clip(clipped, 0, 1), clipped)
 
 
 def is_declared_share(name: str, column: Column | None) -> bool:
@@ -61,5 +97,5 @@ def has_declared_share(runs: "pd.DataFrame", name: str) -> bool:
 
 def find_declaration(runs: "pd.DataFrame", name: str) -> Column | None:
     """Return the declaration of an outcome, if the model of the runs is known and has one."""
-    kind = find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
+    kind = find_model_of_runs(runs)
     return None if kind is None else kind.outcomes.get(name)

@@ -6,7 +6,7 @@ import numpy as np
 
 from ...core.errors import InputError
 from ..designs.precision import Precision
-from .bounds import find_bounds, find_declaration
+from .bounds import clip_limits
 from .outcomes import gaps_of, is_cut, is_ok, outcome_ends
 from .summary_names import summary_names
 from .trade_names import add_needed_trade_names
@@ -67,7 +67,7 @@ def estimates(result: "Result") -> "pd.DataFrame":
             )
         (low, _), (_, high) = precision.compute_intervals(runs, outcome, points, len(design))
         if outcome in runs:
-            low, high = np.clip([low, high], *find_bounds(runs, outcome, find_declaration(runs, outcome)))
+            low, high = clip_limits(np.array([low, high]), runs, outcome, points)
         columns[f"{column}_low"] = low
         columns[f"{column}_high"] = high
         counted |= {f"{column}_{gap}": marks for gap, marks in gaps_of(runs, outcome).items()}

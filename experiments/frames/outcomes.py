@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, SettingWarning, UnknownNameError
 from ...core.generator_states import STATE_COLUMNS
 from ...core.user_line import warn_at_user_line
+from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ..user_code.loading import find_known_model
 from .drifting import mark_drifting_runs
@@ -30,6 +31,7 @@ __all__ = [
     "decide_quantity",
     "fill_idle_runs",
     "find_deal_counts",
+    "find_model_of_runs",
     "find_quantity",
     "gaps_of",
     "has_lists",
@@ -155,7 +157,7 @@ def outcome_ends(runs: "pd.DataFrame", outcome: str) -> "tuple[pd.Series[Any], p
         reached, gaps = decide_quantity(runs, quantity)
         lower = reached.mask(gaps["untested"]) if "untested" in gaps else reached
         upper = lower.mask(gaps["inconclusive"], 1) if "inconclusive" in gaps else lower
-        is_share = quantity.is_share or (quantity.is_fraction and lower.dropna().isin([0, 1]).all())
+        is_share = quantity.mark_yes_or_no(runs).all()
         return (lower.astype("boolean"), upper.astype("boolean")) if is_share else (lower, upper)
 
     values = outcome_values(with_failed_negotiations(runs), outcome)
@@ -175,11 +177,16 @@ def gaps_of(runs: "pd.DataFrame", outcome: str) -> "dict[str, Marks]":
     return {} if unfinished is None else {"unfinished": unfinished}
 
 
+def find_model_of_runs(runs: "pd.DataFrame") -> type[AgreementModel] | None:
+    """Return the model of the first run, if this process knows it."""
+    return find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
+
+
 def is_count(frame: "pd.DataFrame", name: str) -> bool:
     """Return whether a column has no negative value, and has integers or is declared as a number of something."""
     if name not in frame.columns or frame[name].dtype.kind not in "iuf" or (frame[name] < 0).any():
         return False
-    kind = find_known_model(str(frame["model"].iloc[0])) if "model" in frame.columns and len(frame) else None
+    kind = find_model_of_runs(frame)
     column = None if kind is None else kind.outcomes.get(name)
     is_declared = column is not None and "number of" in " ".join(column.meaning.split()[:3])
     return frame[name].dtype.kind != "f" or is_declared
@@ -368,7 +375,7 @@ def _limit(runs: "pd.DataFrame") -> Any:
 
     if "max_steps" in runs.columns:
         return pd.to_numeric(runs["max_steps"], errors="coerce")
-    kind = find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
+    kind = find_model_of_runs(runs)
     if kind is not None:
         return kind.Scenario.model_fields["max_steps"].default
     return None if judges_termination(runs) else Scenario.model_fields["max_steps"].default

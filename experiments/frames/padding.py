@@ -19,7 +19,15 @@ from numpy.typing import ArrayLike, NDArray
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["CHANGE", "SHARE", "Padding", "compute_padding_weights", "describe_samples", "is_within"]
+__all__ = [
+    "CHANGE",
+    "SHARE",
+    "Padding",
+    "compute_padding_weights",
+    "describe_samples",
+    "is_within",
+    "mark_within",
+]
 
 Padding = tuple[float, float]  # the two added values
 
@@ -74,5 +82,10 @@ def describe_samples(values: "pd.Series[Any]", groups: ArrayLike, padding: Paddi
 
 def is_within(values: "pd.Series[Any]", bounds: tuple[float, float]) -> bool:
     """Return whether all known values lie between two bounds, apart from rounding errors."""
+    return bool(mark_within(values, bounds).all())
+
+
+def mark_within(values: "pd.Series[Any]", bounds: tuple[float, float]) -> "pd.Series[bool]":
+    """Mark the values that are missing or lie between two bounds, apart from rounding errors."""
     low, high = bounds
-    return bool(values.dropna().between(low - _ROUNDING, high + _ROUNDING).all())
+    return (values.isna() | values.between(low - _ROUNDING, high + _ROUNDING)).astype(bool)

@@ -47,6 +47,8 @@ class Quantity(NamedTuple):
         Whether the quantity is a distance, which is at least 0 and has no upper bound.
     meaning
         The definition that `accord show` and the reference give.
+    total
+        For a fraction, the column with its denominator. The fraction is a yes or no in a run whose total is 1.
 
     See Also
     --------
@@ -65,11 +67,20 @@ class Quantity(NamedTuple):
     marks: tuple[str, ...] = ()
     is_distance: bool = False
     meaning: str = ""
+    total: str | None = None
 
     @property
     def is_fraction(self) -> bool:
         """Whether all values lie between 0 and 1."""
         return not (self.is_duration or self.is_distance)
+
+    def mark_yes_or_no(self, runs: "DataFrame") -> "Series[bool]":
+        """Mark the runs in which the quantity can only be 0 or 1."""
+        import pandas as pd
+
+        if self.total is None:
+            return pd.Series(self.is_share, index=runs.index)
+        return ~(runs[self.total].astype("float64") > 1)  # a failed run has no total
 
     def fits_columns(self, columns: Collection[str]) -> bool:
         """Return whether the quantity should be offered for runs with these columns."""
@@ -121,6 +132,7 @@ COMBINED: dict[str, Quantity] = {
         is_share=False,
         meaning="share of the commands that were answered before the run ended; 0 if a safety property was "
         "violated",
+        total="asked",
     ),
     "succeeded": Quantity(
         "Succeeded within the limit",
@@ -164,6 +176,7 @@ COMBINED: dict[str, Quantity] = {
         is_share=False,
         is_awaited=True,
         meaning="share of the sessions that ended with a deal",
+        total="tables",
     ),
     "one_deal": Quantity(
         "One ratified deal",

@@ -26,7 +26,9 @@ from ..folders.shards import (
 )
 from ..folders.stored_cautions import read_run_cautions
 from ..maintenance.verifying import report_lost_runs, report_stray_shard_files
+from ..user_code.loading import find_known_model
 from .bounds import declare_shares
+from .column_owners import note_inherited_columns
 from .completing import complete_runs_frame, needs_legacy_witnesses_column
 from .mesa_tables import unpack_tables
 from .truth_values import convert_truth_columns
@@ -81,6 +83,8 @@ class StoredFrames(OpenFolder):
                 _ = self.counts, self._run_cautions
         if ":" in self._layout.model:  # a user's model, which this process may never import
             declare_shares(runs, self._layout.columns["runs"])
+            if find_known_model(self._layout.model) is None:
+                note_inherited_columns(runs, self._layout.columns["runs"])
         return runs
 
     @property

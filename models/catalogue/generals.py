@@ -187,6 +187,7 @@ class Generals(MessageModel[GeneralsScenario]):
             "opinion",
             "the common decision of all honest parties; in approximate agreement, the earliest of their decisions; "
             "missing if some of them did not decide, or if they disagree",
+            can_be_bit=True,
         ),
         "decided": Column("int64", "parties", "honest parties that decided"),
         "undecided": Column("int64", "parties", "honest parties that did not decide"),

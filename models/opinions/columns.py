@@ -42,13 +42,18 @@ OUTCOMES: dict[str, Column] = {
     "edges": Column("int64", "edges", "links in the network"),
     "messages": Column("int64", "messages", "opinions that honest parties sent or received"),
     "bytes": Column("int64", "bytes", "size of all messages, with 8 bytes for each"),
-    "value": Column("float64", "opinion", "mean of the final honest opinions; missing if they do not agree"),
+    "value": Column(
+        "float64",
+        "opinion",
+        "mean of the final honest opinions; missing if they do not agree",
+        can_be_bit=True,
+    ),
     "initial_mean": Column("float64", "opinion", "mean of the initial honest opinions"),
     "initial_low": Column("float64", "opinion", "smallest initial honest opinion"),
     "initial_high": Column("float64", "opinion", "largest initial honest opinion"),
-    "final_mean": Column("float64", "opinion", "mean of the final honest opinions"),
-    "final_low": Column("float64", "opinion", "smallest final honest opinion"),
-    "final_high": Column("float64", "opinion", "largest final honest opinion"),
+    "final_mean": Column("float64", "opinion", "mean of the final honest opinions", can_be_bit=True),
+    "final_low": Column("float64", "opinion", "smallest final honest opinion", can_be_bit=True),
+    "final_high": Column("float64", "opinion", "largest final honest opinion", can_be_bit=True),
     "initial_disagreement": Column(
         "float64", "opinion", "Euclidean norm of the initial honest opinions' deviations from their mean"
     ),

@@ -1,0 +1,76 @@
+"""Whether a column of the runs comes from accord or from the user's code.
+
+The kind of interval of accord's columns follows from their declarations. That of a user's column is guessed from its
+values in all runs, because a reporter cannot say that its 0 and 1 stand for no and yes.
+"""
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+from ...core.parameters import is_of_accord
+from ...models.agreement import USAGE, AgreementModel
+from ...models.catalogue import models
+from ...models.records import Column
+from ...models.shares import SHARE
+from .outcomes import find_deal_counts, find_model_of_runs, is_property
+from .trade_names import TRADE_NAMES
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["is_column_of_accord", "is_issue_column", "note_inherited_columns"]
+
+
+def is_column_of_accord(runs: "pd.DataFrame", name: str) -> bool:
+    """Return whether accord computes a column. This includes the columns that a user's model inherits.
+
+    >>> import pandas as pd
+    >>> runs = pd.DataFrame({"model": ["market"], "caught": 1, "wealth": 1})
+    >>> is_column_of_accord(runs, "caught"), is_column_of_accord(runs, "wealth")
+    (True, False)
+    """
+    if name in runs.attrs.get("inherited", ()) or _is_added_to_outcomes(runs, name):
+        return True
+    model = find_model_of_runs(runs)
+    if model is None or name not in model.outcomes:
+        return False
+    built_in = [base for base in model.__mro__ if is_of_accord(base) and issubclass(base, AgreementModel)]
+    return any(base.outcomes.get(name) == model.outcomes[name] for base in built_in)
+
+
+def is_issue_column(runs: "pd.DataFrame", name: str) -> bool:
+    """Return whether a column has the agreed value of an issue of negotiations, such as the price."""
+    return "outcome_count" in runs.columns and (name == "price" or name.startswith("issue_"))
+
+
+def note_inherited_columns(runs: "pd.DataFrame", columns: Mapping[str, Column]) -> None:
+    """Note accord's columns in the runs of a user's model that cannot be looked up, given the stored declarations."""
+    inherited = [name for name, column in columns.items() if column.meaning != name]
+    if "model_seed" not in columns:  # unlike a Mesa model, this model can declare columns of its own
+        built_in = {
+            (name, column.meaning) for model in models.values() for name, column in model.outcomes.items()
+        }
+        inherited = [name for name in inherited if (name, columns[name].meaning) in built_in]
+    if inherited:
+        runs.attrs["inherited"] = inherited
+
+
+def _is_added_to_outcomes(runs: "pd.DataFrame", name: str) -> bool:
+    """Return whether a column is one of those that accord adds to the declared outcomes of a model."""
+    from ...models.mesa_model.class_gains import is_class_column, list_class_gains  # it loads pandas
+
+    if name.endswith("_step") and is_property(runs, name.removesuffix("_step")):
+        return True
+    if is_issue_column(runs, name):
+        return True
+
+    added = list_class_gains(runs) if is_class_column(name) else []
+    if deal_counts := find_deal_counts(runs.columns):
+        added += [*deal_counts, "price"]
+    if "outcome_count" in runs.columns:
+        added += TRADE_NAMES
+    if USAGE.keys() <= {*runs.columns}:
+        added += USAGE
+    if SHARE in runs.columns:
+        added.append("traitors")
+    return name in added
