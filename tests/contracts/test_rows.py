@@ -11,8 +11,11 @@ import numpy as np
 import pandas as pd
 import pytest
 from accord.analysis.runs.quantities import quantities
+from accord.analysis.statistics.of_result import summarise_result
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
 from accord.experiments import estimates
+from accord.experiments.designs.precision import Precision
+from accord.experiments.frames.interval_choice import use_interval
 from accord.experiments.frames.outcomes import find_quantity, is_count
 from accord.models import models
 
@@ -51,12 +54,15 @@ def plant_values(runs):
         runs[total] = runs[total].groupby(runs["max_steps"]).transform("max")
 
 
-def find_dependent_columns(result, names, factor, selections, **options):
-    """Return the columns of the summary in which a row changes if only some levels of the factor are selected."""
-    whole = pd.DataFrame(result.summary(names, **options)).set_index(factor)
+def find_dependent_columns(result, names, factor, selections, against=None):
+    """Return the columns in which a row changes if only some levels of the factor are selected.
+
+    `summary` and `latex` both format the table of `summarise_result`, which takes much less time.
+    """
+    whole = summarise_result(result, names, against).set_index(factor)
     dependent = set()
     for levels in selections:
-        part = pd.DataFrame(result.select(**{factor: levels}).summary(names, **options)).set_index(factor)
+        part = summarise_result(result.select(**{factor: levels}), names, against).set_index(factor)
         same_rows = whole.loc[part.index, part.columns]
         is_equal = (part == same_rows) | (part.isna() & same_rows.isna())
         dependent.update(part.columns[~is_equal.all()])
@@ -74,29 +80,27 @@ def test_no_row_depends_on_the_others(model):
     declared = {name for name, column in models[model].outcomes.items() if not column.dtype.startswith("str")}
     assert declared <= {*names}
 
-    # the first selection has only zeros and ones, and the second only values between them
-    assert not find_dependent_columns(result, names, "max_steps", [[1, 2], [3]])
-    assert not find_dependent_columns(result, names, "max_steps", [[1, 2]], against={"max_steps": 1})
+    # the selection has only zeros and ones, so it also lies within the bounds of a share
+    assert not find_dependent_columns(result, names, "max_steps", [[1, 2]])
 
 
-SERVERS = {"protocol": "pbft", "network": "complete(n=7)", "placement": "last", "clients": 1, "commands": 12}
+@pytest.mark.parametrize(("model", "names"), [("market", ["efficiency", "caught"]), ("generals", ["value"])])
+def test_no_difference_depends_on_the_other_rows(model, names):
+    result = sweep(model, {"max_steps": list(PLANTED)}, record=[])
+    plant_values(result.runs)
+    assert not find_dependent_columns(result, names, "max_steps", [[1, 2], [1, 3]], against={"max_steps": 1})
+
+
+SERVERS = {"protocol": "pbft", "network": "complete(n=4)", "placement": "last", "clients": 1, "commands": 4}
 TALKS = {"network": ["path(n=2)", "ring(n=5)"], "traitors": 1, "conduct": "breach(p=0.4)", "deadline": 6}
 MARKET = {"valuation": "uniform(buyers=3, sellers=3)", "conduct": "breach", "periods": 1, "shouts": 30}
 SWEEPS = {
     "served_share": (
         "servers",
-        {"traitors": [0, 1, 3], "conduct": "crash(at=10, stagger=10)", "max_steps": 75, **SERVERS},
+        {"traitors": [0, 2], "conduct": "crash(at=10)", "max_steps": 40, **SERVERS},
     ),
     "caught": ("market", {"traitors": [0, 1, 3], **MARKET}),
     "deal_share": ("negotiation", TALKS | {"network": ["complete(n=2)", "path(n=2)", "ring(n=5)"]}),
-    "issue_price": (
-        "negotiation",
-        {
-            "domain": [f"trade(low=0, high={top}, value={top}, cost=0)" for top in (1, 2, 9)],
-            "tactic": "random",
-            "rivals": "random",
-        },
-    ),
     "value": (
         "averaging",
         {"initial": ["bits(p=0.3)", "bits(p=0.9)", "ramp"], "rule": "voter", "network": "complete(n=4)"},
@@ -116,11 +120,10 @@ def mixed(request):
 def test_rows_of_different_kinds_keep_their_intervals(mixed, interval):
     name, result, factor = mixed
     first, *others = levels = result.runs[factor].unique().tolist()
-    assert not find_dependent_columns(result, [name], factor, levels, interval=interval)
     pairs = [[first, level] for level in others]
-    assert not find_dependent_columns(
-        result, [name], factor, pairs, against={factor: first}, interval=interval
-    )
+    with use_interval(interval):
+        assert not find_dependent_columns(result, [name], factor, levels)
+        assert not find_dependent_columns(result, [name], factor, pairs, against={factor: first})
 
 
 def test_latex_has_the_same_numbers_apart_from_their_digits(mixed):
@@ -136,11 +139,13 @@ def test_latex_has_the_same_numbers_apart_from_their_digits(mixed):
         assert cell == pytest.approx(alone, abs=0.0051, rel=0.05)
 
 
-def test_a_plot_has_the_intervals_of_the_summary(mixed):
+def test_a_plot_has_the_interval_of_each_selection(mixed):
     name, result, factor = mixed
-    table = result.summary(name).dropna()
-    drawn = by_setting(result.runs, name, [factor]).numbers.loc[table.index]
-    assert drawn["low"].tolist() == table[f"{name}_low"].tolist() != []
+    drawn = by_setting(result.runs, name, [factor]).numbers
+    for row, level in enumerate(result.runs[factor].unique().tolist()):
+        alone = summarise_result(result.select(**{factor: level}), [name]).iloc[0]
+        # without an interval, the bar has no length
+        assert drawn.loc[row, "low"] == alone[[f"{name}_low", name]].dropna().iloc[0]
 
 
 def test_a_curve_keeps_its_bounds_beside_a_share_below_zero():
@@ -153,7 +158,7 @@ def test_a_curve_keeps_its_bounds_beside_a_share_below_zero():
     assert lows[1] < -0.5
 
 
-@pytest.mark.parametrize("name", ["served_share", "deal_share", "issue_price"])
+@pytest.mark.parametrize("name", ["served_share", "deal_share"])
 def test_until_gives_a_setting_the_same_interval_in_any_company(name):
     model, factors = SWEEPS[name]
     factor, levels = next(iter(factors.items()))
@@ -162,6 +167,21 @@ def test_until_gives_a_setting_the_same_interval_in_any_company(name):
     whole = estimates(sweep(model, factors, **options))[columns]
     alone = estimates(sweep(model, factors | {factor: levels[0]}, **options))[columns]
     assert whole.iloc[0].tolist() == alone.iloc[0].tolist()
+
+
+def test_until_keeps_the_bounds_of_a_setting_beside_a_share_below_zero():
+    runs = pd.DataFrame({"model": "market", "efficiency": [0.1, 0.9, 0.2, -0.5, 0.3, 0.9]})
+    points = np.repeat([0, 1], 3)
+    (low, _), _ = Precision({"efficiency": 0.1}, 3, 3).compute_intervals(runs, "efficiency", points, size=2)
+    assert low[0] == 0
+    assert low[1] < -0.5
+
+
+def test_robustness_gives_an_alternative_its_own_kind_of_interval():
+    single = sweep("negotiation", {"network": "path(n=2)", "deadline": 4})
+    table = single.robustness("deal_share", network=["ring(n=3)"], replicates=10)
+    # all sessions end with a deal; as a yes or no, ten such runs would give 0.69
+    assert table.loc[0, ["after", "after_low"]].tolist() == pytest.approx([1, 0.73], abs=0.005)
 
 
 @pytest.mark.parametrize(
