@@ -16,7 +16,7 @@ from accord.analysis.sweep_plots.estimates import over_time
 from accord.models import Column, Market
 from scipy.stats import binomtest, sem, t
 
-BITS = [1, 0, 0, 1, 0, 0, 0]
+BITS = [1.0, 0, 0, 1, 0, 0, 0]
 EXACT = list(binomtest(2, 7).proportion_ci())
 STUDENT = list(t.interval(0.95, 6, np.mean(BITS), sem(BITS)))
 
@@ -39,7 +39,7 @@ def compute_interval(name, **columns):
         ("value", {"model": "averaging", "initial": "categories(k=3)"}, STUDENT),
         ("honest_gain", {"model": "market"}, STUDENT),
         ("caught", {"model": "market"}, [0, STUDENT[1]]),
-        ("lies", {"model": "farm.py:Farm", "model_seed": 1, "contracts": 1, "price": 1}, [0, STUDENT[1]]),
+        ("price", {"model": "farm.py:Farm", "model_seed": 1, "contracts": 1, "lies": 1}, STUDENT),
         ("happy", {"model": "market"}, EXACT),  # a reporter of the user's traders
         ("caught", {"model": "farm.py:Farm"}, EXACT),
     ],
