@@ -34,8 +34,9 @@ def is_column_of_accord(runs: "pd.DataFrame", name: str) -> bool:
     model = find_model_of_runs(runs)
     if model is None or name not in model.outcomes:
         return False
-    built_in = [base for base in model.__mro__ if is_of_accord(base) and issubclass(base, AgreementModel)]
-    return any(base.outcomes.get(name) == model.outcomes[name] for base in built_in)
+    bases = [base for base in model.__mro__ if issubclass(base, AgreementModel)]
+    built_in = [base.outcomes.get(name) for base in bases if is_of_accord(base)]
+    return model.outcomes[name] in built_in
 
 
 def is_issue_column(runs: "pd.DataFrame", name: str) -> bool:
