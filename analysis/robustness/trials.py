@@ -40,8 +40,8 @@ class _Values(NamedTuple):
     """The result as a summary reads it, which determines the kind of interval."""
     is_lower_bound: NDArray[np.bool_]
     """For each setting, whether so many durations had not ended that the mean is only a lower bound."""
-    is_special: NDArray[np.bool_]
-    """Whether each run belongs to the special case of the outcome: (settings, replicates)."""
+    is_special: NDArray[np.bool_] = np.ones((0, 0), dtype=bool)
+    """Whether each run belongs to the special case of the outcome, if it has one: (settings, replicates)."""
 
 
 def try_alternatives(
