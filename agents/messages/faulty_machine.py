@@ -10,11 +10,20 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, ClassVar, NamedTuple
 
-from .machine import Accuse, Decide, Effect, Machine, Message, Seat, Send, State, Step, Value
+from .machine import Accuse, Decide, Effect, Machine, Message, Seat, Send, State, Step, Timer, Value
 from .queueing_server import QueueingState
 from .relay import RelayState
 
-__all__ = ["FaultyState", "HonestCopy", "Puppet", "Role", "honest_state", "rewound", "taken_over"]
+__all__ = [
+    "FaultyState",
+    "HonestCopy",
+    "Puppet",
+    "Role",
+    "begins_fault",
+    "honest_state",
+    "rewound",
+    "taken_over",
+]
 
 
 def _send_directly(to: int, message: Message) -> Sequence[Effect]:
@@ -136,6 +145,18 @@ class _Own(NamedTuple):
         return str(self.key)
 
 
+class _Onset(_Own):
+    """The name of a timer that begins a conduct's fault."""
+
+    __slots__ = ()
+    begins_fault = True
+
+
+def begins_fault(name: Hashable) -> bool:
+    """Return whether the timer with this name only begins a fault, so that no party measures time with it."""
+    return getattr(name, "begins_fault", False)
+
+
 class Puppet(Machine):
     """A machine that wraps an honest machine and changes its effects with `rewrite`.
 
@@ -221,6 +242,10 @@ class Puppet(Machine):
         """Return a name that marks a timer or a coin flip as the conduct's own."""
         return _Own(self._depth, key)
 
+    def plan_fault(self, key: Hashable, after: float) -> Timer:
+        """Return a timer of the conduct that begins a fault. Schedulers ignore it until it is due."""
+        return Timer(_Onset(self._depth, key), after)
+
     def _owns(self, name: Any) -> bool:
         return isinstance(name, _Own) and name.depth == self._depth
 
@@ -257,6 +282,10 @@ class Puppet(Machine):
         The conduct's memory is lost too.
         """
         return self._begin_conduct(self.honest.recover(kept), kept)
+
+    def recover_without_disk(self) -> Step:
+        """Restart the wrapped machine after the loss of its disk."""
+        return self._begin_conduct(self.honest.recover_without_disk(), None)
 
     def resume(self, state: FaultyState) -> Step:
         """Resume the wrapped machine."""

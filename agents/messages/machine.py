@@ -395,6 +395,10 @@ class Machine(ABC):
         """Return state and effects after a restart. `kept` is the persisted data, or None; the rest is lost."""
         return self.start()
 
+    def recover_without_disk(self) -> Step:
+        """Return state and effects after a restart in which the party has also lost the data that it persisted."""
+        return self.recover(None)
+
     def resume(self, state: State) -> Step:
         """Return state and effects after an outage in which the party lost no data, but missed messages."""
         return state, ()

@@ -12,7 +12,7 @@ from pydantic import Field, model_validator
 from ...core.errors import InputError
 from ...core.parameters import Parameters
 from .base import Faults
-from .faulty_machine import FaultyState, Puppet, Role
+from .faulty_machine import FaultyState, Puppet, Role, begins_fault
 from .machine import Decide, Effect, Message, Persist, Restart, Send, Step, Stop, Timer
 
 __all__ = ["Falling", "Life", "Outage", "Phase"]
@@ -83,6 +83,11 @@ class _Again(NamedTuple):
 
     life: int
     name: Hashable
+
+    @property
+    def begins_fault(self) -> bool:
+        """Whether the timer begins the fault of a conduct that this one wraps."""
+        return begins_fault(self.name)
 
     def __str__(self) -> str:
         return str(self.name)
@@ -180,9 +185,10 @@ class Falling(Puppet):
             # each timer as its own event, because the result of a coin flip may come between two of them
             return state, (*effects, *(Timer(name, 0) for name in life.missed))
 
-        kept = life.kept if self.outage.loses == "memory" else None
-        back = back._replace(number=life.number + 1, kept=kept)
-        return self._rewrite_step(back, (Restart(),), self.honest.recover(kept))
+        back = back._replace(number=life.number + 1)
+        if self.outage.loses == "memory":
+            return self._rewrite_step(back, (Restart(),), self.honest.recover(life.kept))
+        return self._rewrite_step(back._replace(kept=None), (Restart(),), self.honest.recover_without_disk())
 
     def _list_other_recipients(self, effect: Effect) -> tuple[int, ...]:
         return tuple(node for node in effect.to if node != self.seat.node) if isinstance(effect, Send) else ()

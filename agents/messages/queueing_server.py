@@ -66,6 +66,9 @@ class QueueingServer(Machine):
         """Restart the wrapped machine with an empty queue."""
         return _wrap_inner_step(QueueingState(None), self.machine.recover(kept))
 
+    def recover_without_disk(self) -> Step:
+        return _wrap_inner_step(QueueingState(None), self.machine.recover_without_disk())
+
     def resume(self, state: QueueingState) -> Step:
         return _wrap_inner_step(state, self.machine.resume(state.inner))
 

@@ -178,6 +178,9 @@ class Relay(Machine):
             self._create_state()._replace(sent=kept.sent, kept=kept.kept), self.machine.recover(kept.kept)
         )
 
+    def recover_without_disk(self) -> Step:
+        return self._route_effects(self._create_state(), self.machine.recover_without_disk())
+
     def resume(self, state: RelayState) -> Step:
         return self._route_effects(state, self.machine.resume(state.inner))
 

@@ -11,6 +11,9 @@ sends earlier entries too. If the two logs differ, the follower replaces its ent
 difference on. An entry from the leader's current term is committed when a majority of servers has it. All entries
 before it are then committed too. Servers persist their term, vote and log before they send a message about them.
 
+The leader ignores a refusal of entries that the follower has already confirmed, because such a message is old. A server
+that has lost its disk therefore says so in its refusals, and the leader sends it the log again.
+
 There are only `patience` different timeouts, so many servers of a large network are candidates at once. With a relay,
 each of them wins the votes near it, and none gets a majority. If there are more than 3 `patience` servers, they
 therefore draw from n different timeouts once term x `patience` x the length of the longest route reaches 1,000.
@@ -161,6 +164,11 @@ class _Appended(_Call):
         return _are_counts(self.term, self.upto)
 
 
+@dataclass(frozen=True, slots=True)
+class _Refill(_Appended):
+    """The refusal of a follower that has lost its disk, and with it the entries that it confirmed before."""
+
+
 class Raft(Protocol):
     """A replicated ledger with an elected leader."""
 
@@ -251,6 +259,7 @@ class _Kept(NamedTuple):
     term: int
     voted: int | None
     log: Log[_Entry]
+    has_lost_disk: bool = False
 
 
 class _State(NamedTuple):
@@ -287,6 +296,9 @@ class _Server(Machine):
         kept = kept or _Kept(0, None, Log())
         state = _State(kept, _Role.FOLLOWER, None, 0, None, 0, empty_store(self.seat))
         return state, (self._draw_timeout(kept.term), _TICK)
+
+    def recover_without_disk(self) -> Step:
+        return self.recover(_Kept(0, None, Log(), has_lost_disk=True))
 
     def _draw_timeout(self, term: int) -> Flip:
         route = self.seat.longest_route
@@ -348,7 +360,7 @@ class _Server(Machine):
 
     def _enter_term(self, state: _State, term: int, voted: int | None = None) -> Step:
         """Become a follower in a later term, and draw a new election timeout."""
-        kept = _Kept(term, voted, state.kept.log)
+        kept = state.kept._replace(term=term, voted=voted)
         state = _State(kept, _Role.FOLLOWER, None, state.quiet, None, state.committed, state.store)
         return state, (Persist(kept), self._draw_timeout(term))
 
@@ -361,7 +373,7 @@ class _Server(Machine):
         return state, (Send(self._others, _RequestPreVote(state.kept.term, len(log), _get_last_term(log))),)
 
     def _handle_pre_vote_request(self, state: _State, sender: int, message: _RequestPreVote) -> Step:
-        term, _, log = state.kept
+        term, log = state.kept.term, state.kept.log
         is_up_to_date = (message.last, message.length) >= (_get_last_term(log), len(log))
         is_led = state.leader is not None and state.quiet < self.patience
         granted = message.term == term and is_up_to_date and not is_led
@@ -432,7 +444,7 @@ class _Server(Machine):
     def _append_command(self, state: _State, command: Command | None) -> Step:
         """Append a command to the leader's log, and send it to the followers."""
         kept = state.kept
-        kept = _Kept(kept.term, kept.voted, kept.log.and_then(_Entry(kept.term, command)))
+        kept = _Kept(kept.term, kept.voted, kept.log.and_then(_Entry(kept.term, command)), kept.has_lost_disk)
         state, effects = self._replicate_log(state._replace(kept=kept))
         state, more = self._record_match(state, self.seat.node, len(kept.log))
         return state, (Persist(kept), *effects, *more)
@@ -443,7 +455,7 @@ class _Server(Machine):
 
     def _send_entries(self, state: _State, to: tuple[int, ...]) -> Step:
         """Send some followers their next entries. Followers with the same next entry get the same message."""
-        term, _, log = state.kept
+        term, log = state.kept.term, state.kept.log
         sent = list(state.sent)
 
         effects: list[Effect] = []
@@ -471,7 +483,8 @@ class _Server(Machine):
         length, upto = len(log), before + len(entries)
         if before > length or (before and log[before - 1].term != message.last):
             state = _State(kept, _Role.FOLLOWER, sender, 0, patience, committed, store)
-            return state, (Send((sender,), _Appended(term, False, min(length, before - 1))),)
+            refusal = _Refill if kept.has_lost_disk else _Appended
+            return state, (Send((sender,), refusal(term, False, min(length, before - 1))),)
 
         # the log is cut only at a conflict, because a late message must not remove newer entries
         effects: list[Effect] = [Send((sender,), _Appended(term, True, upto))]
@@ -479,7 +492,8 @@ class _Server(Machine):
         while matching < length and matching < upto and log[matching].term == entries[matching - before].term:
             matching += 1
         if matching < upto:
-            kept = _Kept(term, kept.voted, log.cut(matching).and_then(*entries[matching - before :]))
+            log = log.cut(matching).and_then(*entries[matching - before :])
+            kept = _Kept(term, kept.voted, log, kept.has_lost_disk)
             effects.insert(0, Persist(kept))
 
         if message.committed > committed and upto > committed:
@@ -495,9 +509,10 @@ class _Server(Machine):
 
         sent, match = state.sent[sender], state.match[sender]
         if not message.done:
-            # the follower has confirmed more entries before: its message is old, or it has lost its data
-            if upto < match:
-                return state, ()
+            if upto < match:  # the follower has confirmed more entries before
+                if not isinstance(message, _Refill):  # it still has them, so its message is old
+                    return state, ()
+                state = state._replace(match=_replace_number(state.match, sender, 0))
             return self._send_entries(
                 state._replace(sent=_replace_number(state.sent, sender, min(upto, sent))), (sender,)
             )

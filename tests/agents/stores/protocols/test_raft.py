@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from accord.agents.messages.faulty_machine import honest_state
 from accord.agents.messages.machine import (
     Commit,
     Flip,
@@ -229,7 +230,7 @@ def test_a_leader_goes_back_until_the_logs_agree() -> None:
     state, effects = machine.receive(state, 2, _Appended(2, False, 0))
     assert spoken(effects) == [((2,), _Append(2, 0, 0, log[:], 0))]
     state, _ = machine.receive(state, 2, _Appended(2, True, 4))
-    # it has four for certain: old news, or news of a lost disk, to which there is no end
+    # it has four for certain: old news
     assert machine.receive(state, 2, _Appended(2, False, 1)) == (state, ())
     assert machine.receive(state, 2, _Appended(2, True, 1)) == (state, ())
     assert machine.receive(state, 2, _Appended(1, True, 4)) == (state, ())
@@ -857,3 +858,36 @@ def test_a_server_after_a_partition_does_not_depose_the_leader() -> None:
 
     assert max(terms("raft(pre_vote=true)")) <= 3  # a second election if server 4 led before
     assert max(terms("raft")) > 5
+
+
+def test_a_leader_refills_a_follower_that_has_lost_its_disk() -> None:
+    machine, state = leader(1, 1, 1, term=2)
+    state, _ = machine.receive(state, 2, _Appended(2, True, 4))
+    log = state.kept.log
+
+    follower, _ = server(node=2)
+    empty, _ = follower.recover_without_disk()
+    _, effects = follower.receive(empty, 0, _Append(2, 4, 2, (), 4))
+    [(_, refusal)] = spoken(effects)
+    state, effects = machine.receive(state, 2, refusal)
+    assert spoken(effects) == [((2,), _Append(2, 0, 0, log[:], 4))]
+    assert state.match == (4, 0, 0)
+
+    # a server that restarts before it has persisted anything has confirmed nothing, so its refusal can only be old
+    _, effects = follower.receive(follower.recover(None)[0], 0, _Append(2, 4, 2, (), 4))
+    assert spoken(effects) == [((0,), _Appended(2, False, 0))]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize(
+    ("inner", "settings"),
+    [("", {}), ("", {"service": 0.05}), ("selective(share=0) + ", {}), ("", {"network": "wheel(n=6)"})],
+)
+def test_most_disks_can_be_replaced_in_turn(inner: str, settings: dict[str, Any]) -> None:
+    settings = {"network": "complete(n=5)", "traitors": 4, "f": 1, "commands": 40, "pause": 10} | settings
+    conduct = f"{inner}crash(at=40, recover=5, loses=disk, stagger=80)"
+    model = Servers(**settings, protocol="raft", conduct=conduct, clients=1, rng=1).run()
+    assert model.outcome()["answered"] == 40
+    logs = [honest_state(state).kept for state in model.simulation.states[: model.network.n]]
+    assert sum(kept.has_lost_disk for kept in logs) == 4
+    assert sum(len(kept.log) > 40 for kept in logs) >= 4
