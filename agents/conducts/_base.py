@@ -180,6 +180,11 @@ class Conduct(Parameters, ABC):
         return True
 
     @property
+    def fault_delay(self) -> float:
+        """The least number of rounds for which a single conduct follows a message protocol; 0 by default."""
+        return 0.0
+
+    @property
     def passes(self) -> bool:
         """Whether all traitors become honest at some time and then stay honest; False by default."""
         return False

@@ -33,7 +33,7 @@ from pydantic import Field, model_validator
 from ...core.errors import InputError
 from ...core.parameters import list_changed_parameters
 from ..messages.faulty_machine import Puppet, Role
-from ..messages.machine import Step, Timer
+from ..messages.machine import Step
 from ..messages.outage import Falling, Life, Outage
 from . import Conduct, View
 
@@ -88,6 +88,11 @@ class Crash(Outage, Conduct):
         """Whether all traitors restart and then never crash again."""
         return self.recover is not None and self.every is None
 
+    @property
+    def fault_delay(self) -> float:
+        """The rounds until the first crash."""
+        return self.at
+
     def puppet(self, role: Role) -> Puppet:
         """Return a machine that crashes."""
         return _Crash(role, self)
@@ -126,8 +131,8 @@ class _Crash(Falling):
 
     def first(self, kept: Any) -> Step:
         life, _ = super().first(kept)
-        return (life, (Timer(self.own("crash"), self.begins),)) if self.begins else self.rang(life, "crash")
+        return (life, (self.plan_fault("crash", self.begins),)) if self.begins else self.rang(life, "crash")
 
     def rang(self, memory: Life, name: Any) -> Step:
         life, later = self.struck(memory)
-        return life, later if self.every is None else (*later, Timer(self.own("crash"), self.every))
+        return life, later if self.every is None else (*later, self.plan_fault("crash", self.every))

@@ -47,7 +47,7 @@ class _Delaying(Puppet):
         self.by = by
 
     def speak(self, memory: Any, effect: Send) -> Step:
-        return memory, (Timer(self.own(effect), self.by),)
+        return memory, (Timer(self.own(effect), self.by) if self.by else effect,)
 
     def rang(self, memory: Any, name: Send) -> Step:
         return memory, (name,)

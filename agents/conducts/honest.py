@@ -3,6 +3,8 @@
 **Lie.** None. The party counts as a traitor, but behaves like all others.
 **Effect.** The run is the same as without traitors. It is therefore the control for other conducts: it shows what the
 same parties gain or cost if they do not lie. `accord.sweep` adds these runs with ``control={"conduct": "honest"}``.
+In Raft and Ben-Or, traitors draw their random numbers from another stream, so the runs are equal only in distribution.
+Defaults such as `f` still follow the number of traitors, and the scheduler `rushing` still favours them.
 **Names.** Placebo, control condition.
 """
 

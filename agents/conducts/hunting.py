@@ -22,7 +22,7 @@ from typing import Any
 from pydantic import Field
 
 from ..messages.faulty_machine import Puppet, Role
-from ..messages.machine import Effect, Lead, Step, Timer
+from ..messages.machine import Effect, Lead, Step
 from ..messages.outage import Falling, Life, Outage
 from . import Conduct
 
@@ -45,6 +45,11 @@ class Hunting(Outage, Conduct):
         """Return whether the party is about to become leader."""
         return any(isinstance(effect, Lead) for effect in effects)
 
+    @property
+    def fault_delay(self) -> float:
+        """The rounds from the start of a term or view to the crash."""
+        return self.at
+
     def puppet(self, role: Role) -> Puppet:
         """Return a machine that crashes each time it becomes leader."""
         return _Hunted(role, self)
@@ -58,7 +63,7 @@ class _Hunted(Falling):
     def rewrite(self, memory: Life, effects: Sequence[Effect]) -> Step:
         if not any(isinstance(effect, Lead) for effect in effects):
             return super().rewrite(memory, effects)
-        life, later = (memory, (Timer(self.own("crash"), self.at),)) if self.at else self.struck(memory)
+        life, later = (memory, (self.plan_fault("crash", self.at),)) if self.at else self.struck(memory)
         life, left = super().rewrite(life, effects)
         return life, (*left, *later)
 

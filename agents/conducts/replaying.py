@@ -18,7 +18,7 @@ from typing import Any
 from pydantic import Field
 
 from ..messages.faulty_machine import Puppet, Role
-from ..messages.machine import Message, Send, Step, Timer
+from ..messages.machine import Message, Send, Step
 from . import Conduct
 
 __all__ = ["Replaying"]
@@ -29,6 +29,11 @@ class Replaying(Conduct):
 
     after: float = Field(0.0, ge=0, description="rounds between the arrival of a message and its repetition")
     most: int = Field(100, ge=1, description="greatest number of messages that a traitor repeats")
+
+    @property
+    def fault_delay(self) -> float:
+        """The rounds until a message is repeated."""
+        return self.after
 
     def puppet(self, role: Role) -> Puppet:
         """Return a machine that repeats the messages of honest parties."""
@@ -52,7 +57,7 @@ class _Replaying(Puppet):
             return memory, ()
         again = Send(tuple(node for node in self.role.victims if node != sender), message)
         after = self.conduct.after
-        return (*memory, message), (Timer(self.own(again), after) if after else again,)
+        return (*memory, message), (self.plan_fault(again, after) if after else again,)
 
     def rang(self, memory: _Heard, waiting: Send) -> Step:
         # the name of a timer is the message that is now due

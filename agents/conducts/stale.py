@@ -33,6 +33,11 @@ class Stale(Conduct):
 
     at: float = Field(5.0, ge=0, description="rounds until the state of the party stops changing")
 
+    @property
+    def fault_delay(self) -> float:
+        """The rounds until the state stops changing."""
+        return self.at
+
     def puppet(self, role: Role) -> Puppet:
         """Return a machine that returns to the same old state after each message."""
         return _Stale(role, self.at)
@@ -50,7 +55,7 @@ class _Stale(Puppet):
         self.at = at
 
     def first(self, kept: Any) -> Step:
-        return None, (Timer(self.own("stop"), self.at),)
+        return None, (self.plan_fault("stop", self.at),)
 
     def timeout(self, state: FaultyState, name: Any) -> Step:
         if self._owns(name):

@@ -7,6 +7,7 @@ protocols only show this state.
 **One step** (`advance`) is one round of the network. The simulation handles all events that are due in this round
 (`simulation.py` explains how), and the model records a row of the frame `steps` (`noted`). The run ends when the
 parties have finished their task (`is_done`), when no events are left, or when it reaches the limit of steps or events.
+A fault that would begin after the limit of steps does not count as an event.
 
 **Invariants.** A traitor never becomes honest again. The choices of a run (the order of events and the results of coin
 flips) form a schedule, from which accord can repeat the run, even if some choices are left out (`trace.py`).
@@ -20,6 +21,7 @@ from abc import abstractmethod
 from collections.abc import Collection, Hashable, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
+from math import ceil, inf
 from typing import Any, ClassVar
 
 import numpy as np
@@ -55,10 +57,10 @@ from .setup import MessageSetup
 from .simulation import Luck, Simulation
 from .trace import Promise, Schedule, Script
 
-__all__ = ["CONNECTIVITY", "MessageModel", "MessageScenario"]
+__all__ = ["CONNECTIVITY", "USUAL_STEPS", "MessageModel", "MessageScenario"]
 
 _NOT_RANDOM = Constant, Earliest  # a class derived from them can be random
-_USUAL_STEPS = 1000
+USUAL_STEPS = 1000
 
 
 CONNECTIVITY = Column(
@@ -259,11 +261,21 @@ class MessageModel(AgreementModel[_Scenario_co]):
             # a schedule can end early, and termination must not count as violated then
             is_over = not (has_events or self.script.guaranteed() or self.schedule.cut)
         else:
-            is_over = not has_events or self.is_done()
+            is_over = not has_events or self.is_done() or self._waits_for_late_faults()
 
         if is_over or not has_events or simulation.cut or self._is_last_step:
             self.over = is_over
             self.running = False
+
+    def _waits_for_late_faults(self) -> bool:
+        """Return whether nothing is pending except faults that begin after the step limit, and so never."""
+        return self._late_fault_time < inf and self.simulation.has_only_faults_from(self._late_fault_time)
+
+    @cached_property
+    def _late_fault_time(self) -> float:
+        """The earliest time of a conduct that begins after the step limit; inf if there is none."""
+        times = (single.fault_delay * self.scenario.pace for single in self.scenario.conduct.singles)
+        return min((time for time in times if self._exceeds_step_limit(ceil(time))), default=inf)
 
     @cached_property
     def _limit_factor(self) -> int:
@@ -271,7 +283,7 @@ class MessageModel(AgreementModel[_Scenario_co]):
         return find_limit_factor(self.party_setup)
 
     def _exceeds_step_limit(self, steps: int) -> bool:
-        return self._exceeds_limit(steps, self.scenario.max_steps, _USUAL_STEPS)
+        return self._exceeds_limit(steps, self.scenario.max_steps, USUAL_STEPS)
 
     def _exceeds_event_limit(self, events: int) -> bool:
         return self._exceeds_limit(events, self.scenario.max_events, USUAL_EVENTS)

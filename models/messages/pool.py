@@ -12,6 +12,8 @@ bound on delays matters only while a timer is set. The pool limits the choice by
   messages that are due by then, and every message arrives within the bound.
 - If the channel promises no bound, any pending message may be next, and so may the timer that is due first. An expired
   timer then does not show that a message is lost.
+- A timer that begins a traitor's fault, such as a crash, is no timer in this sense, because no party can read it. The
+  next event is chosen as without it. The fault begins first if it is earlier than this event and than all timers.
 
 Time never decreases. A chosen event happens when it is due, or immediately if this time has passed.
 """
@@ -25,6 +27,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from ...agents.messages.faulty_machine import begins_fault
 from .channels import Row
 from .schedulers import Event
 from .simulation import DIGITS, START, TIMER
@@ -57,7 +60,9 @@ class Pool(ABC):
 
         self._starts: list[Event] = []
         self._own: deque[Event] = deque()
-        self._timers: list[Event] = []  # a heap, like `_early`
+        self._timers: list[Event] = []  # a heap, like `_faults` and `_early`
+        self._faults: list[Event] = []  # timers that begin faults
+        self._chosen: Event | None = None  # a message that waits for the beginning of a fault
         self._early: list[Event] = []  # messages that cannot arrive yet
         # for each pending message, the time by which the channel promises its arrival; these times are ascending,
         # because messages are in order of sending
@@ -85,9 +90,9 @@ class Pool(ABC):
 
     def push(self, event: Event) -> None:
         """Add an event."""
-        due, serial, node, sender, _ = event
+        due, serial, node, sender, content = event
         if sender == TIMER:
-            heappush(self._timers, event)
+            heappush(self._faults if begins_fault(content) else self._timers, event)
         elif sender == START:
             self._starts.append(event)
         elif sender == node:
@@ -109,23 +114,45 @@ class Pool(ABC):
         if self._own:
             return self._own.popleft()
 
-        timers, early = self._timers, self._early
+        message = self._chosen = self._choose_message()
+        if self._faults and self._is_fault_next(message):
+            return self._postpone_to_present(heappop(self._faults))
+        if message is None:
+            return self._postpone_to_present(heappop(self._timers))
+
+        self._chosen = None
+        self._promised.pop(message[1], None)
+        return self._postpone_to_present(message)
+
+    def _is_fault_next(self, message: Event | None) -> bool:
+        """Return whether the first fault is earlier than all timers, and than the message that would be next."""
+        fault = self._faults[0]
+        if self._timers and self._timers[0] < fault:
+            return False
+        return message is None or fault < self._postpone_to_present(message)
+
+    def _choose_message(self) -> Event | None:
+        """Take the next message from the policy. Return None if a timer is next, or if no message is pending."""
+        early = self._early
         horizon = self._find_horizon()
         while early and early[0][0] <= horizon:
             self.put(heappop(early))
 
+        if self._chosen is not None:
+            if self._chosen[0] <= min(horizon, self._timers[0][0] if self._timers else inf):
+                return self._chosen
+            self.put(self._chosen)  # the fault has set an earlier timer, such as that of a restart
+
         # without a bound, the first timer is as likely to be next as any one message
-        if timers and not self._has_bound and self.rng.random() * (len(self) + 1) < 1:
-            return self._postpone_to_present(heappop(timers))
+        if self._timers and not self._has_bound and self.rng.random() * (len(self) + 1) < 1:
+            return None
 
         while len(self):
-            event = self.take()
-            due, serial, _, _, _ = event
-            if due <= horizon:
-                self._promised.pop(serial, None)
-                return self._postpone_to_present(event)
-            heappush(early, event)  # a timer was set after this message was added
-        return self._postpone_to_present(heappop(timers))
+            message = self.take()
+            if message[0] <= horizon:
+                return message
+            heappush(early, message)  # a timer was set after this message was added
+        return None
 
     def _find_horizon(self) -> float:
         """Return the latest time at which the next event may happen."""
@@ -145,7 +172,10 @@ class Pool(ABC):
         yield from self._starts
         yield from self._own
         yield from self._timers
+        yield from self._faults
         yield from self._early
+        if self._chosen is not None:
+            yield self._chosen
         yield from self.ready()
 
 

@@ -23,10 +23,12 @@ Times are in rounds of the network. A machine's timers are in rounds of its prot
 from array import array
 from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any, NamedTuple
 
 import numpy as np
 
+from ...agents.messages.faulty_machine import begins_fault
 from ...agents.messages.machine import (
     Accuse,
     Commit,
@@ -294,6 +296,13 @@ class Simulation:
             if node not in nodes:
                 return False
         return all(node in nodes for _, _, node, _, _ in self.queue)
+
+    def has_only_faults_from(self, time: float) -> bool:
+        """Return whether all pending events begin faults, and none of them is due before a time."""
+        events = self.queue if self._next_event is None else chain([self._next_event], self.queue)
+        return all(
+            due >= time and sender == TIMER and begins_fault(what) for due, _, _, sender, what in events
+        )
 
     def deliver(self, until: float) -> bool:
         """Handle events that are due at time `until` or earlier, up to the next message between two parties.

@@ -7,8 +7,10 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.agents.messages.machine import Machine, Message, Seat, Send, Step, Timer
+from accord.models import Generals
 from accord.models.messages.pool import drawn
-from accord.models.messages.simulation import TIMER
+from accord.models.messages.simulation import TIMER, Choice
+from accord.models.messages.trace import Schedule
 from scipy.stats import chisquare
 
 
@@ -82,3 +84,37 @@ def test_drawn_is_uniform_and_leaves_the_others() -> None:
         assert sorted([chosen, *left]) == events
         counts[chosen[1]] += 1
     assert chisquare(list(counts.values())).pvalue > 1e-3
+
+
+def list_events(conduct: str, scheduler: str, channel: str, protocol: str) -> list[Choice]:
+    settings = {"network": "complete(n=7)", "traitors": 2, "protocol": protocol, "max_steps": 60}
+    model = Generals(
+        **settings, conduct=conduct, scheduler=scheduler, channel=channel, rng=3, traced=True
+    ).run()
+    assert Schedule.of(model).replay(model).script.skipped == 0
+    return [choice for choice in model.simulation.trace if isinstance(choice, Choice)]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize("scheduler", ["random", "omniscient"])
+@pytest.mark.parametrize(
+    ("protocol", "channel"), [("ben-or", "uniform"), ("ben-or", "exponential"), ("phase-king", "exponential")]
+)
+def test_a_crash_changes_no_earlier_event(scheduler: str, protocol: str, channel: str) -> None:
+    honest = list_events("honest", scheduler, channel, protocol)
+    events = list_events("crash(at=2.3, recover=0.4)", scheduler, channel, protocol)
+    crash = next(place for place, event in enumerate(events) if str(event.what) == "crash")
+    assert events[:crash] == honest[:crash]
+    assert [event.time for event in events] == sorted(event.time for event in events)
+    if protocol == "ben-or":  # without timers, nothing can postpone the crash
+        assert honest[crash - 1].time <= events[crash].time == 2.3 < honest[crash].time
+    if channel == "uniform":
+        assert [event.time for event in events if str(event.what) == "recover"] == [2.7, 2.7]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_fault_stays_pending_after_the_restart_of_a_joined_conduct() -> None:
+    restart = "crash(at=0, recover=1, loses=memory)"
+    events = list_events(f"stale(at=5000) + {restart}", "random", "exponential", "bracha")
+    expected = list_events(f"honest + {restart}", "random", "exponential", "bracha")
+    assert events == expected
