@@ -5,7 +5,25 @@ from .crash import Crash
 from .honest import Honest
 from .silent import Silent
 
-__all__ = ["is_always_silent", "resolve_crash"]
+__all__ = ["changes_quotes", "has_begun", "is_always_silent", "resolve_crash"]
+
+
+def has_begun(conduct: Conduct, step: int) -> bool:
+    """Return whether a traitor is faulty in a step. Until its crash, it is an honest party."""
+    return any(single.lies and not _is_pending_crash(single, step) for single in conduct.singles)
+
+
+def changes_quotes(conduct: Conduct, step: int) -> bool:
+    """Return whether a traitor may quote anything but the truth in a step, or may be silent."""
+    return any(single.quotes and has_begun(single, step) for single in conduct.singles)
+
+
+def _is_pending_crash(single: Conduct, step: int) -> bool:
+    """Return whether a conduct is a crash that has not happened yet. A derived class may lie before its crash."""
+    if not isinstance(single, Crash) or single.is_down(step):
+        return False
+    lies_otherwise = single.defines("claim") or single.defines("honours") or single.schemes
+    return type(single).quote is Crash.quote and not lies_otherwise
 
 
 def is_always_silent(conduct: Conduct) -> bool:

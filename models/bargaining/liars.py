@@ -20,6 +20,7 @@ from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.view import Act, Answer, SessionResult, View
 from ...agents.conducts import Claims, Conduct
 from ...agents.conducts import View as Quoting
+from ...agents.conducts._crashes import changes_quotes
 from ...agents.conducts.misreport import Misreport
 from .domains import Domain
 from .domains.trade import Trade
@@ -64,9 +65,9 @@ def apply_lies(
         for position, (session, seat) in enumerate(own_places):
             honest = tactics[session][seat]
             turn = position / max(len(own_places) - 1, 1)  # lets a conduct treat its partners differently
-            played[session][seat] = Lying(
-                honest=honest.overruled(), accept=honest.accept, conduct=conduct, turn=turn
-            )
+            if changes_quotes(conduct, 1):  # a later crash overrules no offer
+                honest = honest.overruled()
+            played[session][seat] = Lying(honest=honest, accept=honest.accept, conduct=conduct, turn=turn)
     return played, claimed
 
 
@@ -111,7 +112,8 @@ class Lying(Tactic):
     """The tactic of a traitor: a conduct changes the bids of an honest tactic.
 
     If the conduct chooses silence, the party leaves. If the honest tactic speaks or has no `bid`, the conduct changes
-    only its offers. Its texts, its acceptances and its decisions to leave stay as they are.
+    only its offers. Its texts, its acceptances and its decisions to leave stay as they are. Until a crash, the honest
+    tactic makes all moves.
     """
 
     honest: Tactic = Field(description="tactic that the party would use if it were honest")
@@ -148,7 +150,7 @@ class Lying(Tactic):
     def changed(self, view: View, offer: int | None, act: Act, text: str = "") -> tuple[Act, str]:
         """Return what the conduct makes of an honest move and its text."""
         outcome = offer if isinstance(act, Answer) else act
-        if act is Answer.LEAVE or outcome is None:
+        if act is Answer.LEAVE or outcome is None or self._is_honest(view):
             return act, text
 
         demand = self._choose_demand(view, outcome)
@@ -157,6 +159,9 @@ class Lying(Tactic):
         if act is Answer.ACCEPT or demand == view.profile.utilities[outcome]:
             return act, text
         return int(view.profile.above(demand)), text  # the reservation value is no limit for such a tactic
+
+    def _is_honest(self, view: View) -> bool:
+        return not changes_quotes(self.conduct, view.round + 1)
 
     def _choose_demand(self, view: View, bid: int | None = None) -> float:
         """Return the utility that the party asks for instead of its honest bid; NaN if the party is silent."""
@@ -185,6 +190,8 @@ class Lying(Tactic):
 
     def bid(self, view: View) -> int:
         """Return an outcome that is worth at least the reservation value and the utility that the party asks for."""
+        if self._is_honest(view):
+            return self.honest.bid(view)
         return _find_offer_above(view.profile, self._choose_demand(view))
 
     def least(self, view: View, bid: int) -> float:
@@ -193,11 +200,15 @@ class Lying(Tactic):
 
     def approves(self, view: View, text: int, standing: int) -> bool:
         """Return the vote of the honest tactic; a silent party always votes against the text."""
+        if self._is_honest(view):
+            return self.honest.approves(view, text, standing)
         bid = text if self.honest.only_responds else None
         return not np.isnan(self._choose_demand(view, bid)) and self.honest.approves(view, text, standing)
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the party's response to an offer; a silent party leaves."""
+        if self._is_honest(view):
+            return self.honest.respond(view, offer)
         if self.speaks or self.honest.only_responds:
             act, _ = self.say(view, offer)
             return act

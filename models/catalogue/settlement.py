@@ -25,7 +25,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims
-from ...agents.conducts._several import claims_of, honoured_by
+from ...agents.conducts._crashes import has_begun
+from ...agents.conducts._several import claims_of, honoured_by, map_nodes_to_conducts
 from ...agents.opinions.rules import Rule
 from ...agents.settlement.evidence import Evidence
 from ...agents.trader import Buyer, Seller
@@ -231,7 +232,7 @@ class Settlement(DealingModel[SettlementScenario]):
         }
         self._luck = self.seed.stream(Purpose.CONDUCT)
         ends = self.schedules.low, self.schedules.high
-        forwarding = Forwarding(network, self.liars, self.conduct, ends, self._luck, scenario.proofs)
+        forwarding = Forwarding(network, super().liars, self.conduct, ends, self._luck, scenario.proofs)
         self._rule: Rule = scenario.rule.facing(tolerated(network.n))
         self.search = PriceSearch(
             buys,
@@ -263,6 +264,7 @@ class Settlement(DealingModel[SettlementScenario]):
         if self.clock == 1:
             self.search.collect(self._bids(offered))
         self.search.run([node for node in self.evidence if node < self.network.n])
+        self.clearing.traitors = frozenset(self.liars.tolist())
         self._prices.append(self.search.prices)
         truthful = np.setdiff1d(np.arange(self.network.n), self.liars)
         self._imbalances.append(
@@ -358,6 +360,12 @@ class Settlement(DealingModel[SettlementScenario]):
             self.deals[index] = self.deals[index]._replace(ending=Ending.AGREED)
 
     # State and results --------------------------------------------------------------------------
+
+    @property
+    def liars(self) -> NDArray[np.intp]:
+        """The nodes of the traitors whose fault has begun, ascending."""
+        conducts = map_nodes_to_conducts(self.conduct, self.traitors)
+        return self.traitors[[has_begun(conduct, self.search.rounds) for conduct in conducts.values()]]
 
     @property
     def _tolerance(self) -> float:

@@ -17,6 +17,7 @@ from typing import NamedTuple
 import numpy as np
 
 from ...agents.conducts import Conduct
+from ...agents.conducts._crashes import has_begun
 from ...agents.reputation.outlook import Outlook, Plan
 from ...agents.reputation.rules import Reputation
 from ...agents.reputation.rules.accusers import Accusers
@@ -56,7 +57,7 @@ class Community:
     rng, secret
         The random numbers of the traitors' plans, and the secret of the signatures.
     gang
-        Whether the liars spare each other.
+        Whether the liars spare each other. A traitor that only crashes later is no member of the gang.
 
     Attributes
     ----------
@@ -99,7 +100,8 @@ class Community:
         self._rng = rng
         self._liars = tuple(liars)
         self._liar_set = frozenset(liars)
-        self._gang = self._liar_set if gang else frozenset[int]()
+        members = liars if gang else ()
+        self._gang = frozenset(node for node in members if has_begun(session.conducts[node], 1))
         opposite = () if session.public else session.opposite
         self._honest_partners = [[*filterfalse(self._gang.__contains__, nodes)] for nodes in opposite]
 

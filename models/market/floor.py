@@ -7,6 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
+from ...agents.conducts._crashes import changes_quotes
 from ...agents.conducts._several import map_nodes_to_conducts
 from ..deals.deal import Catch, Deal
 from ..networks.network import Network
@@ -90,9 +91,9 @@ class Floor:
         self.conducts = map_nodes_to_conducts(conduct, traitors)
         self._conduct_rng = lies
         self._catch = catch
-        self._is_whispered = not public or (bool(self._traitors) and conduct.quotes)
 
         self.period = 0
+        self._note_liars()
         self.offers: list[tuple[int, int, int, int, float]] | None = None
         self._opening_prices: dict[int, float] = {}  # by traitor
         self._latest_quotes: dict[int, Mapping[int, float]] = {}  # by speaker and listener
@@ -135,13 +136,20 @@ class Floor:
                 )
         return self._cached_hearers
 
+    def _note_liars(self) -> None:
+        """Find the traitors that may quote false prices in this period. The others quote like honest traders."""
+        self._liars = {
+            node for node, conduct in self.conducts.items() if changes_quotes(conduct, self.period)
+        }
+        self._is_whispered = not self.public or bool(self._liars)
+
     def lies(self, node: int) -> bool:
-        """Return whether a trader may quote false prices."""
-        return node in self._traitors and self.conducts[node].quotes
+        """Return whether a trader may quote false prices in this period."""
+        return node in self._liars
 
     @property
     def is_whispered(self) -> bool:
-        """Whether listeners may receive different quotes."""
+        """Whether listeners may receive different quotes in this period."""
         return self._is_whispered
 
     def note(self, nodes: Iterable[int], prices: Iterable[float], listener: int = -1) -> None:
@@ -153,9 +161,9 @@ class Floor:
     def tell(self, node: int, price: float, *, aloud: bool = True) -> Mapping[int, float]:
         """Return the prices that a trader quotes, by listener.
 
-        An honest trader quotes the same price to all traders who see its quotes, including itself. If the conduct of a
-        traitor changes quotes, the traitor quotes only to traders with whom it can deal, and the conduct chooses the
-        prices.
+        An honest trader quotes the same price to all traders who see its quotes, including itself. So does a traitor
+        until its crash. If the conduct of a traitor changes quotes, the traitor quotes only to traders with whom it can
+        deal, and the conduct chooses the prices.
 
         Parameters
         ----------

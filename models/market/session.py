@@ -179,7 +179,10 @@ class Session(BackOffice):
 
         if types is None:
             types = np.where(buys, 0, 1)
-        seats = Seats(buys, self.low, self.high, not self.is_whispered, self.tick, self._briefing)
+        # minds last for all periods, so they must be ready for a crash that begins later
+        is_always_public = public and not (self._traitors and conduct.quotes)
+        seats = Seats(buys, self.low, self.high, is_always_public, self.tick, self._briefing)
+        self._everybody = slice(None) if is_always_public else np.arange(len(buys))
         self.population = TraderPopulation(traders, types, seats, self._strategy_rng)
         self.learns = self.population.learns
 
@@ -248,6 +251,7 @@ class Session(BackOffice):
     def open(self) -> None:
         """Start a period, in which all traders have all their units again."""
         self.period += 1
+        self._note_liars()
         self._middle_shout = self.shouted + self.shouts // 2
         self.history.append(new_tuple(Endowment, (self.worths, self.claims)))
         self.ranges.append((self.reserve, self.high))
@@ -336,7 +340,7 @@ class Session(BackOffice):
         if not self.population.listen or price != price:  # NaN: no quote
             return
 
-        hearers: Any = slice(None)  # everybody
+        hearers: Any = self._everybody
         heard: Any = price
         if self.is_whispered:
             quotes = self._latest_quotes[node]
@@ -384,7 +388,7 @@ class Session(BackOffice):
         self._active = None
 
         if self.population.listen:
-            hearers: Any = slice(None)  # everybody
+            hearers: Any = self._everybody
             if self.is_whispered:
                 hearers = np.unique(self._hearers[buyer] + self._hearers[seller])
             for maker in makers:

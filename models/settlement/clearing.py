@@ -31,6 +31,8 @@ class Clearing:
 
     Attributes
     ----------
+    traitors : frozenset of int
+        The traders that are faulty now.
     apart : set of tuple
         Pairs of a buyer and a seller that no longer deal with each other.
     evidence : dict
@@ -59,7 +61,7 @@ class Clearing:
         catch: Callable[[int, Catch], None],
     ) -> None:
         self._book, self._committee, self._lies, self._proofs = book, committee, lies, proofs
-        self._traitors, self._catch = frozenset(traitors), catch
+        self.traitors, self._catch = frozenset(traitors), catch
         self.apart: set[tuple[int, int]] = set()
         self.evidence: dict[int, Evidence] = {}
         self.trades = self.settled = self.repeated = self.questions = self.undone = 0
@@ -116,7 +118,7 @@ class Clearing:
         if committee.may_lie:
             # lying servers prefer a block in which traitors get units and money, but give nothing; if no traitor makes
             # a deal, they enter the latest block again
-            for draft in (proposed.draft.without(self._traitors), book.repeated(deals)):
+            for draft in (proposed.draft.without(self.traitors), book.repeated(deals)):
                 entry = book.execute(draft, self._proofs)
                 known.setdefault(entry.name, entry)
         lies = [name for name in known if name != proposed.name]
@@ -169,7 +171,7 @@ class Clearing:
                 (deal.buyer, deal.seller, place + 1, next(asked)),
                 (deal.seller, deal.buyer, place, next(asked)),
             ):
-                if party in self._traitors:
+                if party in self.traitors:
                     continue
                 shown = index[other] if is_settled else None
                 if self._is_told(period, party, shown, server in liars, deceived):

@@ -10,6 +10,7 @@ from typing import Any
 
 import numpy as np
 
+from ...agents.conducts import Conduct
 from ...agents.messages.base import Faults
 
 __all__ = ["Committee"]
@@ -25,22 +26,29 @@ class Committee:
     ----------
     votes : bool
         Whether the servers vote on blocks.
-    may_lie : bool
-        Whether some servers lie, now or later in the run.
     alone : int or None
         The server that committed the latest block alone; None if the servers vote.
     """
 
     def __init__(self, servers: Any, quorum: bool, patience: int, luck: np.random.Generator) -> None:
         self.servers, self.votes, self._patience, self._luck = servers, quorum, patience, luck
-        conduct = servers.scenario.conduct
-        lying = conduct.lies and conduct.faults is Faults.BYZANTINE
-        self.may_lie = lying and servers.scenario.traitors > 0
         self.alone: int | None = None
         self.proposals: list[tuple[int, int | None]] = []  # each proposed block, and who committed alone
         self._expelled: set[int] = set()
         self._voted = 0  # number of blocks on which the servers voted
         self._sent = 0  # number of messages of servers that committed blocks alone
+
+    @property
+    def may_lie(self) -> bool:
+        """Whether some servers lie by now, or can be corrupted at any time."""
+        scenario = self.servers.scenario
+        return scenario.traitors > 0 and any(map(self._lies_now, scenario.conduct.singles))
+
+    def _lies_now(self, single: Conduct) -> bool:
+        # without votes, the servers count no rounds
+        if self.votes and self.servers.clock < single.fault_delay * self.servers.scenario.pace:
+            return False
+        return single.lies and single.faults is Faults.BYZANTINE
 
     @property
     def liars(self) -> frozenset[int]:

@@ -16,7 +16,8 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components, shortest_path
 
 from ...agents.conducts import Conduct
-from ...agents.conducts._several import quoters
+from ...agents.conducts._crashes import changes_quotes
+from ...agents.conducts._several import map_nodes_to_conducts
 from ..deals.quotes import quoted
 from ..networks.network import Network
 
@@ -29,14 +30,14 @@ Nodes = NDArray[np.intp]
 class Forwarding:
     """The messages of traders on a network, each of which reaches all traders that it can reach.
 
-    If the conduct does not change quotes, traitors send and forward the truth. `believed` has the lowest and the
-    highest credible number. A number outside this range counts as the nearer end. With `signed`, traders check
-    signatures.
+    If the conduct does not change quotes, traitors send and forward the truth, as they also do until a crash.
+    `believed` has the lowest and the highest credible number. A number outside this range counts as the nearer end.
+    With `signed`, traders check signatures.
 
     Attributes
     ----------
     liars : (k,)
-        Nodes of the traitors that lie in their messages.
+        Nodes of the traitors that lie in their messages, as of the latest step.
     camp : (n,)
         Number of the group of traders to which each trader belongs. Honest traders in the same group can compare what
         they heard. There is only one group if the honest traders are connected. Liars belong to the group -1.
@@ -57,15 +58,25 @@ class Forwarding:
         signed: bool,
     ) -> None:
         self._conduct, self._believed, self._luck, self.signed = conduct, believed, luck, signed
-        self.liars: Nodes = quoters(conduct, traitors)
+        self._network = network
+        self._conducts = map_nodes_to_conducts(conduct, traitors)
         self._honest = np.delete(np.arange(network.n), traitors)
-        self.camp = np.zeros(network.n, dtype=np.intp)
-        # whose words arrive as those of each trader, (speaker, listener); -1 for nobody. The first entry has priority
-        self._speakers: list[Nodes] = []
         self.direct = network.m == network.n * (network.n - 1) // 2
         self.copies = network.n - 1 if self.direct else 2 * network.m
-        if len(self.liars) and not self.direct:
-            self._route(network)
+        self._set_liars(self._find_liars(1))
+
+    def _find_liars(self, step: int) -> Nodes:
+        liars = [node for node, conduct in self._conducts.items() if changes_quotes(conduct, step)]
+        return np.array(liars, dtype=np.intp)
+
+    def _set_liars(self, liars: Nodes) -> None:
+        """Let these traders, and no others, forward nothing that is true."""
+        self.liars = liars
+        self.camp = np.zeros(self._network.n, dtype=np.intp)
+        # whose words arrive as those of each trader, (speaker, listener); -1 for nobody. The first entry has priority
+        self._speakers: list[Nodes] = []
+        if len(liars) and not self.direct:
+            self._route(self._network)
         self.camp[self.liars] = -1
         self.camp = np.unique(self.camp, return_inverse=True)[1] - (len(self.liars) > 0)
 
@@ -100,6 +111,10 @@ class Forwarding:
         Steps count from 1. `said` and `opening` have the number that each trader would say if it were honest, now and
         at the start.
         """
+        liars = self._find_liars(step)
+        if len(liars) != len(self.liars):  # some traitors have crashed
+            self._set_liars(liars)
+
         n, shape = len(said), (len(self.liars), len(said))
         told = np.repeat(said[:, None], n, axis=1)
         if len(self.liars):

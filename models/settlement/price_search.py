@@ -31,11 +31,11 @@ from ...agents.opinions.rules import Rule
 from ..deals.quotes import average_quotes
 from .forwarding import Forwarding
 
-__all__ = ["PriceSearch", "ignored", "tolerated"]
+__all__ = ["ROUNDS", "PriceSearch", "ignored", "tolerated"]
 
 Values = NDArray[np.float64]
 
-_ROUNDS = 4  # rounds of averaging in a period
+ROUNDS = 4  # rounds of averaging in a period
 
 
 def tolerated(n: int) -> int:
@@ -64,6 +64,8 @@ class PriceSearch:
         number of the unit, and the lowest and the highest of these bids.
     misquoting : set of int
         The liars that told an honest trader a false price in the latest period, and were not excluded.
+    rounds : int
+        Number of rounds so far. The bids are round 1.
     sent : int
         Number of bids, prices and hashes that traders have sent to each other.
     """
@@ -84,7 +86,7 @@ class PriceSearch:
         self.contradictions: dict[int, tuple[int, float, float]] = {}
         self.misquoting: set[int] = set()
         self._excluded: frozenset[int] | None = None
-        self._rounds = 1
+        self.rounds = 1
         self._heard = np.full((len(forwarding.liars), len(buys)), np.nan)  # the liars' latest prices
 
     def collect(self, bids: Sequence[Sequence[float]]) -> None:
@@ -155,11 +157,11 @@ class PriceSearch:
         """Find a price for this period. Some traders can be excluded; their bids and prices then do not count."""
         if self._excluded != (excluded := frozenset(excluded)):
             self._excluded, self.prices = excluded, self._clearing(excluded)
-        liars, honest = self._forwarding.liars, self._forwarding.camp >= 0
         self.misquoting = set()
-        for _ in range(_ROUNDS):
-            self._rounds += 1
-            heard = self._forwarding.heard(self._rounds, self.prices, self._opening)
+        for _ in range(ROUNDS):
+            self.rounds += 1
+            heard = self._forwarding.heard(self.rounds, self.prices, self._opening)
+            liars, honest = self._forwarding.liars, self._forwarding.camp >= 0
             self._heard = heard[liars]
             heard[list(excluded)] = np.nan
             if len(liars):
