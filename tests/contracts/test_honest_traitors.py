@@ -13,6 +13,7 @@ The law has these exceptions:
 - Models with messages record no decisions of a party whose conduct can lie, so its row is not compared.
 - The scheduler `rushing` favours all traitors by definition, so it is compared only between the same traitors.
 - In a market, a `gang` never accuses its members, even before they steal. Conducts for deals run without a gang.
+- Lying servers of `settlement` favour all traders with such conducts, so they meet only honest and crashing ones.
 """
 
 from collections.abc import Iterator, Sequence
@@ -135,7 +136,7 @@ VARIANTS: dict[str, list[Settings]] = {
         {"network": None},
         {"network": CUT_NETWORK},
         {"network": CUT_NETWORK, "proofs": False},
-        {"quorum": False, "proofs": False, "faulty_servers": 3, "server_conduct": "forging"},
+        {"quorum": False},
     ],
 }
 
@@ -410,6 +411,11 @@ def test_a_market_changes_only_in_the_period_of_a_crash(trader: str) -> None:
     traitors = set(crashed.traitors.tolist())
     assert any(traitors & set(deal.parties) for deal in honest.deals[len(before) :])
     assert not any(traitors & set(deal.parties) for deal in crashed.deals[len(before) :])
+
+
+def test_lying_servers_favour_no_trader_before_its_crash() -> None:
+    servers = {"quorum": False, "proofs": False, "faulty_servers": 3, "server_conduct": "forging"}
+    assert_traitors_change_nothing("settlement", build_base("settlement") | servers, [CRASH])
 
 
 def test_traders_of_a_settlement_forward_messages_until_their_crash() -> None:
