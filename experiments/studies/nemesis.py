@@ -78,7 +78,4 @@ nemesis = Study(
     measures=("nemesis",),
     figures=("nemesis",),
     small=Small(replicates=1),
-    expected_cautions={
-        "cut-runs": "Raft has no guarantee for lost disks, and can then stop answering its clients.",
-    },
 )
