@@ -59,7 +59,8 @@ class View:
     step
         Number of the current step, from 1.
     own
-        The opinion that the traitor would quote if it were honest.
+        The opinion that the traitor would quote if it were honest. Return this array itself as long as the traitor
+        does not lie. Its neighbours then hear it like an honest party.
     opening
         The traitor's initial opinion.
     listener

@@ -26,7 +26,7 @@ from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
-from . import affected_runs, stored_parts, truthful_traitors
+from . import affected_runs, late_faults, stored_parts, truthful_traitors
 from .affected_runs import has_lost_control_seats
 
 if TYPE_CHECKING:
@@ -702,6 +702,65 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "your rule hears one entry for each neighbour, without further entries of NaN; rules that ignore NaN keep "
         "their results, but those that draw random numbers stay equal only in distribution",
         lambda scenario: False,  # only a repeated run shows whether it concerns the code
+    ),
+    "pending-faults": Correction(
+        "generals",
+        "a fault that has not begun no longer changes the choices of the scheduler",
+        late_faults.changed_the_schedule,
+        other_models=("servers", "registers", "disks", "treaty"),
+        fits_levels=late_faults.may_choose_events,
+    ),
+    "faults-after-limit": Correction(
+        "generals",
+        "a run that has stalled no longer waits for a fault that begins after the step limit",
+        late_faults.outlasts_the_step_limit,
+        symptom=late_faults.has_cut_runs,
+        other_models=("treaty",),
+        fits_levels=late_faults.may_stop_later,
+    ),
+    "zero-delays": Correction(
+        "generals",
+        "delaying(by=0) sends its messages at once",
+        late_faults.delays_by_zero,
+        other_models=("servers", "registers", "disks", "treaty", "settlement"),
+        fits_levels=late_faults.may_delay_messages,
+    ),
+    "lost-disks": Correction(
+        "servers",
+        "the leader of Raft refills a follower that has lost its disk",
+        late_faults.loses_a_disk_of_raft,
+        other_models=("settlement",),
+        fits_levels=late_faults.may_lose_disks,
+    ),
+    "crash-in-markets": Correction(
+        "market",
+        "until its crash, a traitor quotes to all traders and belongs to no gang",
+        late_faults.changed_the_market,
+        fits_levels=late_faults.may_crash_later,
+    ),
+    "crash-offers": Correction(
+        "market",
+        "until its crash, each quote of a traitor is one row of the frame offers",
+        late_faults.told_its_offers,
+        frame="offers",
+        fits_levels=late_faults.may_crash_later,
+    ),
+    "crash-in-negotiations": Correction(
+        "negotiation",
+        "until its crash, a traitor makes the moves of its tactic",
+        late_faults.changed_the_negotiation,
+        fits_levels=late_faults.may_crash_later,
+    ),
+    "crash-in-settlement": Correction(
+        "settlement",
+        "a trader or a server does not count as a liar before its fault begins",
+        late_faults.changed_the_settlement,
+        fits_levels=late_faults.may_stop_later,
+    ),
+    "crash-in-societies": Correction(
+        SOCIETY,
+        "in bargain, a crash that is joined with another conduct is no lie before it happens",
+        late_faults.joins_a_later_crash,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

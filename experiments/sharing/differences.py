@@ -12,7 +12,7 @@ from ..executors.packet import RunStatus
 from ..frames.bounds import has_declared_share
 from ..frames.interval_choice import allows_padding
 from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values, with_failed_negotiations
-from ..frames.padding import CHANGE, SHARE, describe_samples, is_within
+from ..frames.padding import CHANGE, SHARE, describe_samples, mark_within
 from .run_pairs import Places
 
 if TYPE_CHECKING:
@@ -134,8 +134,10 @@ def mean_differences(
 
     error = error.where(error > _ROUNDING * table["difference"].abs())
     ends = np.asarray(t.interval(0.95, freedom, centre, error))
-    if is_share and is_within(pd.concat(values), (0, 1)):
-        ends = np.clip(ends, -1, 1)
+    if is_share:  # some shares can leave their range, as the efficiency does after bad trades
+        is_outside = ~mark_within(pd.concat(values), (0, 1)).to_numpy()
+        is_unbounded = table.index.isin(np.concatenate(points)[is_outside])
+        ends = np.where(is_unbounded, ends, np.clip(ends, -1, 1))
     table["low"], table["high"] = ends
     table["is_padded"] = is_padded & table["low"].notna()
     counts = {

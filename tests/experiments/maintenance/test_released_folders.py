@@ -336,7 +336,10 @@ def test_the_page_of_upgrades_names_each_release_for_the_corrections_that_it_lac
         assert "0.9.0" in versions[name]
         newer.add(name)
     after_0100 = ["stale-gossip", "undelayed-quotes", "early-rest", "own-true-quotes", "padded-neighbours"]
-    for name in after_0100:  # see test_old_opinions.py
+    after_0100 += ["typed-networks", "typed-tuples", "own-parts", "pending-faults", "faults-after-limit"]
+    after_0100 += ["zero-delays", "lost-disks", "crash-in-markets", "crash-offers", "crash-in-negotiations"]
+    after_0100 += ["crash-in-settlement", "crash-in-societies"]
+    for name in after_0100:  # see the other files test_old_*.py
         assert "0.10.0" in versions[name]
         newer.add(name)
     older = [name for name in CORRECTIONS if name not in newer]

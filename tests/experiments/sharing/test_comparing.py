@@ -12,6 +12,7 @@ from accord.core.errors import InputError
 from accord.experiments import compare
 from accord.experiments.designs.design import paired
 from accord.experiments.sharing import run_pairs
+from accord.experiments.sharing.differences import mean_differences
 from scipy.stats import ttest_1samp, ttest_ind, ttest_rel
 
 
@@ -170,3 +171,13 @@ def test_paired_levels_can_repeat() -> None:
     }
     backwards = {**levels, "rule": ["w-msr", "linear", "linear"]}
     assert compare(*(sweep("averaging", paired(each)) for each in (levels, backwards))).empty
+
+
+def test_a_share_outside_its_range_unbounds_only_its_own_setting():
+    before = pd.DataFrame({"model": "market", "efficiency": [0.0, 0.1, 0.9, -0.5, 0.2, 0.9]})
+    after = pd.DataFrame({"model": "market", "efficiency": [1.0, 0.9, 0.1, 1.0, 0.9, 0.1]})
+    points = np.repeat([0, 1], 3)
+    places = np.arange(6)
+    table = mean_differences([before, after], "efficiency", [points, points], [places, places], paired=True)
+    assert table["high"].iloc[0] == 1
+    assert table["high"].iloc[1] > 1
