@@ -149,7 +149,7 @@ def _follow_recipe(form: Mapping[str, Any], plain: Any, find_class: Callable[[st
     # a folder of unknown origin can name any function, which must not be called
     with suppress(AttributeError, KeyError, TypeError, ValueError):
         if issubclass(kind, Enum):
-            return kind[form["member"]] if form["recipe"] == "member" else kind(plain)
+            return kind[form["member"]] if form["recipe"] == "member" else kind(form["value"])
         if issubclass(kind, tuple):
             return kind._make(plain)
     raise InputError(f"{form['class']} no longer has this value; undo this change")
@@ -210,7 +210,10 @@ def _describe_value(value: Any) -> Any:
     elif isinstance(value, _BUILT_IN):
         form["plain"] = level_to_manifest(value)
 
-    if isinstance(value, Enum):
-        is_named = value.name in type(value).__members__  # a combination of flags is not
-        return form | ({"recipe": "member", "member": value.name} if is_named else {"recipe": "value"})
-    return form | {"recipe": "fields"} if has_recipe(value) else form
+    if isinstance(value, Enum) and value.name in type(value).__members__:
+        form |= {"recipe": "member", "member": value.name}
+    elif isinstance(value, Enum):  # a combination of flags
+        form |= {"recipe": "value", "value": level_to_label(value.value)}
+    elif has_recipe(value):
+        form["recipe"] = "fields"
+    return form

@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, SettingWarning, shorten_text
 from ...core.typed_text import format_as_typed
 from ...core.user_line import warn_at_user_line
+from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.scenario import Scenario
 from ..designs.plan import Plan
 from ..designs.typed_levels import describe_typed_levels
@@ -118,7 +119,8 @@ def _refuse_retyped_networks(
             earlier = vars(plan.model.Scenario(**{**levels, "network": before}))["network"]
         except InputError:  # the text names a class of the user
             continue
-        if earlier.size_parameters and earlier != vars(plan.scenario(point))["network"]:
+        has_open_size = isinstance(earlier, Topology) and find_innermost_topology(earlier).size_parameters
+        if has_open_size and earlier != vars(plan.scenario(point))["network"]:
             reason = f"{folder} contains another sweep: network was {before} and is now {now}"
             raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
 

@@ -8,7 +8,7 @@ resumed with other networks than the typed ones.
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
 
 import numpy as np
 
@@ -134,16 +134,18 @@ class StoredNetworks:
             for number, nodes, edges, session, _ in sample.itertuples(index=False)
         ]
 
-    def _is_size_derived(self, scenario: Scenario) -> bool:
+    def _is_size_derived(self, scenario: Scenario) -> TypeGuard[PartyScenario]:
         """Return whether accord has chosen parameters of the network, or can fit other parameters to it."""
         network = vars(scenario).get("network")
         if not isinstance(scenario, PartyScenario) or not isinstance(network, Topology):
             return False
-        has_parameter_n = "n" in type(find_innermost_topology(network)).model_fields
-        is_converted = "network.n" in self.layout.design.levels and not has_parameter_n
+        source = find_innermost_topology(network)
+        if not source.size_parameters:  # as for a file
+            return False
+        is_converted = "network.n" in self.layout.design.levels and source.size_parameters != ("n",)
         return is_converted or scenario.is_resized or isinstance(scenario, FittedScenario)
 
-    def _describe_other_size(self, scenario: Any, run: int, nodes: int, edges: int | None) -> str:
+    def _describe_other_size(self, scenario: PartyScenario, run: int, nodes: int, edges: int | None) -> str:
         """Return how the network of a scenario differs from the stored sizes; empty if it does not."""
         # a society and the events of a dispatch change links, which their runs count at the end
         if isinstance(scenario, SocietyScenario) or vars(scenario).get("events"):
@@ -175,7 +177,7 @@ class StoredNetworks:
         return repr([level for factor, level in point.items() if factor.partition(".")[0] == "network"])
 
 
-def _has_other_cause(scenario: Any, session: Mapping[str, Any]) -> bool:
+def _has_other_cause(scenario: PartyScenario, session: Mapping[str, Any]) -> bool:
     """Return whether something else than the settings can have changed the network of a session's run."""
     if not is_of_accord(type(scenario)) or has_own_code(scenario.network):
         return True

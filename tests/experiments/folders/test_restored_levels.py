@@ -215,11 +215,19 @@ def test_paired_levels_with_one_label_stay_apart():
         assert resume("half").runs["edges"].tolist() == [400, 175]
 
 
-@pytest.mark.parametrize("networks", [("torus(rows=10)", "torus"), ("torus", "torus(rows=10)")])
+def test_a_market_without_a_network_grows_beside_a_typed_one():
+    for replicates in (1, 2):
+        result = sweep("market", network=[None, "ring(n=20)"], periods=1, replicates=replicates, out="folder")
+    assert result.runs["nodes"].tolist() == [22, 22, 20, 20]
+
+
+@pytest.mark.parametrize(
+    "networks", [("torus(rows=10)", "torus"), ("shuffled(of=torus)", "shuffled(of=torus(rows=10))")]
+)
 def test_another_form_of_a_network_is_another_sweep(networks):
     first, second = ({"network": network, "network.n": 40, "max_steps": 1} for network in networks)
     sweep("averaging", first, out="folder")
-    with pytest.raises(InputError, match="contains another sweep: network was torus"):
+    with pytest.raises(InputError, match="contains another sweep: network was"):
         sweep("averaging", second, replicates=2, out="folder")
 
     sweep("averaging", second, out="folder", overwrite=True)
@@ -348,7 +356,9 @@ def test_a_list_in_place_of_a_tuple_continues_with_a_warning(corridor):
 def test_a_folder_cannot_call_a_function(corridor, capfd):
     sweep(corridor.Corridor, door=[(9, 0)], out="folder")
     manifest, _ = read_manifest_and_layout(Path("folder"))
-    manifest["plan"]["typed"]["door"] = [{"class": "builtins.print", "recipe": "value", "plain": [9, 0]}]
+    manifest["plan"]["typed"]["door"] = [
+        {"class": "builtins.print", "recipe": "value", "value": 1, "plain": [9, 0]}
+    ]
     write_manifest(Path("folder"), json.loads(json.dumps(manifest)))
     with pytest.warns(SettingWarning, match="in place of your print"):
         Result.open("folder").replay(0)
