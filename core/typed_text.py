@@ -5,7 +5,9 @@ whereas ``ring(n=20)`` keeps its 20 nodes. A text from which the part is built a
 """
 
 from collections.abc import Collection, Mapping
-from typing import Any, get_origin
+from inspect import isabstract
+from types import NoneType, UnionType
+from typing import Annotated, Any, Union, get_args, get_origin
 
 from .by_party import ByParty
 from .parameters import Parameters, get_public_name, is_of_accord, list_changed_parameters
@@ -48,9 +50,24 @@ def format_with_tuples(value: Any) -> str:
 
 def keeps_given_type(part: Parameters, name: str) -> bool:
     """Return whether the user's code gets a parameter without conversion, so that a tuple differs from a list."""
-    annotation = type(part).model_fields[name].annotation
-    is_converted = (get_origin(annotation) or annotation) in (list, tuple, type(vars(part)[name]))
-    return not is_of_accord(type(part)) and not is_converted
+    return not is_of_accord(type(part)) and not _declares_all_types(type(part).model_fields[name].annotation)
+
+
+def _declares_all_types(annotation: Any) -> bool:
+    """Return whether pydantic gives a value, and each of its items, one particular type.
+
+    >>> _declares_all_types(list[tuple[int, ...]] | None), _declares_all_types(list[tuple]), _declares_all_types(Any)
+    (True, False, False)
+    """
+    origin = get_origin(annotation) or annotation
+    inner = [argument for argument in get_args(annotation) if argument not in (..., NoneType)]
+    if origin is Annotated:
+        return _declares_all_types(inner[0])
+    if origin in (Union, UnionType):
+        return len(inner) == 1 and _declares_all_types(inner[0])
+    if origin in (list, tuple, dict):
+        return bool(inner) and all(map(_declares_all_types, inner))
+    return isinstance(origin, type) and origin not in (Any, object) and not isabstract(origin)
 
 
 def _has_usual_text(value: Any) -> bool:

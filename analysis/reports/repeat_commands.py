@@ -5,6 +5,7 @@ several sessions if the sweep was resumed or enlarged. A notebook has no useful 
 from the arguments of the sweep, which are in ``manifest["plan"]``.
 """
 
+import json
 import math
 import re
 import shlex
@@ -12,6 +13,8 @@ from collections.abc import Iterator
 from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
+
+import numpy as np
 
 from ...core.shell import format_shell_command
 from ...experiments.folders.identities import get_seed_argument
@@ -158,7 +161,8 @@ def _has_literal_arguments(result: "Result") -> bool:
     has_own_data = manifest.get("files") or manifest.get("answers") or plan.get("networks")
     # a level that is a Python object is recorded with its checksum
     has_objects = re.search(r" #[0-9a-f]{16}", str(manifest["identity"]["factors"]))
-    return not (has_own_model or has_own_classes or has_own_data or has_objects)
+    has_own_values = '"class":' in json.dumps(plan.get("typed"))  # such as the members of an enum
+    return not (has_own_model or has_own_classes or has_own_data or has_objects or has_own_values)
 
 
 def _format_sweep_call(result: "Result") -> str:
@@ -195,4 +199,8 @@ def _format_literal(value: Any) -> str:
         return "{" + ", ".join(f"{name!r}: {_format_literal(item)}" for name, item in value.items()) + "}"
     if isinstance(value, list):
         return f"[{', '.join(map(_format_literal, value))}]"
+    if isinstance(value, tuple):
+        return f"({', '.join(map(_format_literal, value))}{',' if len(value) == 1 else ''})"
+    if isinstance(value, np.integer):
+        return str(value)
     return f"float('{value}')" if isinstance(value, float) and not math.isfinite(value) else repr(value)

@@ -34,24 +34,23 @@ def list_cell_levels(row: Mapping[Any, Any], column: str) -> list[Any]:
     >>> list_cell_levels({"deadline": "None"}, "deadline")
     [None, 'None']
     """
-    return _read_typed_levels(row, column) or list_possible_levels_of_cell(row[column])
+    return _read_typed_levels(row, column, lambda _: None) or list_possible_levels_of_cell(row[column])
 
 
 def warn_of_lost_types(row: Mapping[Any, Any]) -> None:
     """Warn if a level of a row was a value of the user's class, and this class is not imported."""
     for column in row:
-        _read_typed_levels(row, column, warns=True)
+        losses: list[str] = []
+        _read_typed_levels(row, column, losses.append)
+        for loss in losses:
+            warn_at_user_line(f"{column}: {loss}", SettingWarning)
 
 
-def _read_typed_levels(row: Mapping[Any, Any], column: str, *, warns: bool = False) -> list[Any]:
+def _read_typed_levels(row: Mapping[Any, Any], column: str, report_loss: Callable[[str], None]) -> list[Any]:
     """Return a list with the level that the folder gives for a cell; empty if the cell must speak for itself."""
     folder = row.get("results_folder")
     if not isinstance(folder, str):
         return []
-
-    def report_loss(reason: str) -> None:
-        if warns:
-            warn_at_user_line(f"{column}: {reason}", SettingWarning)
 
     with suppress(OSError, InputError):  # the folder can have moved, and a level can need a missing class
         modified = (Path(folder) / MANIFEST).stat().st_mtime_ns

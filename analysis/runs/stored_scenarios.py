@@ -17,7 +17,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ...experiments.designs.setting_cautions import SettingCautions
-from ...experiments.designs.typed_levels import has_lost_types
+from ...experiments.designs.typed_values import has_lost_types
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from .setting_columns import Row, find_design_points, find_model_class, list_settings

@@ -16,7 +16,8 @@ from ...core.typed_text import format_as_typed
 from ...models.catalogue import models
 from ...models.networks.topologies import Topology, topologies
 from ..designs.levels import restore_level
-from ..designs.typed_levels import is_label_ambiguous, read_typed_form
+from ..designs.typed_levels import is_label_ambiguous
+from ..designs.typed_values import read_typed_form
 
 __all__ = [
     "find_imported_class",

@@ -3,8 +3,8 @@
 A folder can contain runs from before a correction. accord still opens it, but adds no runs, because the results would
 be a mixture. The manifest of a folder lists the corrections that all its runs include.
 
-This file is the table. `affected_runs.py`, `truthful_traitors.py` and `stored_parts.py` have its longer conditions.
-`outdated.py` applies the table when a folder is opened, and `mixtures.py` when runs are added.
+This file is the table. `affected_runs.py`, `stored_parts.py`, `truthful_traitors.py` and `late_faults.py` have its
+longer conditions. `outdated.py` applies the table when a folder is opened, and `mixtures.py` when runs are added.
 """
 
 from collections.abc import Callable, Collection, Mapping

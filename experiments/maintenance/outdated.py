@@ -4,10 +4,7 @@ Opening a folder imports no code of the user and repeats no run. Some correction
 """
 
 import warnings
-from collections.abc import Collection, Mapping
-from contextlib import suppress
-from dataclasses import replace
-from functools import partial
+from collections.abc import Mapping
 from logging import getLogger
 from pathlib import Path
 from typing import Any
@@ -15,22 +12,18 @@ from typing import Any
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...models.catalogue import models
-from ...models.scenario import Scenario
 from ...models.shares import SHARE
-from ..designs.design import Design
 from ..designs.plan import Plan
 from ..folders.layout import Layout
-from ..folders.manifest import get_stored_files
-from ..folders.restored_levels import is_network_known, list_ambiguous_factors, restore_factors
 from .affected_runs import has_ignored_entries
 from .corrections import ANY, CORRECTIONS, FILES, MESA, Correction, has_lost_control_seats
 from .mixtures import collections_in, may_show_symptom, scenarios_of
-from .stored_networks import Difference, StoredNetworks
+from .old_networks import find_other_network, may_mix_equal_sizes
+from .restored_scenarios import TRAITOR_PARTS, build_scenario_without, restore_design
 
 __all__ = ["describe_missing_corrections", "warn_of_missing_corrections"]
 
 _LOG = getLogger(__name__)
-_TRAITORS = ("conduct", "placement")  # they do not affect the network, and can need code of the user
 _FINDINGS: dict[tuple[Path, str, bool], str] = {}
 
 
@@ -77,7 +70,7 @@ def _examine_folder(
         certain.append("control-seats")
     if has_ignored_entries(manifest):
         certain.append("nested-entries")
-    other_network = _find_other_network(folder, manifest, layout) if "typed-networks" in missing else None
+    other_network = find_other_network(folder, manifest, layout) if "typed-networks" in missing else None
     if other_network and other_network.is_mixed:
         certain.append("typed-networks")
     if layout.model not in models:
@@ -91,7 +84,7 @@ def _examine_folder(
         findings.append(f"without your code or files, accord cannot rule out {', '.join(possible)}")
     if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
         findings.append("accord cannot detect all errors of its first commit")
-    if "typed-networks" in missing and not other_network and _may_mix_equal_sizes(folder, manifest, layout):
+    if "typed-networks" in missing and not other_network and may_mix_equal_sizes(folder, manifest, layout):
         findings.append(
             f"typed-networks, if an earlier version resumed it: {missing['typed-networks'].meaning}"
         )
@@ -106,45 +99,6 @@ def _examine_folder(
         f"{'has' if certain else 'may have'} results that accord has corrected since ({'; '.join(findings)}); "
         "docs/upgrading.md has the details; repeat the sweep in another folder, and use accord compare"
     )
-
-
-def _find_other_network(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Difference | None:
-    """Return a run whose network certainly differs from that of its restored levels, if there is one."""
-    if layout.model not in models or "network" not in layout.design.levels:
-        return None
-    places = range(len(layout.design.levels["network"]))
-    if len(manifest["sessions"]) < 2 and all(is_network_known(manifest, place) for place in places):
-        return None
-
-    design = _restore_design(folder, manifest, layout)
-    build_scenario = partial(_build_scenario_without, _TRAITORS, layout, design)
-    with suppress(InputError), warnings.catch_warnings(action="ignore"):
-        difference = StoredNetworks(folder, manifest, layout, build_scenario).find_difference()
-        return None if difference is None or difference.has_other_cause else difference
-    return None
-
-
-def _may_mix_equal_sizes(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> bool:
-    """Return whether a later session may have used another network of the same size, as a torus can be."""
-    later_sessions = [
-        session
-        for session in manifest["sessions"][1:]
-        if session.get("runs") and "keeps_typed" not in session
-    ]
-    if layout.model not in models or not later_sessions or "network" not in list_ambiguous_factors(manifest):
-        return False
-
-    typed = _restore_design(folder, manifest, layout)
-    labelled = replace(typed, levels={**typed.levels, "network": layout.design.levels["network"]})
-    with suppress(InputError), warnings.catch_warnings(action="ignore"):
-        for point in range(len(layout.design)):
-            meant, used = (
-                vars(_build_scenario_without(_TRAITORS, layout, design, point))["network"]
-                for design in (typed, labelled)
-            )
-            if meant != used and meant.size == used.size:
-                return True
-    return False
 
 
 def _list_possible_corrections(
@@ -181,28 +135,12 @@ def _has_file(content: Any) -> bool:
 
 def _scenarios(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Any]:
     """Return the scenarios of the runs. Raise InputError if they need code that is not imported, or lost files."""
-    design = _restore_design(folder, manifest, layout)
+    design = restore_design(folder, manifest, layout)
     return list(scenarios_of(Plan.of(models[layout.model], design, 1, 0, ())))
 
 
 def _build_scenarios_without_conduct(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Any]:
     """Return the scenarios of the runs, but with the default conduct, placement and initial opinions."""
-    design = _restore_design(folder, manifest, layout)
-    omitted = (*_TRAITORS, "initial")
-    return [_build_scenario_without(omitted, layout, design, point) for point in range(len(layout.design))]
-
-
-def _build_scenario_without(omitted: Collection[str], layout: Layout, design: Design, point: int) -> Scenario:
-    """Return the scenario of a point of a restored design, with the defaults of the omitted parameters."""
-    places = layout.design.find_level_indices(point)  # `where` compares labels, which only the layout has
-    kept = [factor for factor in design.levels if factor.partition(".")[0] not in omitted]
-    return models[layout.model].Scenario(**{factor: design.levels[factor][places[factor]] for factor in kept})
-
-
-def _restore_design(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Design:
-    files = get_stored_files(folder, manifest)
-    levels = {
-        factor: files.replace_changed_files_by_copies(tuple(restored), exact=False)
-        for factor, restored in restore_factors(manifest).items()
-    }
-    return replace(layout.design, levels=levels)
+    design = restore_design(folder, manifest, layout)
+    omitted = (*TRAITOR_PARTS, "initial")
+    return [build_scenario_without(omitted, layout, design, point) for point in range(len(layout.design))]

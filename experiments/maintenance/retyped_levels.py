@@ -26,6 +26,7 @@ from ..folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ..folders.restored_levels import is_network_known, list_ambiguous_factors, restore_typed_level
 from ..folders.shards import read_run_numbers_and_statuses
 from .growing import locate_points_in_larger_plan
+from .old_networks import describe_unknown_network
 from .stored_networks import StoredNetworks
 
 __all__ = ["check_levels_mean_the_same", "warn_of_retyped_part"]
@@ -46,13 +47,11 @@ def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] 
         claim_folder(folder, plan)  # refuses another sweep
         places = np.arange(len(layout.design))
     finished, statuses = _read_finished_runs(folder, layout)
-    if not len(finished):
-        return
 
     def build_scenario(point: int) -> Scenario:
         return plan.points.scenarios.get(int(places[point])) or plan.scenario(int(places[point]))
 
-    if not plan.origin.is_restored:
+    if not plan.origin.is_restored and len(finished):
         points = np.unique(finished // layout.replicates)
         if "network" in ambiguous:
             _refuse_retyped_networks(folder, manifest, layout, plan, places, points)
@@ -61,6 +60,9 @@ def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] 
 
     is_complete = sum(status not in retry for status in statuses) >= plan.layout.wanted.sum()
     _refuse_other_sizes(StoredNetworks(folder, manifest, layout, build_scenario), plan, is_complete)
+    is_resumed = plan.origin.is_restored and not is_complete
+    if is_resumed and (doubt := describe_unknown_network(manifest, plan, finished)):
+        warn_at_user_line(f"{folder}: {doubt}", SettingWarning)
 
 
 def warn_of_retyped_part(
@@ -92,7 +94,7 @@ def _refuse_other_sizes(stored: StoredNetworks, plan: Plan, is_complete: bool) -
         difference = difference._replace(is_mixed=True)
 
     advice = difference.advise()
-    # a correct and complete folder needs no runs, so it does not matter that its sweep cannot be rebuilt
+    # a correct and complete folder needs no new runs, so a warning is enough
     if difference.has_other_cause or (is_complete and not difference.is_mixed):
         warn_at_user_line(f"{difference.description}; {advice}", SettingWarning)
     else:

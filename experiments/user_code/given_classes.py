@@ -17,7 +17,7 @@ from ...core.parameters import OWN_NAME, Parameters, get_public_name, is_of_acco
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.levels import PLAIN, level_to_label
-from ..designs.typed_levels import has_recipe, name_value_class
+from ..designs.typed_values import has_recipe, name_value_class
 from .level_contents import code_in
 from .loading import get_model_address, make_address_absolute, relative
 from .model_source import ModelSource

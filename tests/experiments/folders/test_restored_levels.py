@@ -7,12 +7,13 @@ import zipfile
 from collections import namedtuple
 from pathlib import Path
 
+import numpy as np
 import pandas as pd
 import pytest
 from accord import InputError, Result, resume, sweep
 from accord.__main__ import app
 from accord.analysis.browser.reopening import reopened
-from accord.analysis.reports.repeat_commands import _format_sweep_call
+from accord.analysis.reports.repeat_commands import _format_sweep_call, _has_literal_arguments
 from accord.analysis.runs.rebuilding import rebuild_model
 from accord.core.errors import SettingWarning
 from accord.experiments import bundle, merge, read_study
@@ -96,13 +97,16 @@ class Hermits(accord.Society):
 
 class Circle(accord.models.Topology):
     n: int = 20
+    chords: list = []
 
     @property
     def size(self):
         return self.n, self.n
 
     def build(self, rng=None):
-        return accord.models.Network.from_edges(self.n, range(self.n), [*range(1, self.n), 0])
+        chord = [(0, 4)] if (0, 4) in self.chords else []
+        links = [*zip(range(self.n), [*range(1, self.n), 0]), *chord]
+        return accord.models.Network.from_edges(self.n, *zip(*links))
 """
 
 
@@ -209,9 +213,9 @@ def test_a_condition_keeps_its_points():
 
 def test_paired_levels_with_one_label_stay_apart():
     factors = {"network": ["complete-bipartite", "complete-bipartite(a=5)"], "network.n": 40, "max_steps": 1}
-    with pytest.warns(SettingWarning, match="two forms of the level complete-bipartite"):
+    with pytest.warns(SettingWarning, match="two levels with the label complete-bipartite"):
         sweep_half("averaging", factors, design="paired")
-    with pytest.warns(SettingWarning, match="two forms"):
+    with pytest.warns(SettingWarning, match="two levels"):
         assert resume("half").runs["edges"].tolist() == [400, 175]
 
 
@@ -270,6 +274,7 @@ def test_a_mesa_model_gets_the_types_of_its_levels(corridor):
     doors = [
         (9, 0),
         [3, 0],
+        tuple(np.array([4, 1])),
         [(1, 2), (3, (4,))],
         {"name": "north", "at": (3, 0), 5: ()},
         corridor.Place(7, (1, 2)),
@@ -318,6 +323,20 @@ def test_a_class_of_agents_gets_its_tuple(corridor):
 def test_a_topology_of_the_user_keeps_its_typed_size(corridor):
     sweep_half("market", {**MARKET, "network": corridor.Circle(n=20)})
     assert resume("half").runs["nodes"].tolist() == [20, 20]
+
+
+def test_a_part_of_the_user_keeps_the_tuples_in_its_list(corridor):
+    network = corridor.Circle(n=8, chords=[(0, 4)])
+    sweep_half("averaging", {"network": network, "max_steps": [1, 2]})
+    assert resume("half").runs["edges"].tolist() == [9, 9]
+
+
+def test_the_call_in_a_report_is_python(corridor):
+    factors = {"rule": corridor.Walker, "network": "ring", "max_steps": 1}
+    assert "[(3, float('inf'))]" in _format_sweep_call(
+        sweep("averaging", factors | {"rule.door": [(3, np.inf)]})
+    )
+    assert not _has_literal_arguments(sweep("averaging", factors | {"rule.door": [corridor.Speed.FAST]}))
 
 
 def test_a_value_without_its_class_is_plain_after_a_warning(corridor):

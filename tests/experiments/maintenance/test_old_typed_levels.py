@@ -109,6 +109,18 @@ def test_a_network_from_an_object_needs_the_first_call_again(caplog):
     assert "cannot rebuild" not in caplog.text
 
 
+@pytest.mark.parametrize(
+    ("folder", "form"), [("named-torus", "torus(rows=10)"), ("later-ring", "ring(n=20)")]
+)
+def test_a_network_that_the_sizes_cannot_confirm_continues_with_a_warning(folder, form):
+    with pytest.warns(SettingWarning, match=re.escape(f"was given as {form}, which has other runs")):
+        resume(folder)
+
+
+def test_an_object_without_hidden_defaults_continues_silently():
+    assert resume("grid-object").runs["edges"].tolist() == [67] * 4
+
+
 def test_a_complete_folder_is_not_refused():
     with pytest.warns(SettingWarning, match="does not say how this network was typed"):
         assert resume("whole-object").runs["nodes"].tolist() == [20] * 4

@@ -1,0 +1,35 @@
+"""Restored scenarios: those of a folder with a built-in model, as far as they need no code of the user."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from ...models.catalogue import models
+from ...models.scenario import Scenario
+from ..designs.design import Design
+from ..folders.layout import Layout
+from ..folders.manifest import get_stored_files
+from ..folders.restored_levels import restore_factors
+
+__all__ = ["TRAITOR_PARTS", "build_scenario_without", "restore_design"]
+
+TRAITOR_PARTS = ("conduct", "placement")
+"""These parameters do not affect the network, and often need code of the user."""
+
+
+def restore_design(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Design:
+    """Return the design with its typed levels, which name copies in the place of changed files."""
+    files = get_stored_files(folder, manifest)
+    levels = {
+        factor: files.replace_changed_files_by_copies(tuple(restored), exact=False)
+        for factor, restored in restore_factors(manifest).items()
+    }
+    return replace(layout.design, levels=levels)
+
+
+def build_scenario_without(omitted: Collection[str], layout: Layout, design: Design, point: int) -> Scenario:
+    """Return the scenario of a point of a restored design, with the defaults of the omitted parameters."""
+    places = layout.design.find_level_indices(point)  # `where` compares labels, which only the layout has
+    kept = [factor for factor in design.levels if factor.partition(".")[0] not in omitted]
+    return models[layout.model].Scenario(**{factor: design.levels[factor][places[factor]] for factor in kept})
