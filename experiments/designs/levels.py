@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from decimal import Context, Decimal, localcontext
+from enum import Enum
 from itertools import chain, islice
 from math import inf, isnan
 from types import FunctionType
@@ -65,7 +66,7 @@ MOST_LEVELS = 1_000_000
 PLAIN = frozenset({bool, int, float, type(None)})
 """The types of levels that have no parts and no parameters."""
 RECORDED_LEVEL = "__accord_level__"
-"""The attribute with the label and the content that a class or function has in the folder for which it was loaded."""
+"""The attribute with the label and the content that loaded code, or the member of an enum, has in its folder."""
 _MAX_ENTRIES_IN_LABEL = 10  # largest number of entries of an array that its label lists
 _ADDRESS = re.compile(r"(<function \S+|<\S+ object) at 0x[0-9a-fA-F]+>")
 _ASSIGNMENT = re.compile(r"[^\W\d]\w*\s*=")
@@ -365,7 +366,7 @@ def level_to_json(
         }
 
     if checksum_of is compute_object_checksum:
-        if isinstance(level, type | FunctionType) and RECORDED_LEVEL in vars(level):
+        if isinstance(level, type | FunctionType | Enum) and RECORDED_LEVEL in vars(level):
             return vars(level)[RECORDED_LEVEL][1]
         with suppress(InputError):  # an object with a lock or an open file has no such checksum
             if sorts_sets and (checksum := compute_checksum_with_sorted_sets(level)):

@@ -5,13 +5,14 @@ import json
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from enum import Enum
 from typing import Any
 
 from ...core.errors import InputError
-from ..designs.levels import RECORDED_LEVEL
+from ..designs.levels import RECORDED_LEVEL, level_to_json
 from .given_classes import GivenClass
 
-__all__ = ["insert_classes", "remove_checksum", "rename_content", "rename_label"]
+__all__ = ["insert_classes", "keep_recorded_members", "remove_checksum", "rename_content", "rename_label"]
 
 
 def rename_label(label: Any, content: Any, given: GivenClass, address: str) -> Any:
@@ -71,3 +72,14 @@ def insert_classes(label: Any, content: Any, loaded: Mapping[str, Any]) -> Any:
         with suppress(ValueError, SyntaxError):  # the comparison of the identities then refuses the level
             return insert_classes(ast.literal_eval(quoted), None, loaded)
     return label
+
+
+def keep_recorded_members(level: Any, content: Any) -> None:
+    """Give the members of enums in a level their `content` in the identity, which depends on their former module."""
+    if isinstance(level, list | tuple) and isinstance(content, list):
+        for item, content_of_item in zip(level, content, strict=False):
+            keep_recorded_members(item, content_of_item)
+    elif isinstance(level, Enum) and isinstance(content, str):
+        label, _, checksum = content.rpartition(" #")
+        if checksum and label == str(level) and content != level_to_json(level):
+            setattr(level, RECORDED_LEVEL, (label, content))

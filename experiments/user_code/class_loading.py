@@ -26,7 +26,7 @@ from ...models.networks.topologies._function import FromFunction
 from ..designs.factors import build_part
 from ..designs.levels import level_to_label
 from ..folders.restored_levels import find_imported_class, restore_typed_level
-from .class_labels import insert_classes, remove_checksum
+from .class_labels import insert_classes, keep_recorded_members, remove_checksum
 from .given_classes import (
     GivenClass,
     locate_import_folder,
@@ -93,7 +93,9 @@ class ClassLoader:
         def warn_of_loss(reason: str) -> None:
             warn_at_user_line(f"{factor}: {reason}", SettingWarning)
 
-        return restore_typed_level(self._manifest, factor, place, self._load_value_class, warn_of_loss)
+        level = restore_typed_level(self._manifest, factor, place, self._load_value_class, warn_of_loss)
+        keep_recorded_members(level, self._manifest["identity"]["factors"][factor][place])
+        return level
 
     def rebuild_level(
         self, model: type[AgreementModel], factor: str, place: int, label: Any, content: Any

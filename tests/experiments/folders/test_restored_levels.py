@@ -2,6 +2,7 @@
 
 import json
 import runpy
+import subprocess
 import sys
 import zipfile
 from collections import namedtuple
@@ -133,7 +134,7 @@ def read_results(result):
     return result.runs.drop(columns=["seconds", "results_folder"], errors="ignore")
 
 
-@pytest.mark.parametrize("workers", [1, pytest.param(2, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("model", CORE_SWEEPS)
 def test_an_interrupted_sweep_ends_like_an_uninterrupted_one(model, workers, monkeypatch):
     factors, nodes, edges = CORE_SWEEPS[model]
@@ -174,6 +175,11 @@ def test_all_readers_of_a_folder_get_the_typed_network():
     study = next(Path("archive").rglob("study.toml"))
     assert read_study(study).factors["network"] == ["ring(n=20)"]
     assert Result.open(study.parent).replay(3).network.n == 20
+
+
+def test_the_figures_of_an_unfinished_sweep_say_what_is_missing(blank_figures, no_suggestions):
+    sweep_half("market", MARKET, replicates=4).report()
+    assert "The sweep is unfinished, and lacks 4 of its runs." in Path("half/report.md").read_text()
 
 
 def test_robustness_is_the_same_after_reopening():
@@ -363,6 +369,17 @@ def test_the_classes_of_a_script_come_back_if_the_user_names_a_file(corridor, mo
     with pytest.warns(SettingWarning, match="in place of your Spot.*give code="):
         Result.open("half").replay(1)
     assert Result.open("half", code="spots.py").replay(1).mesa_model.door.x == 3
+
+
+def test_the_enum_of_a_script_comes_back_from_its_file():
+    start = (
+        "accord.sweep(Corridor, door=[Shape.ROUND, [Shape.ROUND]], out='half', part='1/2', progress=False)"
+    )
+    Path("script.py").write_text(f"{CORRIDOR}\nif __name__ == '__main__':\n    {start}\n")
+    subprocess.run([sys.executable, "script.py"], check=True)
+    merge("half")
+    runs = resume("half", code="script.py").runs
+    assert runs["seen"].tolist() == ["Shape <Shape.ROUND: (1, 2)>", "list [<Shape.ROUND: (1, 2)>]"]
 
 
 def test_a_list_in_place_of_a_tuple_continues_with_a_warning(corridor):
