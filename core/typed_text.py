@@ -16,21 +16,23 @@ from .text_form import text_to_value, written
 __all__ = ["format_as_typed", "format_parameter", "format_with_tuples", "keeps_given_type"]
 
 
-def format_as_typed(value: Any, without: Collection[str] = ()) -> str:
+def format_as_typed(part: Any, without: Collection[str] = ()) -> str:
     """Return a text form that also has the given parameters which equal their defaults, except those in `without`.
+
+    Any other value gets its usual text.
 
     >>> from accord.models.networks.topologies import topologies
     >>> network = topologies.choose("shuffled(of=grid(rows=10, columns=3))")
     >>> str(network), format_as_typed(network)
     ('shuffled(of=grid(columns=3))', 'shuffled(of=grid(rows=10, columns=3))')
     """
-    if isinstance(value, list | tuple):
-        return f"[{', '.join(map(format_as_typed, value))}]"
-    if isinstance(value, ByParty):
-        return value.format_parts(format_as_typed)
-    if not _has_usual_text(value):
-        return written(value)
-    return " + ".join(_format_call(part, without) for part in value.joined)
+    if isinstance(part, list | tuple):
+        return f"[{', '.join(map(format_as_typed, part))}]"
+    if isinstance(part, ByParty):
+        return part.format_parts(format_as_typed)
+    if not _has_usual_text(part):
+        return written(part)
+    return " + ".join(_format_call(single, without) for single in part.joined)
 
 
 def format_parameter(part: Parameters, name: str) -> str:
