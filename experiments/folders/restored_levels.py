@@ -50,29 +50,26 @@ def restore_typed_level(
     report_loss: Callable[[str], None] = lambda _: None,
 ) -> Any:
     """Return the level at a place of a factor. `read_typed_form` explains the last two arguments."""
-    plan = manifest["plan"]
-    label = plan["factors"][factor][place]
-    form = None
-    if "typed" in plan:
-        forms = plan["typed"].get(factor, ())
-        if len(forms) == len(plan["factors"][factor]):  # an earlier version may have added levels
-            form = forms[place]
-    elif factor == "network" and (network := _parse_typed_words(label, _get_typed_words(manifest))):
-        form = format_as_typed(network)
-
-    if form is None:
-        return restore_level(label, manifest["identity"]["factors"][factor][place])
-    return read_typed_form(form, find_class, report_loss)
+    form = _find_typed_form(manifest, factor, place)
+    if form is not None:
+        return read_typed_form(form, find_class, report_loss)
+    label = manifest["plan"]["factors"][factor][place]
+    return restore_level(label, manifest["identity"]["factors"][factor][place])
 
 
 def restore_factors(manifest: Mapping[str, Any]) -> dict[str, list[Any]]:
-    """Return the levels of each factor, without importing any code. A level that needs some remains its label."""
+    """Return the levels of each factor as a call or a study would list them, with parts as texts.
+
+    This imports no code, and a level that needs some remains its label.
+    """
     factors = {}
     for factor, labels in manifest["plan"]["factors"].items():
         factors[factor] = list(labels)
-        for place in range(len(labels)):
-            with suppress(InputError):
-                factors[factor][place] = restore_typed_level(manifest, factor, place)
+        for place, label in enumerate(labels):
+            is_dict = isinstance(label, str) and label.startswith("{")
+            if is_dict or _find_typed_form(manifest, factor, place) is not None:
+                with suppress(InputError):
+                    factors[factor][place] = restore_typed_level(manifest, factor, place)
     return factors
 
 
@@ -100,6 +97,19 @@ def is_network_known(manifest: Mapping[str, Any], place: int) -> bool:
         return True
     # paired levels can share a label, of which the wording has only the first text
     return not plan["side_by_side"] and str(plan["factors"]["network"][place]) in _get_typed_words(manifest)
+
+
+def _find_typed_form(manifest: Mapping[str, Any], factor: str, place: int) -> Any:
+    """Return the typed form of a level; None if its label is all that the folder has."""
+    plan = manifest["plan"]
+    labels = plan["factors"][factor]
+    if "typed" in plan:
+        forms = plan["typed"].get(factor, ())
+        return forms[place] if len(forms) == len(labels) else None  # an earlier version may have added levels
+    if factor != "network":
+        return None
+    network = _parse_typed_words(labels[place], _get_typed_words(manifest))
+    return None if network is None else format_as_typed(network)
 
 
 def _get_typed_words(manifest: Mapping[str, Any]) -> dict[str, str]:

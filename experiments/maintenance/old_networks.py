@@ -38,9 +38,9 @@ def find_other_network(folder: Path, manifest: Mapping[str, Any], layout: Layout
     if len(manifest["sessions"]) < 2 and all(is_network_known(manifest, place) for place in places):
         return None
 
-    design = restore_design(folder, manifest, layout)
-    build_scenario = partial(build_scenario_without, TRAITOR_PARTS, layout, design)
     with suppress(InputError), warnings.catch_warnings(action="ignore"):
+        design = restore_design(folder, manifest, layout)
+        build_scenario = partial(build_scenario_without, TRAITOR_PARTS, layout, design)
         difference = StoredNetworks(folder, manifest, layout, build_scenario).find_difference()
         return None if difference is None or difference.has_other_cause else difference
     return None
@@ -54,9 +54,9 @@ def may_mix_equal_sizes(folder: Path, manifest: Mapping[str, Any], layout: Layou
     if layout.model not in models or "network" not in list_ambiguous_factors(manifest):
         return False
 
-    typed = restore_design(folder, manifest, layout)
-    labelled = replace(typed, levels={**typed.levels, "network": layout.design.levels["network"]})
     with suppress(InputError), warnings.catch_warnings(action="ignore"):
+        typed = restore_design(folder, manifest, layout)
+        labelled = replace(typed, levels={**typed.levels, "network": layout.design.levels["network"]})
         for point in range(len(layout.design)):
             meant = vars(build_scenario_without(TRAITOR_PARTS, layout, typed, point))["network"]
             used = vars(build_scenario_without(TRAITOR_PARTS, layout, labelled, point))["network"]

@@ -10,7 +10,7 @@ from ...models.scenario import Scenario
 from ..designs.design import Design
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
-from ..folders.restored_levels import restore_factors
+from ..folders.restored_levels import restore_typed_level
 
 __all__ = ["TRAITOR_PARTS", "build_scenario_without", "restore_design"]
 
@@ -21,10 +21,10 @@ TRAITOR_PARTS = ("conduct", "placement")
 def restore_design(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Design:
     """Return the design with its typed levels, which name copies in the place of changed files."""
     files = get_stored_files(folder, manifest)
-    levels = {
-        factor: files.replace_changed_files_by_copies(tuple(restored), exact=False)
-        for factor, restored in restore_factors(manifest).items()
-    }
+    levels = {}
+    for factor, labels in layout.design.levels.items():
+        restored = tuple(restore_typed_level(manifest, factor, place) for place in range(len(labels)))
+        levels[factor] = files.replace_changed_files_by_copies(restored, exact=False)
     return replace(layout.design, levels=levels)
 
 

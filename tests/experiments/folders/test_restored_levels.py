@@ -168,6 +168,7 @@ def test_all_readers_of_a_folder_get_the_typed_network():
     assert len(result.to_pandas("nodes")) == 4 * 20
     assert reopened(result, 3, models).scenario(Market).network.n == 20
     assert "'network': ['ring(n=20)']" in _format_sweep_call(result)
+    assert "'conduct': ['breach']" in _format_sweep_call(result)
 
     bundle("folder", "archive.zip")
     with zipfile.ZipFile("archive.zip") as archive:
@@ -338,6 +339,7 @@ def test_a_part_of_the_user_keeps_the_tuples_in_its_list(corridor):
 
 
 def test_the_call_in_a_report_is_python(corridor):
+    assert "'rule': ['median']" in _format_sweep_call(sweep("averaging", rule="median", max_steps=1))
     factors = {"rule": corridor.Walker, "network": "ring", "max_steps": 1}
     assert "[(3, float('inf'))]" in _format_sweep_call(
         sweep("averaging", factors | {"rule.door": [(3, np.inf)]})
