@@ -11,6 +11,7 @@ from ...core.parameters import Parameters, is_of_accord
 from ...core.shell import format_shell_command
 from ...core.side_effects import guard_repeat
 from ...experiments.designs.factors import build_part
+from ...experiments.designs.levels import level_to_label
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
 from ...experiments.maintenance.stored_networks import StoredNetworks
@@ -98,7 +99,8 @@ def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, A
         label = loader.restore_level(factor, place)
         for given in select_classes(loader.classes, factor, place):
             name = loader.import_by_address(given)
-            label = rename_label(label, contents[factor], given, name)
+            text = level_to_label(label) if isinstance(label, Mapping) else label
+            label = rename_label(text, contents[factor], given, name)
             contents[factor] = rename_content(contents[factor], {given.label: name})
         labels[factor] = label
     return labels, contents
