@@ -34,7 +34,7 @@ INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint co
 
 # A failed `python -m venv` leaves an interpreter without pip, which the next call must not take for an environment.
 .DELETE_ON_ERROR:
-.PHONY: run watch test quick test-all test-rest test-wheel test-oldest tools lint docs generate bench mutations clean check-python
+.PHONY: run watch test quick test-all test-rest wheel test-wheel test-oldest tools lint docs generate bench mutations clean check-python
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(ARGS)
@@ -89,10 +89,12 @@ FALLBACKS = tests/agents/party/test_lies.py tests/analysis/browser/test_mesa_pag
 test-oldest: $(VENV)-oldest/ready
 	$(VENV)-oldest/bin/python $(PYTEST) -p no:cacheprovider -W ignore::DeprecationWarning $(CONTRACTS) $(FALLBACKS) $(ARGS)
 
-test-wheel: $(VENV)/with-uv
+wheel: $(VENV)/with-uv
 	$(UV) venv --clear --python $(VENV)/bin/python $(VENV)-wheel
 	$(UV) build --python $(VENV)-wheel --out-dir $(VENV)-wheel
 	$(UV) pip install --python $(VENV)-wheel $(VENV)-wheel/*.whl
+
+test-wheel: wheel
 	$(VENV)-wheel/bin/python -I tests/installed/without_extras.py
 	$(UV) pip install --python $(VENV)-wheel "$$(echo $(VENV)-wheel/*.whl)[browser]"
 	$(VENV)-wheel/bin/python -I tests/installed/scenes.py

@@ -90,9 +90,22 @@ def _obstacle(folder: Path, inputs: Iterable[str]) -> str:
     if folder in Part.in_folder(folder.parent).values():
         return f"the other parts in {folder.parent} would not fit the new one"
     modules = [module for module in list(sys.modules.values()) if type(module) is ModuleType]
-    for file in (*inputs, *(vars(module).get("__file__") for module in modules)):
-        if isinstance(file, str) and Path(file).expanduser().resolve().is_relative_to(place):
-            return f"it contains {file}, which is in use"
+    files = [*inputs, *(vars(module).get("__file__") for module in modules)]
+    used = _find_file_inside(place, [file for file in files if isinstance(file, str)])
+    return f"it contains {used}, which is in use" if used else ""
+
+
+def _find_file_inside(place: Path, files: Iterable[str]) -> str:
+    """Return the first file that lies in a resolved folder; empty if none does."""
+    # thousands of modules share a few hundred folders, so each folder is resolved only once
+    is_inside: dict[str, bool] = {}
+    for file in files:
+        path = os.path.expanduser(file)  # noqa: PTH111
+        owner = path if os.path.islink(path) else os.path.dirname(path)  # noqa: PTH114, PTH120
+        if owner not in is_inside:
+            is_inside[owner] = Path(owner).resolve().is_relative_to(place)
+        if is_inside[owner]:
+            return file
     return ""
 
 
