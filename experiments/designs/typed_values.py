@@ -18,6 +18,7 @@ from typing import Any
 import numpy as np
 
 from ...core.errors import InputError
+from ...models.mesa_model.constructor import ClassAddress
 from .levels import level_to_label, level_to_manifest
 
 __all__ = ["describe_value", "has_lost_types", "has_recipe", "name_value_class", "read_typed_form"]
@@ -122,5 +123,7 @@ def _follow_recipe(form: Mapping[str, Any], plain: Any, find_class: Callable[[st
 
 
 def _is_derived_from_built_in(value: Any) -> bool:
+    if isinstance(value, ClassAddress):  # a plan builds it again from its text
+        return False
     is_of_numpy = type(value).__module__ == "numpy"  # its floats and strings work like Python's
     return isinstance(value, _BUILT_IN) and type(value) not in _BUILT_IN and not is_of_numpy
