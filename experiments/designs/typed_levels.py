@@ -86,14 +86,22 @@ def is_label_ambiguous(model: type[AgreementModel], factors: Mapping[str, Any], 
 def _describe_level(level: Any, dotted: Sequence[str], reaches_user: bool) -> Any:
     """Return the typed form of a level; None if it needs none. Dotted factors set the parameters in `dotted`."""
     if not isinstance(level, Parameters):
-        # accord's own parameters convert what they get
-        return describe_value(level) if reaches_user and has_lost_types(level) else None
+        if not reaches_user:  # accord's own parameters convert what they get
+            return None
+        return describe_value(level) if has_lost_types(level) or _resembles_part(level) else None
 
     text = format_as_typed(level, without=dotted)
     for value in _list_unconverted_values(level):
         if repr(value) not in text:
             return {"class": name_value_class(type(value)), "plain": text}
     return None if text == str(level) else text
+
+
+def _resembles_part(value: Any) -> bool:
+    """Return whether a value has a dict with the key `name`, whose label is a text such as "mill(size=5)"."""
+    if type(value) is list:
+        return any(map(_resembles_part, value))
+    return type(value) is dict and "name" in value
 
 
 def _list_unconverted_values(level: Parameters) -> list[Any]:
@@ -103,6 +111,6 @@ def _list_unconverted_values(level: Parameters) -> list[Any]:
     values = []
     for part in (level, *(inner for _, inner in walk_named_parts(level))):
         stated = list_changed_parameters(part)
-        names = [name for name in type(part).model_fields if name in stated and keeps_given_type(part, name)]
-        values += [vars(part)[name] for name in names]
+        names = [name for name in type(part).model_fields if name in stated]
+        values += [vars(part)[name] for name in names if keeps_given_type(part, name)]
     return [*filter(has_lost_types, values)]

@@ -68,8 +68,10 @@ def changed_the_schedule(scenario: "MessageScenario") -> bool:
 
 def _plans_fault(single: Conduct, count: int) -> bool:
     """Return whether a timer begins a fault of one of the `count` parties with this conduct."""
-    if isinstance(single, Crash) and (single.every is not None or (single.stagger > 0 and count > 1)):
-        return True
+    if isinstance(single, Crash):
+        is_staggered = single.stagger > 0 and count > 1
+        if single.every is not None or is_staggered:
+            return True
     return single.fault_delay > 0 or isinstance(single, Stale)
 
 
@@ -114,7 +116,12 @@ def _list_message_conducts(scenario: Any) -> list[tuple[Conduct, int]]:
     groups = [(scenario.conduct, scenario.traitors)]
     if hasattr(scenario, "client_conduct"):
         groups.append((scenario.client_conduct, scenario.liars))
-    return [(single, count) for conduct, count in groups if count for single in conduct.singles]
+
+    singles = []
+    for conduct, count in groups:
+        if count:
+            singles += [(single, count) for single in conduct.singles]
+    return singles
 
 
 # Models with deals ----------------------------------------------------------------------------------
@@ -146,7 +153,11 @@ def _learns_from_quotes(scenario: "MarketScenario") -> bool:
         return False
     is_english = isinstance(scenario.institution, English)  # bidders can learn from the exits of others
     traders = (trader for trader in scenario.used_strategies if trader is not None)
-    return any(trader.learns or (is_english and isinstance(trader, Equilibrium)) for trader in traders)
+    for trader in traders:
+        watches_exits = is_english and isinstance(trader, Equilibrium)
+        if trader.learns or watches_exits:
+            return True
+    return False
 
 
 def changed_the_negotiation(scenario: "NegotiationScenario") -> bool:

@@ -4,6 +4,7 @@ import json
 import runpy
 import subprocess
 import sys
+import tomllib
 import zipfile
 from collections import namedtuple
 from pathlib import Path
@@ -314,6 +315,18 @@ def test_an_address_and_an_archive_never_turn_a_tuple_into_a_list(corridor):
     bundle("folder", "archive.zip")
     with zipfile.ZipFile("archive.zip") as archive:
         assert not any(name.endswith("study.toml") for name in archive.namelist())
+
+
+@pytest.mark.parametrize("door", [{"name": "gate", "width": 3}, [{"name": "gate"}, {"name": "hatch"}]])
+def test_a_dict_with_a_name_stays_a_dict_in_a_study_and_a_report(door, corridor):
+    result = sweep("corridor.py:Corridor", door=[door], out="folder")
+    assert result.runs["seen"].tolist() == [f"{type(door).__name__} {door!r}"]
+    assert f"'door': [{door!r}]" in _format_sweep_call(result)
+
+    bundle("folder", "archive.zip")
+    with zipfile.ZipFile("archive.zip") as archive:
+        (name,) = (name for name in archive.namelist() if name.endswith("study.toml"))
+        assert tomllib.loads(archive.read(name).decode())["factors"]["door"] == [door]
 
 
 def test_a_class_of_agents_gets_its_tuple(corridor):
