@@ -25,7 +25,8 @@ class Several(PerParty, Conduct):
     def value(self, entry: Any) -> Conduct | None:
         """Return the conduct of a party; None if it is honest."""
         if not isinstance(entry, Conduct):
-            entry = conducts.choose(("" if entry is None else str(entry).strip().lower()) or "honest")
+            name = "" if entry is None else str(entry).strip().lower()
+            entry = conducts.choose(name or "honest")
         conduct: Conduct = entry
         if conduct.adaptive or isinstance(conduct, Several):
             raise InputError(f"{conduct} chooses the traitors itself; use the conduct of a single traitor")
@@ -34,7 +35,8 @@ class Several(PerParty, Conduct):
     def among(self, names: Any, entries: Any) -> Self:
         copy = super().among(names, entries)
         kinds, places = _group_conducts(copy.by_node)
-        copy._kinds, copy._places = tuple(kinds), np.array(places)
+        copy._kinds = tuple(kinds)
+        copy._places = np.array(places)
         copy._values = tuple(None if place < 0 else copy._kinds[place] for place in places)  # shared objects
         return copy
 
@@ -62,28 +64,28 @@ class Several(PerParty, Conduct):
     @property
     def singles(self) -> tuple[Conduct, ...]:
         """The single conducts of all traitors."""
-        return tuple(single for each in self._kinds for single in each.singles)
+        return tuple(single for conduct in self._kinds for single in conduct.singles)
 
     @property
     def needs_luck(self) -> bool:  # type: ignore[override]  # it depends on the parties
-        return any(each.needs_luck for each in self._kinds)
+        return any(conduct.needs_luck for conduct in self._kinds)
 
     @property
     def is_constant(self) -> bool:  # type: ignore[override]
-        return all(each.is_constant for each in self._kinds)
+        return all(conduct.is_constant for conduct in self._kinds)
 
     @property
     def faults(self) -> Faults:
         """The worst kind of fault among the conducts."""
-        return max((each.faults for each in self._kinds), default=Faults.BYZANTINE)
+        return max((conduct.faults for conduct in self._kinds), default=Faults.BYZANTINE)
 
     @property
     def passes(self) -> bool:
-        return bool(self._kinds) and all(each.passes for each in self._kinds)
+        return bool(self._kinds) and all(conduct.passes for conduct in self._kinds)
 
     @property
     def quotes(self) -> bool:
-        return not self._kinds or any(each.quotes for each in self._kinds)
+        return not self._kinds or any(conduct.quotes for conduct in self._kinds)
 
     def _find_quote_pattern(self) -> QuotePattern:
         """Return the weakest promise among the conducts."""
@@ -92,26 +94,26 @@ class Several(PerParty, Conduct):
     def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
         """Return the quotes of all traitors. Each conduct sees only the entries of its own traitors."""
         quotes = np.empty(view.own.shape)
-        for conduct, own in self.parts_for(speakers, quotes.shape):
+        for conduct, mask in self.parts_for(speakers, quotes.shape):
             if not hasattr(conduct, "stands_for"):  # the model itself asks the agents of a user's class
-                quotes[own] = conduct.quote(View(**_entries(view, own), step=view.step))
+                quotes[mask] = conduct.quote(View(**_entries(view, mask), step=view.step))
         return quotes
 
     def check(self, *, opinions: bool, n: int | None = None) -> None:
-        for each in self._kinds:
-            each.check(opinions=opinions, n=n)
+        for conduct in self._kinds:
+            conduct.check(opinions=opinions, n=n)
 
     def check_dealing(self) -> None:
-        for each in self._kinds:
-            each.check_dealing()
+        for conduct in self._kinds:
+            conduct.check_dealing()
 
     def check_trading(self) -> None:
-        for each in self._kinds:
-            each.check_trading()
+        for conduct in self._kinds:
+            conduct.check_trading()
 
     @property
     def schemes(self) -> bool:
-        return any(each.schemes for each in self._kinds)
+        return any(conduct.schemes for conduct in self._kinds)
 
 
 def _group_conducts(by_node: Sequence[Conduct | None]) -> tuple[list[Conduct], list[int]]:
@@ -131,20 +133,21 @@ def _group_conducts(by_node: Sequence[Conduct | None]) -> tuple[list[Conduct], l
     return kinds, places
 
 
-def _entries(arrays: View | Claims, own: NDArray[np.bool_]) -> dict[str, Any]:
+def _entries(arrays: View | Claims, mask: NDArray[np.bool_]) -> dict[str, Any]:
     names = (field.name for field in fields(arrays) if field.name != "step")
-    return {name: np.broadcast_to(getattr(arrays, name), own.shape)[own] for name in names}
+    return {name: np.broadcast_to(getattr(arrays, name), mask.shape)[mask] for name in names}
 
 
 def map_nodes_to_conducts(conduct: Conduct, traitors: NDArray[np.intp]) -> dict[int, Conduct]:
     """Return the conduct of each traitor in deals, by node."""
-    is_own = isinstance(conduct, Several)
-    return {node: conduct.of(node, None) if is_own else conduct for node in traitors.tolist()}
+    differs_by_node = isinstance(conduct, Several)
+    return {node: conduct.of(node, None) if differs_by_node else conduct for node in traitors.tolist()}
 
 
 def quoters(conduct: Conduct, traitors: NDArray[np.intp]) -> NDArray[np.intp]:
     """Return the traitors whose conduct changes quotes."""
-    return traitors[[own.quotes for own in map_nodes_to_conducts(conduct, traitors).values()]]
+    conduct_by_node = map_nodes_to_conducts(conduct, traitors)
+    return traitors[[traitor_conduct.quotes for traitor_conduct in conduct_by_node.values()]]
 
 
 def quotes_of(conduct: Conduct, speakers: NDArray[np.intp], view: View) -> Values:
@@ -157,8 +160,8 @@ def claims_of(conduct: Conduct, owners: ArrayLike, claims: Claims) -> Values:
     if not isinstance(conduct, Several):
         return conduct.claim(claims)
     claimed = claims.truth.astype(np.float64)
-    for part, own in conduct.parts_for(owners, claimed.shape):
-        claimed[own] = part.claim(Claims(**_entries(claims, own)))
+    for part, mask in conduct.parts_for(owners, claimed.shape):
+        claimed[mask] = part.claim(Claims(**_entries(claims, mask)))
     return claimed
 
 
@@ -167,6 +170,6 @@ def honoured_by(conduct: Conduct, nodes: ArrayLike, luck: Values) -> NDArray[np.
     if not isinstance(conduct, Several):
         return conduct.honours(luck)
     honoured = np.ones(luck.shape, dtype=np.bool_)
-    for part, own in conduct.parts_for(nodes, luck.shape):
-        honoured[own] = part.honours(luck[own])
+    for part, mask in conduct.parts_for(nodes, luck.shape):
+        honoured[mask] = part.honours(luck[mask])
     return honoured

@@ -60,9 +60,11 @@ class Adaptive(Conduct):
 
     def tempted(self, node: int, n: int, effects: Sequence[Effect], corrupted: tuple[int, ...]) -> bool:
         """Return whether the party is about to send to more than a `share` of the other parties."""
-        sent = (effect for effect in effects if isinstance(effect, Send))
-        to = {each.message.addressee(hop) for each in sent for hop in each.to if hop != node}
-        return len(to) > self.share * (n - 1)
+        addressees = set()
+        for effect in effects:
+            if isinstance(effect, Send):
+                addressees.update([effect.message.addressee(hop) for hop in effect.to if hop != node])
+        return len(addressees) > self.share * (n - 1)
 
     def puppet(self, role: Role) -> Puppet:
         """Return the faulty machine of the inner conduct."""

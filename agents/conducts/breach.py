@@ -75,12 +75,12 @@ class Breach(Conduct):
     @property
     def schemes(self) -> bool:
         """Whether a parameter for markets is given, or a derived class has its own plans."""
-        is_derived = any(getattr(type(self), each) is not getattr(Breach, each) for each in SCHEMING)
+        is_derived = any(getattr(type(self), name) is not getattr(Breach, name) for name in SCHEMING)
         return is_derived or bool(self._for_markets)
 
     @property
     def _for_markets(self) -> list[str]:
-        return [each for each in self.in_markets_only if getattr(self, each) != self.default_of(each)]
+        return [name for name in self.in_markets_only if getattr(self, name) != self.default_of(name)]
 
     def honours(self, luck: NDArray[np.float64]) -> NDArray[np.bool_]:
         """Return whether each deal is honoured."""
@@ -92,8 +92,11 @@ class Breach(Conduct):
             plan = plan._replace(partners=[])
         if not self._steals(outlook):
             return plan
-        if self.rename is not None and outlook.has_broken and not (self.rename and outlook.willing != []):
+        # A thief that must pause for a new name leaves only when nobody deals with it any longer.
+        is_time_to_leave = self.rename == 0 or outlook.willing == []
+        if self.rename is not None and outlook.has_broken and is_time_to_leave:
             return plan._replace(away=self.rename)
+
         if victims := self._victims(outlook):
             return plan._replace(partners=victims, lures=plan.lures or self.lure)
         if self.lure and not self._is_choosy(outlook):
@@ -103,7 +106,8 @@ class Breach(Conduct):
 
     def keeps(self, outlook: Outlook, partner: int, price: float, luck: float) -> bool:
         """Return whether a deal of a market is honoured."""
-        if not self._steals(outlook) or (self.above is not None and price < self.above):
+        is_too_cheap = self.above is not None and price < self.above
+        if not self._steals(outlook) or is_too_cheap:
             return True
         if self._is_choosy(outlook) and partner not in self._victims(outlook, [partner]):
             return True
@@ -111,10 +115,15 @@ class Breach(Conduct):
 
     def _victims(self, outlook: Outlook, partners: Sequence[int] = ()) -> Sequence[int]:
         """Return the traders that the thief seeks, among the willing ones and these partners."""
-        willing = (*(outlook.willing or ()), *partners) if self.prey or self.defenceless or self.drain else ()
+        if not (self.prey or self.defenceless or self.drain):
+            return []
+
+        willing = (*(outlook.willing or ()), *partners)
         prey = [trader for trader in willing if _is_defenceless(outlook, trader)]
-        if prey or not self.drain or self.defenceless or (self.careful and _is_near_ban(outlook)):
+        if prey or not self.drain or self.defenceless:
             return prey
+        if self.careful and _is_near_ban(outlook):
+            return []
         return _choose_victims_to_drain(outlook)
 
     def _is_choosy(self, outlook: Outlook) -> bool:
@@ -129,8 +138,8 @@ class Breach(Conduct):
 
     def check_dealing(self) -> None:
         """Raise InputError if a parameter for markets is given."""
-        if given := self._for_markets:
-            raise InputError(f"conduct={self}: {given[0]} works only in the model market; omit {given[0]}")
+        if names := self._for_markets:
+            raise InputError(f"conduct={self}: {names[0]} works only in the model market; omit {names[0]}")
 
 
 def _is_defenceless(outlook: Outlook, trader: int) -> bool:
@@ -149,9 +158,11 @@ def _has_quota(outlook: Outlook) -> bool:
 
 def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
     """Return the victims whose accusations a thief uses up. As many thieves as the quota choose the same one."""
-    tally, willing = outlook.tally, outlook.willing or ()
+    tally = outlook.tally
+    willing = outlook.willing or ()
     if tally is None or tally.quota == inf:
         return ()
+
     free = [thief for thief in outlook.traitors if thief not in tally.banned]
     spare = [thief for thief in free if tally.missing(thief) > 1]
     if outlook.node in spare:
@@ -162,6 +173,7 @@ def _choose_victims_to_drain(outlook: Outlook) -> Sequence[int]:
         first = 0  # one thief accepts its ban, so that the others get a further victim
     else:
         return ()
+
     able = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
     ranked = sorted(filter(tally.left, able), key=tally.left)
     return [trader for trader in ranked[first:] + ranked[:first] if trader in willing][:1]

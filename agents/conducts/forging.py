@@ -61,19 +61,21 @@ class _Forging(Puppet):
             about = message.about
             return about - middle if isinstance(about, int | float) else 0.0
 
-        return None, tuple(
-            effect
-            for message in sorted(role.alphabet, key=lambda each: -abs(lean(each)))
-            for to in sides[int(np.sign(lean(message)))]
-            for effect in role.address(to, message)
-        )
+        effects: list[Effect] = []
+        for message in sorted(role.alphabet, key=lambda message: -abs(lean(message))):
+            for receiver in sides[int(np.sign(lean(message)))]:
+                effects.extend(role.address(receiver, message))
+        return None, tuple(effects)
 
     def speak(self, memory: Any, effect: Send) -> Step:
-        forged: list[Effect] = []
+        effects: list[Effect] = []
         for value, camp in self.camps.items():
-            to = tuple(node for node in effect.to if node in camp)
-            if to:
-                forged.append(Send(to, effect.message.saying(value)))
-        rest: Sequence[int] = effect.to if self.beside else self.role.coalition
-        honest = tuple(node for node in effect.to if node in rest)
-        return memory, (*forged, *((Send(honest, effect.message),) if honest else ()))
+            receivers = tuple(node for node in effect.to if node in camp)
+            if receivers:
+                effects.append(Send(receivers, effect.message.saying(value)))
+
+        told_the_truth: Sequence[int] = effect.to if self.beside else self.role.coalition
+        receivers = tuple(node for node in effect.to if node in told_the_truth)
+        if receivers:
+            effects.append(Send(receivers, effect.message))
+        return memory, tuple(effects)

@@ -48,17 +48,18 @@ class LanguageModel(Speaker, Conduct):
         """Return the quotes of the traitors of one run. One request asks for all quotes of a traitor."""
         quotes = np.empty(len(speakers))
         for traitor in np.unique(speakers):
-            own = np.flatnonzero(speakers == traitor)
-            first, numbers = own[0], Numbers("quotes", len(own), optional=True)
-            known = {"first": view.opening, "honest": view.own, "low": view.low, "high": view.high}
-            facts = {name: listed([each[first]]) for name, each in known.items()} | {
+            entries = np.flatnonzero(speakers == traitor)
+            first = entries[0]
+            numbers = Numbers("quotes", len(entries), optional=True)
+            opinions = {"first": view.opening, "honest": view.own, "low": view.low, "high": view.high}
+            facts = {name: listed([values[first]]) for name, values in opinions.items()} | {
                 "rule": self._rule,
                 "step": str(view.step),
-                "neighbours": listed(view.listener[own]),
+                "neighbours": listed(view.listener[entries]),
                 "form": numbers.form,
             }
             with asking_for(traitor):
-                quotes[own] = self.decide_on(
+                quotes[entries] = self.decide_on(
                     "opinions", facts, numbers.schema, numbers.read, luck=view.luck[first]
                 )
         return quotes
@@ -67,17 +68,17 @@ class LanguageModel(Speaker, Conduct):
         """Return the claims of the traitors. One request asks for all claims of a traitor."""
         claimed = np.empty(len(owners))
         for traitor in np.unique(owners).tolist():
-            own = np.flatnonzero(owners == traitor)
-            numbers = Numbers("claims", len(own), claims.low[own[0]], claims.high[own[0]])
+            units = np.flatnonzero(owners == traitor)
+            numbers = Numbers("claims", len(units), claims.low[units[0]], claims.high[units[0]])
             facts = briefing.facts(traitor, is_first=self.wording.is_first, is_between=True) | {
-                "worth": "value" if claims.buys[own[0]] else "cost",
-                "units": listed(claims.truth[own]),
+                "worth": "value" if claims.buys[units[0]] else "cost",
+                "units": listed(claims.truth[units]),
                 "low": listed([numbers.low]),
                 "high": listed([numbers.high]),
                 "form": numbers.form,
             }
             with asking_for(traitor):
-                claimed[own] = self.decide_on(
+                claimed[units] = self.decide_on(
                     "claim", facts, numbers.schema, numbers.read, luck=briefing.luck()
                 )
         return claimed

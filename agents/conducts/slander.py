@@ -38,15 +38,19 @@ class Slander(Conduct):
         tally = outlook.tallies.get(None)
         if tally is None or self.quiet or not self._slanders(outlook) or not tally.left(outlook.name):
             return plan
-        reachable = [each for each in outlook.willing or () if plan.partners is None or each in plan.partners]
+
+        reachable = list(outlook.willing or ())
+        if plan.partners is not None:
+            reachable = [trader for trader in reachable if trader in plan.partners]
+
         members = outlook.members(self.share)
-        if (
-            tally.quota < inf
-        ):  # slanderers who spread their accusations over too many victims would ban nobody
-            near = (each for each in outlook.honest_partners[outlook.node] if each not in tally.banned)
+        if tally.quota < inf:
+            # Slanderers who spread their accusations over too many victims would ban nobody.
+            near = (trader for trader in outlook.honest_partners[outlook.node] if trader not in tally.banned)
             affordable = max(members * int(tally.quota) // tally.q, 1)
-            common = sorted(near, key=lambda each: (tally.missing(each), each))[:affordable]
-            reachable = [each for each in reachable if each in common]
+            common = sorted(near, key=lambda trader: (tally.missing(trader), trader))[:affordable]
+            reachable = [trader for trader in reachable if trader in common]
+
         victims = self._victims(outlook, tally, reachable)[:members]
         return plan._replace(partners=victims, lures=True) if victims else plan
 
@@ -57,8 +61,9 @@ class Slander(Conduct):
         tally = outlook.tallies.get(listener)
         if tally is not None and not tally.left(outlook.name):
             return true
+
         possible = outlook.dealt if listener is None else outlook.honest_partners[listener]
-        others = [each for each in dict.fromkeys(possible) if each not in true]
+        others = [trader for trader in dict.fromkeys(possible) if trader not in true]
         if tally is None:
             return [*true, *others]
         room = min(tally.left(outlook.name) - len(true), len(others))
@@ -70,9 +75,10 @@ class Slander(Conduct):
 
     def _victims(self, outlook: Outlook, tally: Tally, honest: Iterable[int]) -> list[int]:
         """Return the traders that are worth an accusation, the closest to a ban first."""
-        most = 1 if self.patient else tally.q
-        new = (each for each in honest if outlook.name not in tally.against.get(each, ()))
-        return [each for missing, each in sorted((tally.missing(e), e) for e in new) if 0 < missing <= most]
+        max_missing = 1 if self.patient else tally.q
+        unaccused = (trader for trader in honest if outlook.name not in tally.against.get(trader, ()))
+        ranked = sorted((tally.missing(trader), trader) for trader in unaccused)
+        return [trader for missing, trader in ranked if 0 < missing <= max_missing]
 
     def check_dealing(self) -> None:
         """Raise InputError, because most models with deals have no accusations."""

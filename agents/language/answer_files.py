@@ -66,26 +66,29 @@ class AnswerFiles:
     @cached_property
     def edition(self) -> int:
         """The number of the default set of prompts. New answers do not change it."""
-        named, marked = f'"{PROMPT_SET}":'.encode(), f'"{EDITION}": 3'.encode()
+        prompt_set_key = f'"{PROMPT_SET}":'.encode()
+        third_edition_mark = f'"{EDITION}": 3'.encode()
         edition = 3 if self._shared is None else self._shared.edition
         for name in [PACKED, *self._names(_SINGLE), PACKED]:  # another process can pack in the meantime
             with suppress(FileNotFoundError), self._file(name).open("rb") as file:
                 for line in file:
-                    if named not in line:
-                        own = 1
-                    elif marked in line:
-                        own = 3
+                    if prompt_set_key not in line:
+                        line_edition = 1
+                    elif third_edition_mark in line:
+                        line_edition = 3
                     else:
-                        own = 2
-                    if own < edition and _answer(line) is not None:
-                        edition = own
+                        line_edition = 2
+                    if line_edition < edition and _answer(line) is not None:
+                        edition = line_edition
         return edition
 
     def find(self, key: str) -> Answer | None:
         """Return the answer to the request with this checksum, or None. Raise InputError if its record is damaged."""
         answer = self._own(key)
-        if answer is None and self._shared is not None and (answer := self._shared.find(key)) is not None:
-            return self._add(key, answer)
+        if answer is None and self._shared is not None:
+            shared_answer = self._shared.find(key)
+            if shared_answer is not None:
+                return self._add(key, shared_answer)
         return answer
 
     def add(self, key: str, answer: Answer) -> Answer:
@@ -100,7 +103,10 @@ class AnswerFiles:
         """Yield the checksum of each request that has an intact record, and the line of the record that counts."""
         seen = set()
         for _, line in self.lines():
-            if line is not None and (key := line[:_DIGITS].decode()) not in seen:
+            if line is None:
+                continue
+            key = line[:_DIGITS].decode()
+            if key not in seen:
                 seen.add(key)
                 yield key, line
 
@@ -110,23 +116,29 @@ class AnswerFiles:
         Damaged records, and other answers to the same request, are set aside. Only one process may pack a folder at a
         time.
         """
-        singles, others = self._names(_SINGLE), list(others)
+        singles = self._names(_SINGLE)
+        others = list(others)
+        records = (record for folder in (self, *others) for record in folder._records())
         seen: dict[bytes, int] = {}
         unused = []
+
         with self._draft() as file:
-            for _, stored, line in (record for each in (self, *others) for record in each._records()):
+            for _, stored, line in records:
                 if line is not None and line[:_DIGITS] not in seen:
                     seen[line[:_DIGITS]] = content_of(line)
                     file.write(line)
                 elif line is None or seen[line[:_DIGITS]] != content_of(line):
                     unused.append(stored if stored.endswith(b"\n") else stored + b"\n")
+
             if unused:
-                kept = self._set_aside(b"".join(unused))
-                _LOG.warning("%s keeps the records of answers that are damaged or not used", kept)
+                aside_file = self._set_aside(b"".join(unused))
+                _LOG.warning("%s keeps the records of answers that are damaged or not used", aside_file)
             for other in others:  # their folders can be deleted after a merge
                 for name in other._names(_SET_ASIDE):
                     self._set_aside(other._file(name).read_bytes())
+
             retry_while_in_use(_sync_and_close_file(file).replace, self._file(PACKED))
+
         for name in singles:
             retry_while_in_use(self._file(name).unlink, missing_ok=True)
         return len(seen)
@@ -137,7 +149,8 @@ class AnswerFiles:
             with suppress(FileNotFoundError), self._file(name).open("rb") as file:
                 for stored in file if name == PACKED else [file.read()]:
                     fits = name == PACKED or stored.startswith(name[:_DIGITS].encode())
-                    yield name, stored, _unix(stored) if fits and _answer(stored) is not None else None
+                    is_intact = fits and _answer(stored) is not None
+                    yield name, stored, _unix(stored) if is_intact else None
 
     def _set_aside(self, content: bytes) -> Path:
         """Write records that accord does not use to a file. Its name depends on them, so it replaces no others."""
@@ -159,20 +172,20 @@ class AnswerFiles:
             retry_while_in_use(draft.unlink, missing_ok=True)
 
     def _names(self, pattern: re.Pattern[str]) -> list[str]:
-        return sorted(each.name for each in self.path.glob("*.txt") if pattern.fullmatch(each.name))
+        return sorted(path.name for path in self.path.glob("*.txt") if pattern.fullmatch(path.name))
 
     def _file(self, name: str) -> Path:
         """Return the path of a file, unless a link leads to it."""
-        for each in (self.path, self.path / name):
-            if each.is_symlink():
-                raise InputError(f"{each} is a link, which accord does not follow; replace it by a copy")
+        for path in (self.path, self.path / name):
+            if path.is_symlink():
+                raise InputError(f"{path} is a link, which accord does not follow; replace it by a copy")
         return self.path / name
 
     def _own(self, key: str) -> Answer | None:
         # The single file is read first, because `pack` deletes it last. The packed record is older, and has priority.
-        found = None
+        record = None
         with suppress(FileNotFoundError):
-            found = f"{key}.txt", self._file(f"{key}.txt").read_bytes()
+            record = f"{key}.txt", self._file(f"{key}.txt").read_bytes()
         with suppress(FileNotFoundError), self._file(PACKED).open("rb") as file:
             state = os.fstat(file.fileno())
             places = _places(self.path / PACKED, state.st_ino, state.st_mtime_ns, state.st_size)
@@ -180,20 +193,24 @@ class AnswerFiles:
                 places.update(_index(file))
             if key in places:
                 file.seek(places[key])
-                found = PACKED, file.readline()
-        if found is None:
+                record = PACKED, file.readline()
+        if record is None:
             return None
-        answer = _answer(found[1]) if found[1].startswith(key.encode()) else None
+
+        file_name, line = record
+        answer = _answer(line) if line.startswith(key.encode()) else None
         if answer is None:
             raise InputError(
-                f"the answer {key[:12]} in {self.path / found[0]} is damaged; restore the file, or ask again with "
+                f"the answer {key[:12]} in {self.path / file_name} is damaged; restore the file, or ask again with "
                 f"{format_shell_command('accord', 'resume', self.path.parent)}"
             )
         return answer
 
     def _add(self, key: str, answer: Answer) -> Answer:
-        if (first := self._own(key)) is not None:
-            return first
+        earlier = self._own(key)
+        if earlier is not None:
+            return earlier
+
         single = self._file(f"{key}.txt")
         with self._draft() as file:
             file.write(_line(key, answer))
@@ -227,7 +244,8 @@ def _places(*_state: object) -> dict[str, int]:
 
 def _index(lines: Iterable[bytes]) -> dict[str, int]:
     """Return the position of each line in a file, by the checksum of its request."""
-    places, position = {}, 0
+    places = {}
+    position = 0
     for line in lines:
         places[line[:_DIGITS].decode(errors="replace")] = position
         position += len(line)

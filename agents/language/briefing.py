@@ -43,7 +43,7 @@ def listed(numbers: Iterable[float]) -> str:
     >>> listed([0.1 + 0.2, 4.0])
     '0.3, 4'
     """
-    return ", ".join(f"{each + 0.0:.10g}" for each in numbers)
+    return ", ".join(f"{number + 0.0:.10g}" for number in numbers)
 
 
 def object_schema(properties: dict[str, Any]) -> dict[str, Any]:
@@ -67,7 +67,7 @@ def steps_schema(low: float, high: float, count: int, value: Callable[[int], Any
     if count <= _MOST_LISTED:
         return {"type": "number", "enum": [*map(value, range(count))]}
     step = float(listed([(high - low) / (count - 1)]))
-    is_multiple = all(abs(each / step - round(each / step)) < 1e-9 for each in (low, high))
+    is_multiple = all(abs(limit / step - round(limit / step)) < 1e-9 for limit in (low, high))
     return {
         "type": "number",
         "minimum": low,
@@ -102,13 +102,15 @@ class Numbers:
     def schema(self) -> dict[str, Any]:
         """The JSON schema of the answer."""
         limits = {"minimum": self.low, "maximum": self.high, "multipleOf": self.step or inf}
-        number = {"type": "number", **{key: float(listed([x])) for key, x in limits.items() if isfinite(x)}}
+        finite_limits = {key: float(listed([limit])) for key, limit in limits.items() if isfinite(limit)}
+        number = {"type": "number", **finite_limits}
         if self.is_exact and self.step:
-            low, high = (float(listed([each])) for each in (self.low, self.high))
+            low, high = (float(listed([limit])) for limit in (self.low, self.high))
             count = round((high - low) / self.step) + 1
             number = steps_schema(
                 low, high, count, lambda k: float(listed([(round(low / self.step) + k) * self.step]))
             )
+
         item = {"anyOf": [number, {"type": "null"}]} if self.optional else number
         numbers = {"type": "array", "items": item, "minItems": self.count, "maxItems": self.count}
         return object_schema({self.name: numbers})
@@ -125,7 +127,10 @@ class Numbers:
         numbers = answer.get(self.name)
         if not isinstance(numbers, list) or len(numbers) != self.count:
             raise ValueError(f'"{self.name}" must be a list of the length {self.count}')
-        return [nan if each is None and self.optional else self._checked(each) for each in numbers]
+        return [self._read_entry(entry) for entry in numbers]
+
+    def _read_entry(self, entry: Any) -> float:
+        return nan if entry is None and self.optional else self._checked(entry)
 
     def _checked(self, number: Any) -> float:
         if type(number) not in (int, float) or not abs(number) < 1e100:  # NaN fails this comparison, too

@@ -43,12 +43,15 @@ class Meter:
     ) -> None:
         if not isinstance(budget, Mapping | None):
             raise InputError(f"budget={quote_value(budget)} needs a unit, as in {{'requests': 500}}")
-        self.budget, self._file = dict(budget or {}), file
-        for unit, most in self.budget.items():
+        self.budget = dict(budget or {})
+        self._file = file
+        for unit, limit in self.budget.items():
             if unit not in _UNITS:
                 raise UnknownNameError("unit of a budget", unit, _UNITS)
-            if isinstance(most, bool) or not isinstance(most, int | float) or not 1 <= most < inf or most % 1:
-                raise InputError(f"budget: {unit}={quote_value(most)} must be a whole number of at least 1")
+            is_number = isinstance(limit, int | float) and not isinstance(limit, bool)
+            if not is_number or not 1 <= limit < inf or limit % 1:
+                raise InputError(f"budget: {unit}={quote_value(limit)} must be a whole number of at least 1")
+
         self._folders = None if folders is None else list(folders)
         self._own: dict[str, Any] = {"requests": 0, "tokens": 0, "halt": "", "models": None, "counts": {}}
 
@@ -68,9 +71,9 @@ class Meter:
         with self._state() as state:
             if state["halt"]:
                 raise HaltError(state["halt"])
-            for unit, most in self.budget.items():
-                if state[unit] >= most:
-                    raise BudgetError(f"the budget {unit}={most:.0f} is used up")
+            for unit, limit in self.budget.items():
+                if state[unit] >= limit:
+                    raise BudgetError(f"the budget {unit}={limit:.0f} is used up")
             state["requests"] += 1
 
     def charge(self, request: Mapping[str, Any], answer: Answer, requests: int = 0) -> None:
@@ -87,7 +90,7 @@ class Meter:
             if state["models"] is None:
                 state["models"] = _collect_reported_models(self._folders)
             known = state["models"].setdefault(label(request), [reported])
-        if reported.removesuffix(":latest") not in [each.removesuffix(":latest") for each in known]:
+        if reported.removesuffix(":latest") not in [model.removesuffix(":latest") for model in known]:
             raise HaltError(
                 f"the server now answers for {label(request)} with {quote_value(reported)}, "
                 "but earlier answers came from "
@@ -127,8 +130,10 @@ class Meter:
 
         with _lock, FileLock(self._file.with_suffix(".lock")):
             before = self._file.read_text(encoding="utf-8") if self._file.exists() else json.dumps(self._own)
-            yield (state := json.loads(before))
-            if (after := json.dumps(state)) != before:  # in one step, because a time limit can kill a worker
+            state = json.loads(before)
+            yield state
+            after = json.dumps(state)
+            if after != before:  # in one step, because a time limit can kill a worker
                 write_text_file(self._file.with_suffix(".new"), after)
                 retry_while_in_use(self._file.with_suffix(".new").replace, self._file)
 
@@ -161,7 +166,7 @@ def label(request: Mapping[str, Any]) -> str:
 
 def characters(request: Mapping[str, Any]) -> int:
     """Return the length of the prompt in a request."""
-    return sum(len(each["content"]) for each in request.get("messages", ()))
+    return sum(len(message["content"]) for message in request.get("messages", ()))
 
 
 def is_same_model(requested: str, reported: str) -> bool:
@@ -170,17 +175,19 @@ def is_same_model(requested: str, reported: str) -> bool:
     >>> is_same_model("gpt-4o", "gpt-4o-2024-08-06"), is_same_model("gpt-4o", "gpt-4o-mini")
     (True, False)
     """
-    names = [re.split(r"[/\\]", each.lower())[-1].removesuffix(":latest") for each in (requested, reported)]
-    plain = [_VERSION.sub("", each.partition(":")[0]) for each in names]
+    names = [re.split(r"[/\\]", name.lower())[-1].removesuffix(":latest") for name in (requested, reported)]
+    plain = [_VERSION.sub("", name.partition(":")[0]) for name in names]
     return names[0] in (names[1], plain[1]) or plain[0] == names[1] or names[0] == f"{plain[1]}-latest"
 
 
 def _collect_reported_models(folders: Iterable[AnswerFiles]) -> dict[str, list[str]]:
     """Return the models that have answered under each name."""
-    found: dict[str, list[str]] = {}
-    for _, line in (each for folder in folders for each in folder.intact()):
-        answer = json.loads(line.split(b" ", 2)[2])
-        if answer.get("model") and isinstance(answer.get("request"), dict):
-            known = found.setdefault(label(answer["request"]), [])
-            known += {str(answer["model"])}.difference(known)
-    return found
+    models: dict[str, list[str]] = {}
+    for folder in folders:
+        for _, line in folder.intact():
+            answer = json.loads(line.split(b" ", 2)[2])
+            if answer.get("model") and isinstance(answer.get("request"), dict):
+                known = models.setdefault(label(answer["request"]), [])
+                if str(answer["model"]) not in known:
+                    known.append(str(answer["model"]))
+    return models

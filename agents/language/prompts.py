@@ -47,8 +47,12 @@ class Prompts(NamedTuple):
         >>> prompts_of("second").filled("invalid", "question", {"reason": "$5 is too much"})
         'Invalid answer: $5 is too much. Answer again.'
         """
-        lines = ((each, Template(each).substitute(facts)) for each in self.templates[kind][part].split("\n"))
-        return "\n".join(text for line, text in lines if text or not line)
+        lines = []
+        for line in self.templates[kind][part].split("\n"):
+            text = Template(line).substitute(facts)
+            if text or not line:
+                lines.append(text)
+        return "\n".join(lines)
 
 
 def prompts_of(choice: str) -> Prompts:
@@ -66,13 +70,13 @@ def prompts_of(choice: str) -> Prompts:
                 "use first, second, third, "
                 "or the path of a TOML file"
             )
-        found = _parse_custom_prompts(file.read_bytes(), shorten_text(choice))
+        prompts = _parse_custom_prompts(file.read_bytes(), shorten_text(choice))
     except OSError as error:
         raise InputError(
             f"{shorten_text(choice)}: cannot be read ({error.strerror}); check the path"
         ) from None
     remember(choice)
-    return found
+    return prompts
 
 
 @lru_cache
@@ -85,15 +89,16 @@ def _own(name: str) -> Prompts:
 def _parse_custom_prompts(content: bytes, path: str) -> Prompts:
     """Return the second set with the templates in the content of a file."""
     try:
-        given = tomllib.loads(content.decode("utf-8-sig"))
+        custom = tomllib.loads(content.decode("utf-8-sig"))
     except (ValueError, RecursionError) as error:
         raise InputError(
             f"{path} is not TOML in UTF-8 ({shorten_text(str(error))}); correct the file"
         ) from None
+
     usual = _own("second").templates
-    if not any(given.values()):
+    if not any(custom.values()):
         raise InputError(f'{path} has no template; write [negotiation], and below it rules = "TEXT"')
-    for kind, parts in given.items():
+    for kind, parts in custom.items():
         if kind not in usual or not isinstance(parts, dict):
             raise InputError(
                 f"{path}: {quote_value(kind)} is not a table of templates; use [{'], ['.join(usual)}]"
@@ -105,7 +110,7 @@ def _parse_custom_prompts(content: bytes, path: str) -> Prompts:
                     f"{path}: {quote_value(part)} in [{kind}] is not a template; "
                     f"give a string for {' or '.join(usual[kind])}"
                 )
-            unknown = [f"${each}" for each in Template(text).get_identifiers() if each not in known]
+            unknown = [f"${name}" for name in Template(text).get_identifiers() if name not in known]
             if unknown or not Template(text).is_valid():
                 fault = (
                     f"the unknown placeholder {shorten_text(unknown[0])}" if unknown else "a $ without a name"
@@ -113,6 +118,6 @@ def _parse_custom_prompts(content: bytes, path: str) -> Prompts:
                 raise InputError(
                     f"{path}: {kind}.{part} has {fault}; use ${', $'.join(known)}, or $$ for a dollar sign"
                 )
-    return Prompts(
-        sha256(content).hexdigest(), {kind: {**usual[kind], **given.get(kind, {})} for kind in usual}
-    )
+
+    templates = {kind: {**usual[kind], **custom.get(kind, {})} for kind in usual}
+    return Prompts(sha256(content).hexdigest(), templates)

@@ -118,7 +118,8 @@ class Usage:
 
     def _described(self, key: str) -> dict[str, Any]:
         answer = self.answers[key]
-        messages, kind = answer["request"].get("messages") or [{"content": ""}], answer.get("outcome", "")
+        messages = answer["request"].get("messages") or [{"content": ""}]
+        kind = answer.get("outcome", "")
         searches = EDITION in answer and key not in self.invalid
         wrong = "cut" if kind == "cut" else "invalid"
         return {
@@ -142,7 +143,7 @@ class Usage:
     @property
     def counts(self) -> dict[str, int]:
         """The values of the columns `requests`, `tokens` and `invalid_answers`."""
-        tokens = sum(each["tokens"] for each in self.answers.values())
+        tokens = sum(answer["tokens"] for answer in self.answers.values())
         return {"requests": len(self.answers), "tokens": tokens, "invalid_answers": len(self.invalid)}
 
 

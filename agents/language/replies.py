@@ -96,7 +96,10 @@ def read(status: int, text: str, retry_after: str = "") -> dict[str, Any] | Faul
         reply = json.loads(text)
         reply = reply[0] if isinstance(reply, list) else reply  # Gemini puts errors into a list
         choice = (reply.get("choices") or [{}])[0]
-        if error := reply.get("error") or choice.get("error") or (status != 200 and reply):
+        error = reply.get("error") or choice.get("error")
+        if not error and status != 200:
+            error = reply
+        if error:
             return _failure(status, error if isinstance(error, dict) else {"message": error}, retry_after)
         if choice.get("finish_reason") in _UNFINISHED:
             return _failure(502, {"message": f"the answer ended with {choice['finish_reason']}"}, retry_after)
@@ -114,13 +117,15 @@ def advice(cause: str, request: Any) -> str | None:
 
 
 def _failure(status: int, error: dict[str, Any], retry_after: str) -> dict[str, Any] | Fault:
-    whole, cause = json.dumps(error), str(error.get("message") or error.get("detail") or error)
+    whole = json.dumps(error)
+    cause = str(error.get("message") or error.get("detail") or error)
     if status == 200:
         code = str(error.get("code"))
         status = int(code) if re.fullmatch(r"[45]\d\d", code) else status
     meaning = _meaning(status, whole, retry_after)
     if meaning.outcome:
         return {"text": cause, "model": "", "fingerprint": "", "tokens": 0, "outcome": meaning.outcome}
+
     with suppress(*_MALFORMED):
         cause += f": {error['metadata']['raw']}"  # OpenRouter passes on the words of its provider
     return Fault(status, cause, meaning, max(map(_seconds, [retry_after, *_DELAY.findall(whole)])))
@@ -128,11 +133,11 @@ def _failure(status: int, error: dict[str, Any], retry_after: str) -> dict[str, 
 
 def _meaning(status: int, error: str, retry_after: str) -> Meaning:
     said = f"Retry-After {error}" if retry_after else error
-    return next(
-        meaning
-        for statuses, words, meaning in _MEANINGS
-        if re.fullmatch(str(statuses), str(status)) and re.search(words, said, re.I)
-    )
+
+    def fits(statuses: object, words: str) -> bool:
+        return bool(re.fullmatch(str(statuses), str(status)) and re.search(words, said, re.I))
+
+    return next(meaning for statuses, words, meaning in _MEANINGS if fits(statuses, words))
 
 
 def _seconds(retry_after: str) -> float:
@@ -150,30 +155,53 @@ def _seconds(retry_after: str) -> float:
 
 def _answer(reply: dict[str, Any], choice: dict[str, Any]) -> dict[str, Any]:
     outcome = _OUTCOMES.get(str(choice.get("finish_reason")).partition(":")[0])
-    message = choice.get("message") or {} if outcome else choice["message"]
-    content, used = message.get("content"), reply.get("usage") or {}
+    message = (choice.get("message") or {}) if outcome else choice["message"]
+    content = message.get("content")
     refusal = message.get("refusal") or _join_text_parts(content, "refusal")
-    # some servers count the tokens from their cache apart
-    cached = sum(used.get(f"cache_{each}_input_tokens") or 0 for each in ("read", "creation"))
-    prompt = int(used.get("prompt_tokens") or 0)
-    prompt += int(cached) if cached and "prompt_tokens_details" not in used else 0
+    if refusal:
+        text = refusal
+    elif isinstance(content, list):
+        text = _join_text_parts(content, "text")
+    else:
+        text = content or ""
     thoughts = (
         message.get("reasoning_content") or message.get("reasoning") or _join_text_parts(content, "thinking")
     )
-    more = {"outcome": "refusal" if refusal else outcome, "reasoning": str(thoughts), "prompt_tokens": prompt}
-    return {
-        "text": str(
-            refusal or (_join_text_parts(content, "text") if isinstance(content, list) else content or "")
-        ),
+
+    usage = reply.get("usage") or {}
+    prompt_tokens = _count_prompt_tokens(usage)
+    tokens = usage.get("total_tokens") or prompt_tokens + (usage.get("completion_tokens") or 0)
+
+    answer = {
+        "text": str(text),
         "model": str(reply.get("model") or ""),
         "fingerprint": str(reply.get("system_fingerprint") or ""),
-        "tokens": int(used.get("total_tokens") or prompt + (used.get("completion_tokens") or 0)),
-        **{name: each for name, each in more.items() if each},
+        "tokens": int(tokens),
     }
+    optional = {
+        "outcome": "refusal" if refusal else outcome,
+        "reasoning": str(thoughts),
+        "prompt_tokens": prompt_tokens,
+    }
+    return {**answer, **{name: value for name, value in optional.items() if value}}
+
+
+def _count_prompt_tokens(usage: dict[str, Any]) -> int:
+    """Return the tokens of a prompt. Some servers count the tokens from their cache apart."""
+    cached = sum(usage.get(f"cache_{action}_input_tokens") or 0 for action in ("read", "creation"))
+    tokens = int(usage.get("prompt_tokens") or 0)
+    if cached and "prompt_tokens_details" not in usage:
+        tokens += int(cached)
+    return tokens
 
 
 def _join_text_parts(content: Any, kind: str) -> str:
     """Return the text of the parts of one kind, if the content is a list of parts."""
-    parts = content if isinstance(content, list) else ()
-    found = ((each if isinstance(each, dict) else {"text": each}).get(kind) or "" for each in parts)
-    return "".join(_join_text_parts(each, "text") if isinstance(each, list) else each for each in found)
+    if not isinstance(content, list):
+        return ""
+    texts = []
+    for part in content:
+        fields = part if isinstance(part, dict) else {"text": part}
+        text = fields.get(kind) or ""
+        texts.append(_join_text_parts(text, "text") if isinstance(text, list) else text)
+    return "".join(texts)
