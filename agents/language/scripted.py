@@ -47,45 +47,53 @@ def conceding(request: Mapping[str, Any]) -> str:
     The script reads its points from the rules. Like real models, it sometimes answers without JSON, but never twice for
     one move.
     """
-    rules, situation, *_ = [*(each["content"] for each in request["messages"]), ""]
-    points, reserve = _points(rules), re.search(r"Without a deal, you get (\S+) points", rules)
+    rules, situation, *_ = [*(message["content"] for message in request["messages"]), ""]
+    points = _points(rules)
+    reserve = re.search(r"Without a deal, you get (\S+) points", rules)
     if not points or not reserve or prod(map(len, points.values())) > _MOST_DEALS:
         return any_valid(request)
+
     luck = _luck(request)
     if len(request["messages"]) == 2 and luck.random() < _INVALID:
         return "I would like a better deal, please."
+
     worth = {
-        deal: sum(each[value] for each, value in zip(points.values(), deal, strict=True))
+        deal: sum(points[issue][value] for issue, value in zip(points, deal, strict=True))
         for deal in product(*points.values())
     }
-    least, best = float(reserve[1]), max(worth.values())
+    least = float(reserve[1])
+    best = max(worth.values())
     clock = re.search(r"^Your offer would be in round (\d+)(?: of at most (\d+))?", situation, re.MULTILINE)
     left = max(0.0, 1 - 0.7 * int(clock[1]) / int(clock[2] or 20)) if clock else 0.0
     wanted = least + (best - least) * left * luck.uniform(0.9, 1)
+
     offered = re.search(r"^You can accept .*\((\S+) points for you\)", situation, re.MULTILINE)
     if offered and float(offered[1]) >= wanted:
         return json.dumps({"move": "accept", "offer": None, "text": "Agreed."})
     if best < least:
         return json.dumps({"move": "leave", "offer": None, "text": "No deal suits me."})
-    deal = min(worth, key=lambda each: (worth[each] < wanted, abs(worth[each] - wanted)))
+    deal = min(worth, key=lambda candidate: (worth[candidate] < wanted, abs(worth[candidate] - wanted)))
     offer = dict(zip(points, map(json.loads, deal), strict=True))
     return json.dumps({"move": "offer", "offer": offer, "text": f"I offer {', '.join(deal)}."})
 
 
 def _points(rules: str) -> dict[str, dict[str, float]]:
     """Return the party's points for each value of each issue; empty unless the rules list them. Values are JSON."""
-    own = re.search(r"^Your points for a deal are the sum.*\n((?:[- ] .*\n)+)", rules, re.MULTILINE)
-    points = {
-        issue: {
-            value: float(each) for value, each in re.findall(r'("(?:[^"\\]|\\.)*"|[^ ,]+) -> ([^,]+)', line)
-        }
-        for issue, line in re.findall(r"^- (.+?): (.*)", own[1] if own else "", re.MULTILINE)
-    }
-    for issue in re.findall(r"^- (.+?): .*and linear between them$", own[1] if own else "", re.MULTILINE):
-        (low, first), (high, last) = ((json.loads(value), each) for value, each in points[issue].items())
+    section = re.search(r"^Your points for a deal are the sum.*\n((?:[- ] .*\n)+)", rules, re.MULTILINE)
+    listing = section[1] if section else ""
+
+    points: dict[str, dict[str, float]] = {}
+    for issue, line in re.findall(r"^- (.+?): (.*)", listing, re.MULTILINE):
+        pairs = re.findall(r'("(?:[^"\\]|\\.)*"|[^ ,]+) -> ([^,]+)', line)
+        points[issue] = {value: float(worth) for value, worth in pairs}
+
+    # For a numeric issue, the rules list only the two ends of its range.
+    for issue in re.findall(r"^- (.+?): .*and linear between them$", listing, re.MULTILINE):
+        (low, first), (high, last) = ((json.loads(value), worth) for value, worth in points[issue].items())
         step = re.search(rf"^- {re.escape(issue)}: a number .* in steps of (\S+)", rules, re.MULTILINE)
         steps = round((high - low) / float(step[1] if step else 1))
-        shares = [level / steps for level in (*range(0, steps, 1 if steps <= 100 else steps // 20), steps)]
+        stride = 1 if steps <= 100 else steps // 20
+        shares = [level / steps for level in (*range(0, steps, stride), steps)]
         points[issue] = {f"{low + x * (high - low):.12g}": first + x * (last - first) for x in shares}
     return points
 
@@ -103,13 +111,16 @@ def _instance(schema: Mapping[str, Any], luck: random.Random) -> Any:
     if "enum" in schema:
         return luck.choice(schema["enum"])
     if "anyOf" in schema:
-        return _instance(min(schema["anyOf"], key=lambda each: each.get("type") == "null"), luck)
+        return _instance(min(schema["anyOf"], key=lambda option: option.get("type") == "null"), luck)
+
     kind = schema.get("type", "object")
+    if not isinstance(kind, str):
+        kind = min(kind, key=lambda name: name == "null")
     low = schema.get("minimum", min(0, schema.get("maximum", 0)))
     high = schema.get("maximum", low + 1)
-    match kind if isinstance(kind, str) else min(kind, key=lambda each: each == "null"):
+    match kind:
         case "object":
-            return {name: _instance(each, luck) for name, each in schema.get("properties", {}).items()}
+            return {name: _instance(part, luck) for name, part in schema.get("properties", {}).items()}
         case "array":
             return [_instance(schema.get("items", {}), luck) for _ in range(schema.get("minItems", 0))]
         case "integer":
@@ -138,7 +149,8 @@ class ScriptedServer(ThreadingHTTPServer):
 
     def __init__(self, script: Script, delay: float) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
-        self.script, self.delay = script, delay
+        self.script = script
+        self.delay = delay
         self.received: list[dict[str, Any]] = []
 
     @property
@@ -153,15 +165,17 @@ class ScriptedServer(ThreadingHTTPServer):
 
     def answer(self, request: dict[str, Any]) -> tuple[HTTPStatus, dict[str, Any]]:
         """Return the status and the body of the answer to a request. Four characters count as one token."""
-        if any(each["content"].endswith(PADDING) for each in request.get("messages", ())):
+        if any(message["content"].endswith(PADDING) for message in request.get("messages", ())):
             return HTTPStatus.BAD_REQUEST, {"error": {"message": "the scripted server cuts no prompts"}}
         self.received.append(request)
         if request.get("model") != SCRIPTED:
-            message = f"the scripted server has no model {request.get('model')}; use model={SCRIPTED}"
-            return HTTPStatus.NOT_FOUND, {"error": {"message": message, "code": "model_not_found"}}
+            reason = f"the scripted server has no model {request.get('model')}; use model={SCRIPTED}"
+            return HTTPStatus.NOT_FOUND, {"error": {"message": reason, "code": "model_not_found"}}
+
         time.sleep(self.delay)
         text = self.script(request)
-        read, written = sum(len(each["content"]) for each in request["messages"]) // 4, len(text) // 4
+        read = sum(len(message["content"]) for message in request["messages"]) // 4
+        written = len(text) // 4
         return HTTPStatus.OK, {
             "model": SCRIPTED,
             "choices": [

@@ -112,10 +112,13 @@ class Server:
     """
 
     def __init__(self, name: str = "") -> None:
-        self._url_name, self._key_name = _variable("URL", name), _variable("KEY", name)
+        self._url_name = _variable("URL", name)
+        self._key_name = _variable("KEY", name)
         self._key = os.environ.get(self._key_name, "").strip()
         self._seconds = _setting("ACCORD_LLM_TIMEOUT", float, 300)
-        text, parts = os.environ.get(self._url_name, "").strip(), None
+
+        text = os.environ.get(self._url_name, "").strip()
+        parts = None
         with suppress(ValueError):
             parts = urlsplit(text) if urlsplit(text).port != 0 else None
         if not parts or parts.scheme not in ("http", "https") or not parts.hostname or not _is_plain(text):
@@ -128,11 +131,13 @@ class Server:
             )
         if not _is_plain(self._key):
             raise InputError(f"{self._key_name} contains spaces or special characters; copy the key again")
+
         path = parts.path.rstrip("/").removesuffix("/chat/completions") + "/chat/completions"
         self._url = urlunsplit((parts.scheme, parts.netloc, path, parts.query, ""))
-        self._name, self._is_local = f"the server {parts.netloc}", parts.hostname in _LOCAL
+        self._name = f"the server {parts.netloc}"
+        self._is_local = parts.hostname in _LOCAL
         values = [value or name for name, value in parse_qsl(parts.query, keep_blank_values=True)]
-        self._secrets = [self._key, parts.query, *(each for each in values if len(each) >= _SECRET)]
+        self._secrets = [self._key, parts.query, *(value for value in values if len(value) >= _SECRET)]
 
     def answer(self, request: Mapping[str, Any]) -> dict[str, Any]:
         """Send a request, and return the answer in the form of a record.
@@ -153,8 +158,8 @@ class Server:
             # outside of any `except` block, so that a traceback has no other exception with the text of the server
             raise self._error(reply, request)
         return {
-            name: self._hidden(each, _SECRET) if isinstance(each, str) else each
-            for name, each in reply.items()
+            name: self._hidden(value, _SECRET) if isinstance(value, str) else value
+            for name, value in reply.items()
         }
 
     def padded(self, request: Mapping[str, Any]) -> dict[str, Any]:
@@ -168,7 +173,7 @@ class Server:
 
     def _reply(self, request: Mapping[str, Any]) -> dict[str, Any] | Fault:
         left_out = {"server", "extra", "omit", *request.get("omit", ())}
-        fields = {name: each for name, each in request.items() if name not in left_out}
+        fields = {name: value for name, value in request.items() if name not in left_out}
         fields["messages"] = [*map(_with_content, request.get("messages", ()))]
         body = json.dumps({**fields, **request.get("extra", {})}).encode()
         for seconds in (*_PAUSES, inf):
@@ -191,12 +196,19 @@ class Server:
             web.HTTPSHandler(),
         ):
             opener.add_handler(handler)
-        head = {"Content-Type": "application/json", "User-Agent": "accord"}
-        head |= {"Authorization": f"Bearer {self._key}"} if self._key else {}
-        end, content = time.monotonic() + self._seconds, bytearray()
+
+        headers = {"Content-Type": "application/json", "User-Agent": "accord"}
+        if self._key:
+            headers["Authorization"] = f"Bearer {self._key}"
+
+        end = time.monotonic() + self._seconds
+        content = bytearray()
         try:
-            with opener.open(web.Request(self._url, body, head), timeout=self._seconds) as reply:
-                while len(content) <= _LARGEST and (piece := reply.read1(2**16)):
+            with opener.open(web.Request(self._url, body, headers), timeout=self._seconds) as reply:
+                while len(content) <= _LARGEST:
+                    piece = reply.read1(2**16)
+                    if not piece:
+                        break
                     content += piece
                     if time.monotonic() > end:
                         raise TimeoutError
@@ -214,19 +226,19 @@ class Server:
 
     def _hidden(self, text: str, shortest: int = 1) -> str:
         """Return a text without the secrets that have at least this length, also in the forms of JSON and URLs."""
-        for secret in (each for each in self._secrets if len(each) >= shortest):
+        for secret in self._secrets:
+            if len(secret) < shortest:
+                continue
             escaped = json.dumps(secret)[1:-1]
             for form in (secret, escaped, escaped.replace("/", "\\/"), quote(secret, safe="")):
                 text = text.replace(form, "[hidden]")
         return text
 
     def _error(self, fault: Fault, request: Mapping[str, Any]) -> ServerError:
-        # servers also quote the two ends of a key
-        ends = [end for each in self._secrets if len(each) >= _SECRET for end in (each[:5], each[-4:])]
-        words = self._hidden(fault.cause).split()[:100]
-        words = ["[hidden]" if any(end in word for end in (*ends, "***")) else word for word in words]
-        said = "".join(filter(str.isprintable, " ".join(words)))[:200]
-        url, ending = self._url_name, "which usually ends in /v1"
+        said = self._quote_without_secrets(fault.cause)
+        url = self._url_name
+        ending = "which usually ends in /v1"
+        fix = advice(fault.cause, request) or f"check the name of the model, and {url}, {ending}"
         message = fault.meaning.message.format(
             said=said,
             status=fault.status,
@@ -237,9 +249,23 @@ class Server:
             ending=ending,
             key=f"{'correct' if self._key else 'set'} {self._key_name}",
             lower="lower ACCORD_LLM_PARALLEL",
-            fix=advice(fault.cause, request) or f"check the name of the model, and {url}, {ending}",
+            fix=fix,
         )
-        return (HaltError if fault.meaning.halts else ServerError)(f"{self._name} {message}")
+        error_class = HaltError if fault.meaning.halts else ServerError
+        return error_class(f"{self._name} {message}")
+
+    def _quote_without_secrets(self, text: str) -> str:
+        """Return the beginning of a text of the server, without the words that show a secret or a part of it."""
+        signs = ["***"]
+        for secret in self._secrets:
+            if len(secret) >= _SECRET:
+                signs += [secret[:5], secret[-4:]]  # servers also quote the two ends of a key
+
+        def hide_word(word: str) -> str:
+            return "[hidden]" if any(sign in word for sign in signs) else word
+
+        words = map(hide_word, self._hidden(text).split()[:100])
+        return "".join(filter(str.isprintable, " ".join(words)))[:200]
 
 
 def _with_content(message: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -38,7 +38,8 @@ class Refused(InvalidAnswers):
 
     def __init__(self, model: str, kind: str, text: str) -> None:
         super().__init__(model, kind, text)
-        self.kind, self.text = kind, text
+        self.kind = kind
+        self.text = text
 
     def __str__(self) -> str:
         what = "refused to answer" if self.kind == "refusal" else "was stopped by a content filter"
@@ -78,8 +79,8 @@ class Speaker(Parameters):
 
     @field_validator("prompts", mode="before", check_fields=False)
     @classmethod
-    def _can_be_read(cls, given: Any) -> Any:
-        choice = os.fspath(given) if isinstance(given, os.PathLike) else given
+    def _can_be_read(cls, value: Any) -> Any:
+        choice = os.fspath(value) if isinstance(value, os.PathLike) else value
         if isinstance(choice, str):
             prompts_of(choice)
         return choice
@@ -95,10 +96,10 @@ class Speaker(Parameters):
 
     @field_validator("extra", mode="before", check_fields=False)
     @classmethod
-    def _as_json(cls, given: Any) -> str:
+    def _as_json(cls, value: Any) -> str:
         """Keep the fields as a text, because parameters must be hashable."""
         try:
-            fields = json.loads(given or "{}") if isinstance(given, str) else given
+            fields = json.loads(value or "{}") if isinstance(value, str) else value
             text = json.dumps({**fields}, sort_keys=True, allow_nan=False)
         except (ValueError, TypeError, RecursionError):
             raise ValueError("write names with JSON values, such as extra={top_p: 0.9}") from None
@@ -108,12 +109,15 @@ class Speaker(Parameters):
 
     @field_validator("omit", mode="before", check_fields=False)
     @classmethod
-    def _as_list(cls, given: Any) -> Any:
-        return (given,) if isinstance(given, str) else given
+    def _as_list(cls, value: Any) -> Any:
+        return (value,) if isinstance(value, str) else value
 
     def canonical(self) -> dict[str, Any]:
         """Leave out the unused settings of requests, which earlier versions did not have. A file has its checksum."""
-        used = {name: each for name, each in super().canonical().items() if each or name not in _OF_REQUESTS}
+        used = dict(super().canonical())
+        for name in _OF_REQUESTS:
+            if not used.get(name):
+                used.pop(name, None)
         return used if self.prompts in (None, *SETS) else {**used, "sha256": self.wording.name}
 
     @property
@@ -140,9 +144,10 @@ class Speaker(Parameters):
                 **request,
                 "response_format": {**form, "json_schema": {**form["json_schema"], "strict": True}},
             }
-        extra, omit = json.loads(self.extra or "{}"), sorted(set(self.omit))
+        extra = json.loads(self.extra or "{}")
+        omit = sorted(set(self.omit))
         settings = {"server": self.server, "max_tokens": self.max_tokens, "extra": extra, "omit": omit}
-        return request | {name: each for name, each in settings.items() if each}
+        return request | {name: value for name, value in settings.items() if value}
 
     def __new__(cls, /, *_values: Any, **_parameters: Any) -> Self:
         """Note that speakers exist. Copies and unpickled objects pass here too."""
@@ -195,21 +200,24 @@ class Speaker(Parameters):
             "seed": int(luck * 2**31),
             "response_format": {"type": "json_schema", "json_schema": {"name": "move", "schema": schema}},
         }
+
         wording = self.wording
         for _ in range(self.tries):
             request = Worded(self._adapted({**settings, "messages": messages}))
             request.prompt_set = wording.name
             said = self.answer_to(request)
-            text, outcome = str(said), getattr(said, "outcome", "answer")
+            text = str(said)
+            outcome = getattr(said, "outcome", "answer")
             if outcome in ("refusal", "filtered"):
                 raise Refused(self.model, outcome, text)
+
             searches = wording.edition > 2 and outcome != "cut"  # JSON in an unfinished text can be a draft
             try:
-                return check(
-                    _parse_json_answer(text if wording.is_first else split_answer(text, searches=searches)[1])
-                )
+                json_text = text if wording.is_first else split_answer(text, searches=searches)[1]
+                return check(_parse_json_answer(json_text))
             except ValueError as error:
                 reason = "the answer was cut off, so it must be shorter" if outcome == "cut" else str(error)
+
             for usage in usages():
                 usage.invalid.add(key_of(request))
             messages = [
@@ -217,6 +225,7 @@ class Speaker(Parameters):
                 {"role": "assistant", "content": text},
                 {"role": "user", "content": wording.filled("invalid", "question", {"reason": reason})},
             ]
+
         tries = f"{self.tries} {'try' if self.tries == 1 else 'tries'}"
         raise InvalidAnswers(f"{self.model} gave no valid answer in {tries}: {reason}")
 
@@ -255,5 +264,5 @@ def _inside(part: object) -> Iterator[Speaker]:
         part = [*part.values()]
     # tuples of numbers can be very long
     if isinstance(part, list) or (isinstance(part, tuple) and part and not isinstance(part[0], int | float)):
-        for each in part:
-            yield from _inside(each)
+        for element in part:
+            yield from _inside(element)

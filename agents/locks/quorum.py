@@ -34,7 +34,9 @@ def _members(thread: Thread) -> tuple[int, ...]:
     """Return the quorum of a thread, which includes the thread."""
     width = isqrt(thread.threads - 1) + 1
     row, column = divmod(thread.number, width)
-    return tuple(each for each in range(thread.threads) if each // width == row or each % width == column)
+    in_row = range(row * width, min((row + 1) * width, thread.threads))
+    in_column = range(column, thread.threads, width)
+    return tuple(sorted({*in_row, *in_column}))
 
 
 class _Site(NamedTuple):
@@ -55,9 +57,9 @@ class Quorum(Lock):
     def operation(self, thread: Thread, state: State) -> Operation:
         """Send the next message, or read the mailbox."""
         site = state.detail or _Site()
-        return (
-            Operation(Kind.SEND, *site.outbox[0]) if site.outbox else Operation(Kind.RECEIVE, thread.number)
-        )
+        if site.outbox:
+            return Operation(Kind.SEND, *site.outbox[0])
+        return Operation(Kind.RECEIVE, thread.number)
 
     def after(self, thread: Thread, state: State, found: Any) -> State:
         """Return the state after a message was sent, or after the first message in the mailbox was read."""
@@ -65,6 +67,7 @@ class Quorum(Lock):
         if state.phase is Phase.LEAVE:  # it returns all votes, and then passes on its own
             site = site._replace(outbox=site.outbox[1:])
             return State(Phase.LEAVE, site) if site.outbox else State(Phase.ENTER, _pass_on(thread, site))
+
         if site.outbox:
             site = site._replace(outbox=site.outbox[1:])
         elif found:
@@ -72,6 +75,7 @@ class Quorum(Lock):
         if not site.outbox and not site.asking:
             # a thread that first read all messages could serve the others forever
             return State(Phase.ENTER, _ask(thread, site._replace(asking=True)))
+
         quorum = _members(thread)
         if site.outbox or site.votes < len(quorum):
             return State(Phase.ENTER, site) if site != state.detail else state
@@ -81,7 +85,8 @@ class Quorum(Lock):
 
 def _ask(thread: Thread, site: _Site) -> _Site:
     """Ask the next member of the quorum for its vote."""
-    quorum, me = _members(thread), thread.number
+    quorum = _members(thread)
+    me = thread.number
     if site.votes < len(quorum) and quorum[site.votes] == me:
         if site.voted is not None:
             return site._replace(queue=(*site.queue, me))
@@ -95,7 +100,8 @@ def _pass_on(thread: Thread, site: _Site) -> _Site:
     """Give this thread's vote to the next thread that waits for it."""
     if not site.queue:
         return site._replace(voted=None)
-    (first, *rest), me = site.queue, thread.number
+    first, *rest = site.queue
+    me = thread.number
     site = site._replace(voted=first, queue=tuple(rest))
     if first == me:
         return _ask(thread, site._replace(votes=site.votes + 1))

@@ -49,9 +49,9 @@ class RicartAgrawala(Lock):
     def operation(self, thread: Thread, state: State) -> Operation:
         """Send the next message, or read the mailbox."""
         site = state.detail or _Site()
-        return (
-            Operation(Kind.SEND, *site.outbox[0]) if site.outbox else Operation(Kind.RECEIVE, thread.number)
-        )
+        if site.outbox:
+            return Operation(Kind.SEND, *site.outbox[0])
+        return Operation(Kind.RECEIVE, thread.number)
 
     def after(self, thread: Thread, state: State, found: Any) -> State:
         """Return the state after a message was sent, or after the first message in the mailbox was read."""
@@ -62,12 +62,14 @@ class RicartAgrawala(Lock):
                 return State(state.phase, site)
             # a thread that first read all messages could answer the others forever
             return State(Phase.ENTER, _ask(thread, site) if site.request is None else site)
+
         if found:
             site = _read(site, found[0])
         elif site.request is None:
             return State(Phase.ENTER, _ask(thread, site))
         elif site.missing:
             return state
+
         if site.request is None or site.missing or site.outbox:
             return State(Phase.ENTER, site)
         replies = tuple((other, _REPLY) for other in site.deferred)  # sent when the thread leaves
@@ -81,11 +83,10 @@ class RicartAgrawala(Lock):
         if not past:
             return states, words
         mailboxes = {
-            thread: tuple(_later(each, -past) for each in mailbox) for thread, mailbox in words.items()
+            thread: tuple(_later(message, -past) for message in mailbox) for thread, mailbox in words.items()
         }
-        return tuple(
-            state._replace(detail=_shift_timestamps(state.detail, -past)) for state in states
-        ), mailboxes
+        shifted = tuple(state._replace(detail=_shift_timestamps(state.detail, -past)) for state in states)
+        return shifted, mailboxes
 
 
 def _later(message: tuple[int, ...], by: int) -> tuple[int, ...]:

@@ -54,6 +54,7 @@ class Ticket(Lock):
         if not called:
             return states, words
         waiting = (
-            each if each.detail is None else each._replace(detail=each.detail - called) for each in states
+            state if state.detail is None else state._replace(detail=state.detail - called)
+            for state in states
         )
         return tuple(waiting), {"tickets": words["tickets"] - called, "called": 0}

@@ -101,7 +101,8 @@ class Hashing(Parameters):
 
     def leaves(self, entries: Iterable[bytes]) -> list[bytes]:
         """Return the hash of each leaf."""
-        new, digests = self.new_leaf, []
+        new = self.new_leaf
+        digests = []
         for data in entries:
             leaf = new()
             leaf.update(data)
@@ -113,8 +114,10 @@ class Hashing(Parameters):
 
         A last node without a partner is ignored.
         """
-        new, digests, each = self.new_node, [], iter(level)
-        for left, right in zip(each, each, strict=False):
+        new = self.new_node
+        digests = []
+        children = iter(level)
+        for left, right in zip(children, children, strict=False):
             node = new()
             node.update(left + right)
             digests.append(node.digest())
@@ -129,8 +132,8 @@ class Hashing(Parameters):
         if self.bits is None:
             return digest
         spare = -self.bits % 8
-        kept = digest[: self.size]
-        return kept[:-1] + bytes((kept[-1] >> spare << spare,)) if spare else kept
+        prefix = digest[: self.size]
+        return prefix[:-1] + bytes((prefix[-1] >> spare << spare,)) if spare else prefix
 
     def made(self, values: Any, length: int) -> bool:
         """Return whether `values`, of any type, is a tuple or list of `length` possible hashes of this function."""

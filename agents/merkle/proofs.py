@@ -30,31 +30,30 @@ __all__ = ["ConsistencyProof", "InclusionProof"]
 _RFC_6962 = Hashing()
 
 
+def _is_list_of_bytes(hashes: object) -> bool:
+    return isinstance(hashes, Sequence) and all(isinstance(digest, bytes | bytearray) for digest in hashes)
+
+
 class _Proof:
     """A proof whose fields are two numbers, and then a list of hashes."""
 
     def __post_init__(self) -> None:
-        *numbers, path = (each.name for each in fields(self))  # type: ignore[arg-type]
+        *numbers, path = (field.name for field in fields(self))  # type: ignore[arg-type]
         for name in numbers:
             value = getattr(self, name)
             if type(value) is not int or not 0 <= value < 2**64:
                 raise InputError(f"{name} must be an integer from 0 to 2^64 - 1; use the numbers of the tree")
         hashes = getattr(self, path)
-        if not isinstance(hashes, Sequence) or not all(
-            isinstance(each, bytes | bytearray) for each in hashes
-        ):
+        if not _is_list_of_bytes(hashes):
             raise InputError(f"{path} must be a list of hashes as bytes; use the result of the tree's method")
         object.__setattr__(self, path, tuple(map(bytes, hashes)))
 
     def to_json(self) -> str:
         """Return the proof as a JSON object."""
-        content = {each.name: getattr(self, each.name) for each in fields(self)}  # type: ignore[arg-type]
-        return json.dumps(
-            {
-                name: [b64encode(each).decode() for each in value] if isinstance(value, tuple) else value
-                for name, value in content.items()
-            }
-        )
+        *numbers, path = (field.name for field in fields(self))  # type: ignore[arg-type]
+        content = {name: getattr(self, name) for name in numbers}
+        content[path] = [b64encode(digest).decode() for digest in getattr(self, path)]
+        return json.dumps(content)
 
     @classmethod
     def from_json(cls, text: str | bytes) -> Self:
@@ -65,12 +64,12 @@ class _Proof:
         InputError
             If the text is not such an object.
         """
-        names = [each.name for each in fields(cls)]  # type: ignore[arg-type]
+        names = [field.name for field in fields(cls)]  # type: ignore[arg-type]
         kind: Any = cls
         try:
             content = json.loads(text)
             *numbers, path = (content[name] for name in names)
-            proof: Self = kind(*numbers, tuple(b64decode(each, validate=True) for each in path))
+            proof: Self = kind(*numbers, tuple(b64decode(digest, validate=True) for digest in path))
         except InputError:
             raise
         except (KeyError, TypeError, ValueError, RecursionError) as error:
@@ -126,10 +125,10 @@ class InclusionProof(_Proof):
             return f"the leaf must be bytes, not {type(leaf).__name__}"
         if index >= size:
             return f"a tree with {size} leaves has no leaf {index}"
-        found = root_from_inclusion_proof(index, size, leaf, path, hashing)
-        if found is None:
+        reached = root_from_inclusion_proof(index, size, leaf, path, hashing)
+        if reached is None:
             return _wrong(path, inclusion_proof_length(index, size), hashing)
-        return f"leaf and path lead to the root {found.hex()}, not to {root.hex()}"
+        return f"leaf and path lead to the root {reached.hex()}, not to {root.hex()}"
 
 
 @dataclass(frozen=True)
@@ -174,5 +173,5 @@ def _wrong(path: Sequence[bytes], length: int, hashing: Hashing) -> str:
     """Return what is wrong with the form of a path; empty if it has the right number of possible hashes."""
     if len(path) != length:
         return f"the path has the length {len(path)}, and needs the length {length}"
-    wrong = [place for place, each in enumerate(path) if not hashing.made((each,), 1)]
+    wrong = [place for place, digest in enumerate(path) if not hashing.made((digest,), 1)]
     return f"hash {wrong[0]} of the path is not a hash of {hashing.size} bytes" if wrong else ""

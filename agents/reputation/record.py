@@ -49,9 +49,12 @@ class PublicRecord:
     def write(self, accusation: Accusation, deal: Dealt) -> None:
         """Add an accusation about a deal."""
         period, accuser, accused, _ = accusation
-        keys, terms = Keys((accuser, accused), self.keys.secret), (deal.buyer, deal.seller, deal.price)
-        signed = (Statement.signed(keys, each, "deal", period, terms) for each in (deal.buyer, deal.seller))
+        keys = Keys((accuser, accused), self.keys.secret)
+        terms = (deal.buyer, deal.seller, deal.price)
+        traders = (deal.buyer, deal.seller)
+        signed = (Statement.signed(keys, trader, "deal", period, terms) for trader in traders)
         statement = Statement.signed(keys, accuser, "accusation", period, (accused, *signed))
+
         if period not in self._trees:
             self._trees[period] = MerkleTree()
         self._written[accusation] = statement, len(self._trees[period])
@@ -59,7 +62,8 @@ class PublicRecord:
 
     def close(self, period: int) -> None:
         """Publish the root of a period."""
-        if (tree := self._trees.get(period)) is not None:
+        tree = self._trees.get(period)
+        if tree is not None:
             self.roots[period] = tree.root(), len(tree)
 
     def entry(self, accusation: Accusation) -> Entry:
@@ -70,7 +74,8 @@ class PublicRecord:
 
 def proves_ban(entries: Iterable[Entry], accused: int, q: int, roots: Mapping[int, Root], keys: Keys) -> bool:
     """Return whether the entries show that `q` different traders accused a trader, each after a deal with it."""
-    accusers = {each.statement.signature.signer for each in entries if _is_valid(each, accused, roots, keys)}
+    statements = (entry.statement for entry in entries if _is_valid(entry, accused, roots, keys))
+    accusers = {statement.signature.signer for statement in statements}
     return len(accusers) >= q
 
 
@@ -79,6 +84,7 @@ def _is_valid(entry: Entry, accused: int, roots: Mapping[int, Root], keys: Keys)
     root, size = roots.get(statement.number, (b"", 0))
     if not verify_inclusion(root, entry.position, size, repr(statement).encode(), entry.path):
         return False
+
     named, first, second = statement.content
     signers = first.signature.signer, second.signature.signer
     return (
@@ -86,5 +92,5 @@ def _is_valid(entry: Entry, accused: int, roots: Mapping[int, Root], keys: Keys)
         and first[:3] == second[:3] == ("deal", statement.number, first.content)
         and first.content[:2] == signers
         and set(signers) == {accused, statement.signature.signer}
-        and all(each.is_genuine(keys) for each in (statement, first, second))
+        and all(signed.is_genuine(keys) for signed in (statement, first, second))
     )

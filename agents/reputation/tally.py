@@ -45,7 +45,8 @@ class Tally:
     """
 
     def __init__(self, q: int, quota: int | None) -> None:
-        self.q, self.quota = q, inf if quota is None else quota
+        self.q = q
+        self.quota = inf if quota is None else quota
         self.against: dict[int, dict[int, Accusation]] = {}
         self.banned: set[int] = set()
         self._made = defaultdict[int, int](int)
@@ -85,5 +86,7 @@ class Tally:
         """Return the traders that have reached enough accusers since the last call, and are not banned yet."""
         if not self._reached:
             return []
-        reached, self._reached = dict.fromkeys(self._reached), []
-        return [each for each in reached if not self.missing(each) and each not in self.banned]
+        reached = dict.fromkeys(self._reached)
+        self._reached = []
+        with_quorum = [trader for trader in reached if not self.missing(trader)]
+        return [trader for trader in with_quorum if trader not in self.banned]

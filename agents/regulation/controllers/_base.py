@@ -76,5 +76,5 @@ class Controller(Parameters, ABC):
 
     def is_stable(self, eigenvalues: NDArray[np.float64]) -> bool:
         """Return whether all disagreement vanishes if there is no bias, for the positive eigenvalues of L."""
-        matrices: Any = np.array([self.mode(float(each)) for each in eigenvalues])
+        matrices: Any = np.array([self.mode(float(eigenvalue)) for eigenvalue in eigenvalues])
         return bool(np.abs(np.linalg.eigvals(matrices)).max() < 1 - _ROUNDING)

@@ -42,7 +42,7 @@ class Reputation(Parameters, ABC):
 
     def refused(self, party: int, partners: Iterable[int]) -> Set[int]:
         """Return the partners that a trader does not accept. A rule can define this method to be faster."""
-        return {each for each in partners if not self.accepts(party, each)}
+        return {partner for partner in partners if not self.accepts(party, partner)}
 
     @property
     def wording(self) -> str:

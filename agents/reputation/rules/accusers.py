@@ -55,7 +55,7 @@ class Accusers(Own):
     def begin(self, n: int, secret: bytes) -> None:
         super().begin(n, secret)
         listeners = [None] if self.record else range(n)
-        self._tallies: dict[int | None, Tally] = {each: Tally(self.q, self.quota) for each in listeners}
+        self._tallies: dict[int | None, Tally] = {node: Tally(self.q, self.quota) for node in listeners}
         self._record = PublicRecord(secret)
         self._deals: dict[tuple[int, int], Dealt] = {}  # of the current period, by accuser and accused
 
@@ -92,7 +92,8 @@ class Accusers(Own):
         return proves_ban(map(record.entry, accusations), accused, self.q, record.roots, record.keys)
 
     def _shunned(self, party: int) -> set[int]:
-        tally, grudges = self._tallies.get(None if self.record else party), self._grudges[party]
+        tally = self._tallies.get(None if self.record else party)
+        grudges = self._grudges[party]
         return grudges | tally.banned if tally is not None and tally.banned else grudges
 
     @property

@@ -31,8 +31,9 @@ class Own(Reputation):
         self._grudges = defaultdict[int, set[int]](set)
 
     def hear(self, deal: Dealt, broken_by: Sequence[int]) -> None:
-        for each in broken_by:
-            self._grudges[deal.seller if each == deal.buyer else deal.buyer].add(each)
+        for breaker in broken_by:
+            victim = deal.seller if breaker == deal.buyer else deal.buyer
+            self._grudges[victim].add(breaker)
 
     def accepts(self, party: int, partner: int) -> bool:
         return partner not in self._shunned(party)
