@@ -66,13 +66,13 @@ def transfers(rows: Iterable[Sequence[int]]) -> Transfers:
     checked = []
     for row in rows:
         values = list(row)
-        if len(values) != 5 or not all(isinstance(each, int | np.integer) for each in values):
+        if len(values) != 5 or not all(isinstance(value, int | np.integer) for value in values):
             raise InputError(
                 f"the transfer {quote_value(tuple(values))} must be five integers: "
                 "payer, payee, asset, amount and number"
             )
-        if not all(-_LARGEST <= each <= _LARGEST for each in values):
-            values = [each if -_LARGEST <= each <= _LARGEST else -1 for each in values]
+        if not all(-_LARGEST <= value <= _LARGEST for value in values):
+            values = [value if -_LARGEST <= value <= _LARGEST else -1 for value in values]
             values[3] = -1
         checked.append(values)
     return np.array(checked, dtype=np.int64).reshape(-1, 5)
@@ -129,7 +129,8 @@ class Accounts:
     def copy(self) -> Self:
         """Return a copy, which changes independently."""
         copied = copy(self)
-        copied.balances, copied.numbers = self.balances.copy(), self.numbers.copy()
+        copied.balances = self.balances.copy()
+        copied.numbers = self.numbers.copy()
         return copied
 
     def settle(
@@ -159,30 +160,32 @@ class Accounts:
         >>> accounts.balances.tolist()
         [[0, 0], [100, 0]]
         """
-        signed, follows = (
-            np.broadcast_to(np.asarray(each, dtype=np.bool_), len(given)) for each in (genuine, linked)
-        )
+        signed = np.broadcast_to(np.asarray(genuine, dtype=np.bool_), len(given))
+        follows = np.broadcast_to(np.asarray(linked, dtype=np.bool_), len(given))
         if len(given) > _FEW and signed.all() and self._settle_all(given):
             return np.zeros(len(given), dtype=np.int8)
         return self._settle_each(given, signed, follows)
 
-    def _settle_all(self, given: Transfers) -> bool:
+    def _settle_all(self, batch: Transfers) -> bool:
         """Execute all transfers at once and return True, if they are valid whatever their order between payers is.
 
         Otherwise, change nothing and return False.
         """
-        payer, payee, asset, amount, number = np.ascontiguousarray(given.T)
+        payer, payee, asset, amount, number = np.ascontiguousarray(batch.T)
         n = self.balances.shape[1]
         ends = ((payer, n), (payee, n), (asset, len(Asset)))
-        if amount.min() < 0 or any(each.min() < 0 or each.max() >= end for each, end in ends):
+        is_unknown = any(column.min() < 0 or column.max() >= end for column, end in ends)
+        if amount.min() < 0 or is_unknown:
             return False
         if float(amount.max()) * len(amount) > _LARGEST / 2:  # a sum could overflow
             return False
+
         order = np.argsort(payer, kind="stable")
         payers = payer[order]
         rank = np.arange(len(payers)) - np.searchsorted(payers, payers)
         if (number[order] != self.numbers[payers] + rank).any():
             return False
+
         spent, received = np.zeros((2, 2 * n), dtype=np.int64)
         np.add.at(spent, asset * n + payer, amount)
         if (spent > self.balances.ravel()).any():
@@ -193,37 +196,46 @@ class Accounts:
         return True
 
     def _settle_each(
-        self, given: Transfers, signed: NDArray[np.bool_], linked: NDArray[np.bool_]
+        self, batch: Transfers, signed: NDArray[np.bool_], linked: NDArray[np.bool_]
     ) -> NDArray[np.int8]:
-        balances, numbers, n = self.balances.tolist(), self.numbers.tolist(), len(self.numbers)
-        rows, genuine, results = given.tolist(), signed.tolist(), list[Result]()
-        starts = [place for place, follows in enumerate(linked.tolist()) if not (follows and place)]
-        for start, end in pairwise([*starts, len(rows)]):
-            found = []
-            for (payer, payee, asset, amount, number), is_signed in zip(
-                rows[start:end], genuine[start:end], strict=True
-            ):
+        balances = self.balances.tolist()
+        numbers = self.numbers.tolist()
+        n = len(numbers)
+        rows = batch.tolist()
+        genuine = signed.tolist()
+
+        # Linked transfers form a chain. The first transfer always starts one.
+        later_starts = [place for place, follows in enumerate(linked.tolist()[1:], 1) if not follows]
+        results: list[Result] = []
+        for start, end in pairwise([0, *later_starts, len(rows)]):
+            chain = rows[start:end]
+            of_chain = []
+            for row, is_signed in zip(chain, genuine[start:end], strict=True):
+                payer, payee, asset, amount, number = row
                 if not (0 <= payer < n and 0 <= payee < n and 0 <= asset < len(Asset) and amount >= 0):
-                    found.append(Result.MALFORMED)
+                    of_chain.append(Result.MALFORMED)
                 elif number < numbers[payer]:
-                    found.append(Result.REPLAYED)
+                    of_chain.append(Result.REPLAYED)
                 elif not is_signed:
-                    found.append(Result.FORGED)
+                    of_chain.append(Result.FORGED)
                 elif number > numbers[payer]:
-                    found.append(Result.EARLY)
+                    of_chain.append(Result.EARLY)
                 elif balances[asset][payer] < amount:
-                    found.append(Result.OVERDRAFT)
+                    of_chain.append(Result.OVERDRAFT)
                 else:
                     balances[asset][payer] -= amount
                     balances[asset][payee] += amount
                     numbers[payer] += 1
-                    found.append(Result.SETTLED)
-            if any(found):  # a linked transfer was rejected, so undo the others
-                for place, (payer, payee, asset, amount, _) in enumerate(rows[start:end]):
-                    if found[place] is Result.SETTLED:
+                    of_chain.append(Result.SETTLED)
+
+            if any(of_chain):  # a linked transfer was rejected, so undo the others
+                for place, (payer, payee, asset, amount, _) in enumerate(chain):
+                    if of_chain[place] is Result.SETTLED:
                         balances[asset][payer] += amount
                         balances[asset][payee] -= amount
-                        found[place] = Result.CANCELLED
-            results += found
-        self.balances, self.numbers = np.array(balances, dtype=np.int64), np.array(numbers, dtype=np.int64)
+                        of_chain[place] = Result.CANCELLED
+            results += of_chain
+
+        self.balances = np.array(balances, dtype=np.int64)
+        self.numbers = np.array(numbers, dtype=np.int64)
         return np.array(results, dtype=np.int8)

@@ -91,7 +91,8 @@ class Evidence(NamedTuple):
             If a column is missing or does not contain such a value.
         """
         try:
-            party, number = int(row["party"]), int(row["number"])
+            party = int(row["party"])
+            number = int(row["number"])
             first, second = (
                 Statement(
                     str(row["kind"]),
@@ -118,8 +119,9 @@ def convicted(first: Statement, second: Statement, keys: Keys) -> int | None:
     >>> convicted(one, other, Keys((), b"run")), convicted(one, one, keys)
     (7, None)
     """
-    same = first[:2] == second[:2] and first.signature.signer == second.signature.signer
-    if not same or repr(first.content) == repr(second.content):
+    same_topic = (first.kind, first.number) == (second.kind, second.number)
+    same_signer = first.signature.signer == second.signature.signer
+    if not (same_topic and same_signer) or repr(first.content) == repr(second.content):
         return None
     return first.signature.signer if first.is_genuine(keys) and second.is_genuine(keys) else None
 
@@ -136,15 +138,15 @@ def contradictions(statements: Iterable[Statement], keys: Keys) -> dict[int, Evi
     {7: ['to 1', 'to 2']}
     """
     first: dict[tuple[int, str, int], Statement] = {}
-    found: dict[int, Evidence] = {}
-    for each in statements:
-        signer = each.signature.signer
-        about = signer, each.kind, each.number
-        earlier = first.setdefault(about, each)
-        if earlier is each or signer in found:
+    evidence: dict[int, Evidence] = {}
+    for statement in statements:
+        signer = statement.signature.signer
+        about = signer, statement.kind, statement.number
+        earlier = first.setdefault(about, statement)
+        if earlier is statement or signer in evidence:
             continue
         if not earlier.is_genuine(keys):  # somebody else wrote it, perhaps to hide the contradiction
-            first[about] = each
-        elif convicted(earlier, each, keys) is not None:
-            found[signer] = Evidence(earlier, each)
-    return found
+            first[about] = statement
+        elif convicted(earlier, statement, keys) is not None:
+            evidence[signer] = Evidence(earlier, statement)
+    return evidence

@@ -91,10 +91,12 @@ def chain(rounds: int) -> list[Run]:
     >>> [(sorted(run.arrived), run.unaware) for run in chain(1)]
     [([(1, 0), (1, 1)], None), ([(1, 0)], 1), ([], 0)]
     """
-    messages = [(each, sender) for each in range(1, rounds + 1) for sender in (0, 1)]
-    return [Run(frozenset(messages))] + [
-        Run(frozenset(messages[:place]), messages[place][1]) for place in reversed(range(len(messages)))
-    ]
+    messages = [(round_number, sender) for round_number in range(1, rounds + 1) for sender in (0, 1)]
+    runs = [Run(frozenset(messages))]
+    while messages:
+        _, sender = messages.pop()
+        runs.append(Run(frozenset(messages), unaware=sender))
+    return runs
 
 
 def received(general: int, arrived: frozenset[tuple[int, int]], rounds: int) -> Heard:
@@ -104,8 +106,8 @@ def received(general: int, arrived: frozenset[tuple[int, int]], rounds: int) -> 
     (None, ((),))
     """
     heard: list[Heard] = [(), ()]
-    for each in range(1, rounds + 1):
-        heard = [(*heard[me], heard[1 - me] if (each, 1 - me) in arrived else None) for me in (0, 1)]
+    for number in range(1, rounds + 1):
+        heard = [(*heard[me], heard[1 - me] if (number, 1 - me) in arrived else None) for me in (0, 1)]
     return heard[general]
 
 

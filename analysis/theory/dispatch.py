@@ -60,4 +60,5 @@ def best_lie(units: Units, unit: int, factors: Iterable[float], payment: Payment
     >>> [best_lie(duopoly, 0, [1, 1.5, 2, 3, 5], payment).factor for payment in ("uniform", "vcg")]
     [2, 1]
     """
-    return max((lie(units, unit, factor, payment) for factor in factors), key=lambda each: each.gain)
+    lies = (lie(units, unit, factor, payment) for factor in factors)
+    return max(lies, key=lambda candidate: candidate.gain)

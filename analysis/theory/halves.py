@@ -42,25 +42,31 @@ def winning_coalitions(weights: Sequence[int], quota: int, *, by_size: bool) -> 
 
 
 def _count_coalitions_of_half(
-    own: Integers, others: Integers, quota: int, by_size: bool
+    members: Integers, others: Integers, quota: int, by_size: bool
 ) -> tuple[Integers, Integers]:
     """Return the result of `winning_coalitions` for the members of one half."""
     partners = _sorted_sums(others, by_size)
-    inner, outer = own[:_AT_ONCE], own[_AT_ONCE:]
+    inner, outer = members[:_AT_ONCE], members[_AT_ONCE:]
     sums, sizes = _subsets(inner, by_size)
     subsets = np.lexsort((-sums, sizes))  # a search is faster if the missing votes ascend
-    missing, starts = quota - sums[subsets], np.flatnonzero(np.diff(sizes[subsets], prepend=-1))
-    counts = np.zeros((1 + len(own), len(own) + len(others) + 1), dtype=np.int64)
-    every, of_inner, of_outer = counts[0], counts[1 : 1 + len(inner)], counts[1 + len(inner) :]
+    missing = quota - sums[subsets]
+    starts = np.flatnonzero(np.diff(sizes[subsets], prepend=-1))  # the first subset of each size
+
+    counts = np.zeros((1 + len(members), len(members) + len(others) + 1), dtype=np.int64)
+    every = counts[0]
+    of_inner = counts[1 : 1 + len(inner)]
+    of_outer = counts[1 + len(inner) :]
+
     outer_sums, outer_sizes = _subsets(outer, by_size)
-    for size, theirs in enumerate(partners):
+    for size, partner_sums in enumerate(partners):
         for outer_size in np.unique(outer_sizes).tolist():
             places = slice(size + outer_size, size + outer_size + len(starts))
             total = np.zeros(len(subsets), dtype=np.int64)
             for subset in np.flatnonzero(outer_sizes == outer_size).tolist():
-                found = len(theirs) - np.searchsorted(theirs, missing - outer_sums[subset])
-                total += found
-                of_outer[(subset >> np.arange(len(outer))) % 2 == 1, places] += np.add.reduceat(found, starts)
+                wins = len(partner_sums) - np.searchsorted(partner_sums, missing - outer_sums[subset])
+                total += wins
+                is_in_subset = (subset >> np.arange(len(outer))) % 2 == 1
+                of_outer[is_in_subset, places] += np.add.reduceat(wins, starts)
             every[places] += np.add.reduceat(total, starts)
             for member, row in enumerate(of_inner):
                 row[places] += np.add.reduceat(total * (subsets >> member & 1), starts)
@@ -69,20 +75,25 @@ def _count_coalitions_of_half(
 
 def _subsets(votes: Integers, by_size: bool) -> tuple[Integers, Integers]:
     """Return the votes and the size of each subset. Bit i of a subset's index says whether it contains member i."""
-    sums, sizes = np.zeros(1, dtype=votes.dtype), np.zeros(1, dtype=np.int64)
-    for each in votes:
-        sums, sizes = np.append(sums, sums + each), np.append(sizes, sizes + 1 if by_size else sizes)
+    sums = np.zeros(1, dtype=votes.dtype)
+    sizes = np.zeros(1, dtype=np.int64)
+    for weight in votes:
+        sums = np.append(sums, sums + weight)
+        sizes = np.append(sizes, sizes + 1 if by_size else sizes)
     return sums, sizes
 
 
 def _sorted_sums(votes: Integers, by_size: bool) -> list[Integers]:
     """Return the votes of all subsets in ascending order, with one array for each size."""
     sums = [np.zeros(1, dtype=votes.dtype)]
-    for each in votes:
+    for weight in votes:
         if by_size:
             sums.append(np.zeros(0, dtype=votes.dtype))
-        for size in reversed(range(1, len(sums))) if by_size else [0]:
-            sums[size] = np.append(sums[size], sums[max(size - 1, 0)] + each)
-    for each in sums:
-        each.sort()
+            for size in reversed(range(1, len(sums))):
+                sums[size] = np.append(sums[size], sums[size - 1] + weight)
+        else:
+            sums[0] = np.append(sums[0], sums[0] + weight)
+
+    for of_size in sums:
+        of_size.sort()
     return sums

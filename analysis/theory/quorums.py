@@ -148,5 +148,6 @@ def available(protocol: str, n: int, f: int | None, p: float) -> float | None:
     quorum = QUORUMS.get(protocol.partition("(")[0])
     if quorum is None:
         return None
-    sizes = {quorum(n, each) for each in (range(n) if f is None else (f,))}
+    possible_faults = range(n) if f is None else (f,)
+    sizes = {quorum(n, faults) for faults in possible_faults}
     return availability(n, sizes.pop(), p) if len(sizes) == 1 else None

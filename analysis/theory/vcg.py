@@ -94,11 +94,12 @@ def units_auction(bids: Sequence[Sequence[float]], units: int) -> Outcome:
     """
     if not bids or units < 1:
         raise InputError(f"{len(bids)} bidders, units={units}: use at least one bidder and one unit")
-    for number, each in enumerate(bids):
-        if any(later > before for before, later in pairwise(each)):
+    for number, unit_bids in enumerate(bids):
+        if any(later > before for before, later in pairwise(unit_bids)):
             raise InputError(f"bidder {number} bids more for a later unit; give its bids in descending order")
-    worth = np.array([bid for each in bids for bid in each], dtype=np.float64)
-    owner = np.repeat(np.arange(len(bids)), [len(each) for each in bids])
+
+    worth = np.array([bid for unit_bids in bids for bid in unit_bids], dtype=np.float64)
+    owner = np.repeat(np.arange(len(bids)), [len(unit_bids) for unit_bids in bids])
 
     def best(without: int | None) -> tuple[Any, ArrayLike]:
         able = np.flatnonzero((owner != without) & (worth > 0))
@@ -129,7 +130,8 @@ def double_auction(schedules: Schedules) -> Outcome:
     def best(without: int | None) -> tuple[Any, ArrayLike]:
         demand, supply = (np.flatnonzero((owner != without) & side) for side in (buys, ~buys))
         pairs = min(len(demand), len(supply))
-        demand, supply = (each[np.argsort(-worth[each], kind="stable")[:pairs]] for each in (demand, supply))
+        demand = demand[np.argsort(-worth[demand], kind="stable")[:pairs]]
+        supply = supply[np.argsort(-worth[supply], kind="stable")[:pairs]]
         gainful = worth[demand] + worth[supply] > 0
         traded = np.concatenate([demand[gainful], supply[gainful]])
         return (

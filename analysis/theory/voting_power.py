@@ -62,7 +62,8 @@ def shapley_shubik(weights: Iterable[float], quota: int) -> NDArray[np.float64]:
     if len(set(whole)) == 1:  # legislatures of equal members can be too large for counting
         return np.full(n, 1 / n)
     orders = [factorial(size) * factorial(n - 1 - size) for size in range(n)]
-    return np.array([sum(map(mul, each, orders)) / factorial(n) for each in _decisive(whole, quota, True)])
+    decisive = _decisive(whole, quota, by_size=True)
+    return np.array([sum(map(mul, counts, orders)) / factorial(n) for counts in decisive])
 
 
 def banzhaf(weights: Iterable[float], quota: int, *, normalised: bool = True) -> NDArray[np.float64]:
@@ -80,19 +81,19 @@ def banzhaf(weights: Iterable[float], quota: int, *, normalised: bool = True) ->
     if len(set(whole)) == 1:
         counts = [comb(len(whole) - 1, (quota - 1) // whole[0])] * len(whole)
     else:
-        counts = [sum(each) for each in _decisive(whole, quota, False)]
+        counts = [sum(of_member) for of_member in _decisive(whole, quota, by_size=False)]
     total = sum(counts) if normalised else 2 ** (len(counts) - 1)
-    return np.array([each / total for each in counts])
+    return np.array([count / total for count in counts])
 
 
 def _check_weights_and_quota(weights: Iterable[float], quota: int) -> tuple[tuple[int, ...], int]:
-    given = list(weights)
-    for weight in given:
+    numbers = list(weights)
+    for weight in numbers:
         if not (weight >= 0 and float(weight).is_integer()):
             raise InputError(
                 f"the weight {quote_value(weight)} is not a number of votes; use whole numbers from 0"
             )
-    whole = tuple(map(int, given))
+    whole = tuple(map(int, numbers))
     if not (1 <= quota <= sum(whole) and float(quota).is_integer()):
         raise InputError(f"quota={quota} is not possible with {sum(whole)} votes; use quota=1..{sum(whole)}")
     return whole, int(quota)
@@ -107,20 +108,25 @@ def _decisive(weights: tuple[int, ...], quota: int, by_size: bool) -> list[list[
     # A member is decisive for a coalition exactly if it is decisive for the remaining members, at the opposite quota.
     opposite = sum(weights) - quota + 1
     if opposite < quota:
-        return [each[::-1] for each in _decisive(weights, opposite, by_size)]
+        return [counts[::-1] for counts in _decisive(weights, opposite, by_size)]
+
     unit = gcd(*weights)
     quota = -(-quota // unit)
-    votes, n = [min(each // unit, quota) for each in weights], len(weights)
+    votes = [min(weight // unit, quota) for weight in weights]
+    n = len(weights)
     if set(votes) <= {0, quota}:  # a member is decisive only for coalitions without votes
-        idle = votes.count(0)
-        return [[comb(idle, size) if each else 0 for size in range(n)] for each in votes]
+        of_idle = [comb(votes.count(0), size) for size in range(n)]
+        return [list(of_idle) if weight else [0] * n for weight in votes]
+
     table = _table_bytes(votes, quota)
-    if n <= MOST_MEMBERS and sum(votes) < 2**63 and table > 8 * 2 ** max(n / 2, 10):
+    halves_are_possible = n <= MOST_MEMBERS and sum(votes) < 2**63
+    if halves_are_possible and table > 8 * 2 ** max(n / 2, 10):
         every, containing = winning_coalitions(votes, quota, by_size=by_size)
         # the winning coalitions with the member, minus those that also win without it
         without = every - containing
-        found = containing[:, 1:] - without[:, :-1] if by_size else containing - without
-        return [each.tolist() for each in found]
+        decisive = containing[:, 1:] - without[:, :-1] if by_size else containing - without
+        return [row.tolist() for row in decisive]
+
     if table > MOST_BYTES:
         zeros = "0" * len(str(table // (MOST_BYTES // 1000)))
         raise InputError(
@@ -141,17 +147,21 @@ def _table_bytes(weights: list[int], quota: int) -> int:
 def _of_any_size(weights: list[int], quota: int) -> list[list[int]]:
     """Return the result of `_decisive` with one number for each member. `_by_size` explains the method."""
     bits = len(weights) + 1
-    losing, coalitions = (1 << bits * quota) - 1, 1
+    losing = (1 << bits * quota) - 1
+    coalitions = 1
     for weight in weights:
         coalitions += (coalitions << bits * weight) & losing
-    found = {0: 0}
+
+    decisive = {0: 0}
     for weight in set(weights) - {0}:
         # A member multiplies the digits by 1 + x. The inverse is (1 - x)(1 + x^2)(1 + x^4)..., up to the quota.
-        without, shift = (coalitions - (coalitions << bits * weight)) & losing, 2 * weight
+        without = (coalitions - (coalitions << bits * weight)) & losing
+        shift = 2 * weight
         while shift < quota:
-            without, shift = (without + (without << bits * shift)) & losing, 2 * shift
-        found[weight] = (without >> bits * (quota - weight)) % ((1 << bits) - 1)
-    return [[found[weight]] for weight in weights]
+            without = (without + (without << bits * shift)) & losing
+            shift *= 2
+        decisive[weight] = (without >> bits * (quota - weight)) % ((1 << bits) - 1)
+    return [[decisive[weight]] for weight in weights]
 
 
 def _by_size(weights: list[int], quota: int) -> list[list[int]]:
@@ -165,12 +175,14 @@ def _by_size(weights: list[int], quota: int) -> list[list[int]]:
     for members, weight in enumerate(weights, 1):
         for size in range(members, 0, -1):
             by_size[size] += (by_size[size - 1] << bits * weight) & losing
-    found = {}
+
+    decisive = {}
     for weight in set(weights):
-        without, counts = 0, []
+        without = 0
+        counts = []
         for size in range(n):
             without = by_size[size] - ((without << bits * weight) & losing)  # takes the member out again
             # the remainder is the sum of the digits, as in casting out nines
             counts.append((without >> bits * (quota - weight)) % ((1 << bits) - 1))
-        found[weight] = counts
-    return [found[weight] for weight in weights]
+        decisive[weight] = counts
+    return [decisive[weight] for weight in weights]

@@ -127,15 +127,17 @@ def geometric_lorenz(mean: float, share: ArrayLike, *, defaulters: float = 0.0, 
             f"mean={mean:g}, defaulters={defaulters:g}, pays={pays:g}: there must be coins and honest parties, "
             "and pays must be in [0, 1]"
         )
+
     ratio = _ratio(mean, defaulters, pays)
     classes = ((1 - defaulters, pays * ratio), (defaulters, ratio)) if defaulters else ((1.0, ratio),)
     steps = np.arange(int(np.ceil(np.log(1e-15) / np.log(ratio))) + 1) + 1.0
+
     # for each number of coins: the share of parties that have fewer, and the share of all coins that these parties hold
     have, held = np.ones((2, len(steps)))
-    for part, each in classes:
-        beyond = part * each**steps
+    for part, class_ratio in classes:
+        beyond = part * class_ratio**steps
         have -= beyond
-        held -= beyond * (steps + each / (1 - each)) / mean
+        held -= beyond * (steps + class_ratio / (1 - class_ratio)) / mean
     curve: Floats = np.interp(np.asarray(share), [0.0, *have, 1.0], [0.0, *np.maximum(held, 0.0), 1.0])
     return curve
 

@@ -62,9 +62,9 @@ class Scene:
     def differences(self, given: Values) -> Values:
         """Return what the second robot of each pair has more than the first one, (p, 2), from an array (n, 2)."""
         first, second = self.ends
-        found: Values = np.take(given, second, axis=0)
-        found -= np.take(given, first, axis=0)
-        return found
+        differences: Values = np.take(given, second, axis=0)
+        differences -= np.take(given, first, axis=0)
+        return differences
 
     @cached_property
     def gaps(self) -> Values:
@@ -87,13 +87,11 @@ class Scene:
         given : (p, 2)
             What the first robot of each pair gets from the second one. The second robot gets the opposite.
         """
-        (first, second), n = self.ends, len(self.positions)
-        return np.column_stack(
-            [
-                np.bincount(first, each, n) - np.bincount(second, each, n)
-                for each in np.ascontiguousarray(given.T)
-            ]
-        )
+        first, second = self.ends
+        n = len(self.positions)
+        components = np.ascontiguousarray(given.T)
+        sums = [np.bincount(first, weights, n) - np.bincount(second, weights, n) for weights in components]
+        return np.column_stack(sums)
 
 
 class Behaviour(Parameters, ABC):

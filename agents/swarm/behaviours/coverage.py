@@ -40,7 +40,7 @@ class Coverage(Behaviour):
         n = len(scene.positions)
         _, owners = cKDTree(scene.positions).query(grid, distance_upper_bound=scene.sight / 2)
         count = np.bincount(owners, minlength=n + 1)[:n, None]  # number n owns the points without a robot
-        total = np.column_stack([np.bincount(owners, each, n + 1)[:n] for each in grid.T])
+        total = np.column_stack([np.bincount(owners, coordinates, n + 1)[:n] for coordinates in grid.T])
         return np.where(count > 0, total / np.maximum(count, 1) - scene.positions, 0.0)
 
     def common(self, scene: Scene) -> Values:
