@@ -47,13 +47,14 @@ class Accusations(NamedTuple):
     def of(cls, model: "Market") -> "Accusations":
         """Return the accusations of a market with a reputation. The run may still be in progress."""
         assert model.community is not None
-        made = model.community.accusations
-        counted = {(each.accuser, each.accused) for each in made if each.counted}
-        arrows = {
-            TRUE: {(each.accuser, each.accused) for each in made if each.counted and each.is_true},
-            FALSE: {(each.accuser, each.accused) for each in made if each.counted and not each.is_true},
-            IGNORED: {(each.accuser, each.accused) for each in made} - counted,
-        }
+        arrows: dict[str, set[tuple[int, int]]] = {TRUE: set(), FALSE: set(), IGNORED: set()}
+        for accusation in model.community.accusations:
+            kind = IGNORED
+            if accusation.counted:
+                kind = TRUE if accusation.is_true else FALSE
+            arrows[kind].add((accusation.accuser, accusation.accused))
+        arrows[IGNORED] -= arrows[TRUE] | arrows[FALSE]
+
         drawn = {kind: sorted(pairs) for kind, pairs in arrows.items() if pairs}
         return cls(drawn, sorted(model.community.banned), _story(model))
 
@@ -64,59 +65,53 @@ def _story(model: "Market") -> str:
     bans = model.community.bans
     if not bans:
         return ""
-    ban = next((each for each in bans if each.accused not in traitors), bans[-1])
+    ban = next((ban for ban in bans if ban.accused not in traitors), bans[-1])
     who = "a traitor" if ban.accused in traitors else "an honest trader"
     by = "" if ban.listener is None else f" by {party_name(model.label(ban.listener))}"
     return f"In period {ban.period}, {who}, {party_name(model.label(ban.accused))}, was banned{by}."
 
 
+def _has_few_accusers(model: object, most: int) -> bool:
+    """Return whether the traders of a model can accuse each other, and number at most `most`."""
+    return has_accusations(model) and model.network.n <= most
+
+
 @diagram(
     "Accusations",
     features=("network",),
-    fits=lambda model: has_accusations(model) and model.network.n <= _IN_BROWSER,
+    fits=lambda model: _has_few_accusers(model, _IN_BROWSER),
     place=0,
-    main=lambda model: has_accusations(model) and model.network.n <= _IN_FIGURE,
+    main=lambda model: _has_few_accusers(model, _IN_FIGURE),
 )
 def accusations(model: "Market") -> Plot:
     """Arrows lead from accusers to the accused, for all periods so far. Other traders cannot see which are false."""
-    made, network, buys = Accusations.of(model), model.network, model.session.buys
-    where, size = layout(network), float(np.clip(8 / np.sqrt(network.n), 0.4, 1.9))
+    summary = Accusations.of(model)
+    network = model.network
+    buys = model.session.buys
+    where = layout(network)
+    size = float(np.clip(8 / np.sqrt(network.n), 0.4, 1.9))
     names = np.array([shortened(model.label(node), 16) for node in range(network.n)])
+
     sources = targets = np.empty(0, dtype=int)
     if network.m <= _LINKS:
         sources, targets = network.edge_list[:2]
     marks = [Mark("line", "", GREY, ways(where[sources], where[targets]), size=choose_link_size(network.m))]
-    for kind, pairs in made.arrows.items():
-        marks.append(
-            Mark(
-                _LINES[kind][0],
-                kind,
-                _LINES[kind][1],
-                ways(*where[np.transpose(pairs)]),
-                size=0.8,
-                arrows_to=size,
-            )
-        )
+    for kind, pairs in summary.arrows.items():
+        line, colour = _LINES[kind]
+        marks.append(Mark(line, kind, colour, ways(*where[np.transpose(pairs)]), size=0.8, arrows_to=size))
+
     roles: Any = (
         ("dot", "Buyer", "#b8b8b8", buys),
         ("square", "Seller", "#b8b8b8", ~buys),
         ("ring", "Traitor", VERMILION, model.traitors),
-        ("cross", "Banned", BLACK, made.banned),
+        ("cross", "Banned", BLACK, summary.banned),
     )
     for kind, name, colour, nodes in roles:
         side: Any = "around" if network.n <= NAMED and kind in ("dot", "square") else "tooltip"
-        marks.append(
-            Mark(
-                kind,
-                name,
-                colour,
-                where[nodes],
-                names[nodes].tolist(),
-                size * (0.6 if kind == "cross" else 1),
-                side,
-            )
-        )
-    title = f"Period {model.clock}: {plural(len(made.banned), 'banned trader')}"
+        symbol_size = size * (0.6 if kind == "cross" else 1)
+        marks.append(Mark(kind, name, colour, where[nodes], names[nodes].tolist(), symbol_size, side))
+
+    title = f"Period {model.clock}: {plural(len(summary.banned), 'banned trader')}"
     return Plot(
         title, Axis.around("", where[:, 0], 0.1), Axis.around("", where[:, 1], 0.1), marks, nodes=where
     )

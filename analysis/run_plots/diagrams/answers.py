@@ -31,16 +31,23 @@ def answers(model: "StoreModel") -> Sketch:
     # a safe register may return anything while a write is in progress
     is_safe = getattr(model.scenario.protocol, "promise", None) is Consistency.SAFE
     wrong = set(wrong_reads(history, initial=0, overlapping=not is_safe))
-    clients = [each for each in model.party_setup.clients if each not in model.party_setup.liars]
-    commands = [[each for each in history if each.client == client] for client in clients]
-    most = max(map(len, commands), default=0)
+
+    clients = [client for client in model.party_setup.clients if client not in model.party_setup.liars]
+    commands = {}
+    for client in clients:
+        commands[client] = [command for command in history if command.client == client]
+    most = max(map(len, commands.values()), default=0)
     first = max(most - _COMMANDS, 0)
-    has_keys = len({each.key for each in history}) > 1
-    columns = {
-        model.label(client): [_cell(each, is_wrong=each in wrong, has_keys=has_keys) for each in own[first:]]
-        for client, own in zip(clients, commands, strict=True)
-    }
-    sketch, colours = Sketch(), {_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _OPEN: GREY}
+    has_keys = len({command.key for command in history}) > 1
+
+    columns = {}
+    for client in clients:
+        shown = commands[client][first:]
+        cells = [_cell(command, is_wrong=command in wrong, has_keys=has_keys) for command in shown]
+        columns[model.label(client)] = cells
+
+    sketch = Sketch()
+    colours = {_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _OPEN: GREY}
     sketch.grid([f"command {place + 1}" for place in range(first, most)], columns, colours)
     return sketch
 

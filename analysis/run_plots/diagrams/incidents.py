@@ -33,20 +33,25 @@ class Incidents:
 
     def read(self, run: "MessageModel") -> "Incidents":
         """Add the events since the last call, so that late steps of a run cost no more than early ones."""
-        trace, n = run.simulation.trace, run.network.n
+        trace = run.simulation.trace
         assert trace is not None
-        new = [each for each in trace[self.choices :] if isinstance(each, Choice)]
-        for event, did in zip(new, run.simulation.deeds[self.events :], strict=True):
-            if 0 <= event.sender < n <= event.node and isinstance(
-                value := getattr(event.what, "about", None), Real
-            ):
-                self.said[event.sender].append(value)
-            for effect in did:
+        new = [entry for entry in trace[self.choices :] if isinstance(entry, Choice)]
+        for event, effects in zip(new, run.simulation.deeds[self.events :], strict=True):
+            is_from_server_to_client = 0 <= event.sender < run.network.n <= event.node
+            if is_from_server_to_client:
+                value = getattr(event.what, "about", None)
+                if isinstance(value, Real):
+                    self.said[event.sender].append(value)
+
+            for effect in effects:
                 if isinstance(effect, Stop):
                     self.outages[event.node].append((event.time, inf, effect.loses == "disk"))
-                elif isinstance(effect, Restart) and (own := self.outages[event.node]):
-                    own[-1] = (own[-1][0], event.time, own[-1][2])
-        self.choices, self.events = len(trace), self.events + len(new)
+                elif isinstance(effect, Restart) and self.outages[event.node]:
+                    begin, _, lost_disk = self.outages[event.node][-1]
+                    self.outages[event.node][-1] = (begin, event.time, lost_disk)
+
+        self.choices = len(trace)
+        self.events += len(new)
         return self
 
 
@@ -60,5 +65,10 @@ def read_incidents(run: "MessageModel") -> Incidents:
 
 def find_crashed_parties(run: "MessageModel") -> list[int]:
     """Return the parties of a traced run that have crashed and not yet restarted."""
-    incidents = read_incidents(run)
-    return [node for node, outages in incidents.outages.items() if outages and outages[-1][1] == inf]
+    crashed = []
+    for node, outages in read_incidents(run).outages.items():
+        if outages:
+            _, end, _ = outages[-1]
+            if end == inf:
+                crashed.append(node)
+    return crashed

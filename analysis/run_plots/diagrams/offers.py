@@ -42,12 +42,14 @@ _ENDINGS = {
 def colours_of(model: "Negotiation", table: Table) -> dict[int, str]:
     """Return the colour of each seat. Only traitors are vermilion."""
     honest = cycle((BLUE, ORANGE, PURPLE, "#56B4E9"))
-    own = {
-        seat: VERMILION if node in model.traitors else next(honest) for seat, node in enumerate(table.nodes)
-    }
-    liars = [seat for seat in own if own[seat] == VERMILION]
-    own |= {seat: next(honest) for seat in liars[1:]}  # two traitors must differ, and their names mark them
-    return {**own, MEDIATOR: GREY}
+    colours = {}
+    for seat, node in enumerate(table.nodes):
+        colours[seat] = VERMILION if node in model.traitors else next(honest)
+
+    liars = [seat for seat in colours if colours[seat] == VERMILION]
+    for seat in liars[1:]:  # two traitors must differ, and their names mark them
+        colours[seat] = next(honest)
+    return {**colours, MEDIATOR: GREY}
 
 
 @diagram(
@@ -64,34 +66,43 @@ def offers(model: "Negotiation") -> list[Plot]:
     for seat, (node, profile) in enumerate(zip(table.nodes, table.profiles, strict=True)):
         if profile.name in ("buyer", "seller") and model.label(node) == f"{node}":
             names[seat] = names[seat].replace(name_in_role(model, node), profile.name)
-    colours, issue = colours_of(model, table), table.space.issues[0]
+    colours = colours_of(model, table)
     moves = np.array([*table.offers], dtype=np.intp).reshape(-1, 3)
-    made = {seat: moves[moves[:, 1] == seat][:, ::2] for seat in names}
+    offers_by_seat = {seat: moves[moves[:, 1] == seat][:, ::2] for seat in names}
+
+    issue = table.space.issues[0]
     is_plain = len(table.space.issues) == 1 and not isinstance(issue.value(0), str | bool)
     if is_plain:
-        scale, name = issue.quantities, issue.name.capitalize()
+        scale = issue.quantities
+        name = issue.name.capitalize()
         if isinstance(model.scenario.domain, Pie):
             name = f"Share of {names[0]}"
     else:
-        terms = _terms(table, made, names, colours)
+        terms = _terms(table, offers_by_seat, names, colours)
         profile = table.bargain.profiles[0]
-        scale, name = profile.utilities - profile.reservation, f"Gain of {names[0]}"
+        scale = profile.utilities - profile.reservation
+        name = f"Gain of {names[0]}"
         if profile.discount < 1:
             name += " before discounting"
+
     last = max(model.clock, 4)
-    last = table.deadline if table.deadline and table.deadline <= max(4 * last, 100) else last
+    if table.deadline and table.deadline <= max(4 * last, 100):
+        last = table.deadline
     ends = (0, 1.04 * last + 0.5)
+
     scales = [scale] * len(table.seats)  # what each outcome means to each party; a price is the same for all
     if not is_plain:
         scales = [profile.utilities - profile.reservation for profile in table.bargain.profiles]
     elif isinstance(model.scenario.domain, Pie):
         scales[1] = model.scenario.domain.size - scale
     marks = [*_limits(table, scales, ends, names, colours, is_plain=is_plain)]
-    for seat, own in made.items():
-        shown = own[some(len(own), _OFFERS)]
+
+    for seat, offered in offers_by_seat.items():
+        shown = offered[some(len(offered), _OFFERS)]
         points = np.column_stack([shown[:, 0] + 1, scale[shown[:, 1]]])
         marks.append(Mark("line", f"Offers of {names[seat]}", colours[seat], points))
-        marks.append(Mark("dot", "", colours[seat], points if len(own) <= 20 else points[-1:], size=0.7))
+        marks.append(Mark("dot", "", colours[seat], points if len(offered) <= 20 else points[-1:], size=0.7))
+
     agreed = ""
     if table.deal and table.deal.outcome is not None:
         value = float(scale[table.deal.outcome])
@@ -99,6 +110,7 @@ def offers(model: "Negotiation") -> list[Plot]:
         agreed = f" at {number(value, short=True)}" if is_plain else ""
     elif not _acceptable(table.bargain.profiles).any():
         agreed = ". No offer could suit all"
+
     first = Plot(
         _story(model, table, agreed), Axis("Step", *ends, counts=True), Axis.around(name, scale), marks
     )
@@ -127,7 +139,7 @@ def _deal(table: Table, points: Any) -> Mark:
 
 def _acceptable(profiles: Any) -> Any:
     """Return whether each outcome is at least as good as no deal for all these parties."""
-    return np.all([each.utilities >= each.reservation - 1e-9 for each in profiles], axis=0)
+    return np.all([profile.utilities >= profile.reservation - 1e-9 for profile in profiles], axis=0)
 
 
 def _limits(
@@ -139,7 +151,8 @@ def _limits(
     """
     scale = scales[0]
     now = [table.in_round(profile, table.latest) for profile in table.bargain.profiles]
-    zone, name = _acceptable(now), "Zone of agreement"
+    zone = _acceptable(now)
+    name = "Zone of agreement"
     if [profile.reservation for profile in now] != table.bargain.disagreement.tolist():
         name += f" at step {table.latest + 1}"
     if zone.any():
@@ -150,6 +163,7 @@ def _limits(
             parts = np.split(scale[order][inside], np.flatnonzero(np.diff(inside) > 1) + 1)
         for part in parts:
             yield Mark("band", name, GREEN, [(ends[0], part.min()), (ends[1], part.max())])
+
     steps = np.linspace(1, ends[1], 40) if table.discounting == "deals" else np.array(ends)
     if len(table.seats) <= _LIMITS:
         for seat in table.seats:
@@ -178,48 +192,52 @@ def _limit(table: Table, profile: Profile, scale: Any, steps: Any) -> Any:
     A limit is a place on the scale only if the party's utility rises or falls with the scale.
     """
     places, utilities = scale[profile.order][::-1], profile.ranked[::-1]
-    moves, rises = np.sign(np.diff(places).round(9)), np.diff(utilities).round(9) > 0
+    moves = np.sign(np.diff(places).round(9))
+    rises = np.diff(utilities).round(9) > 0
     if not ((moves == rises).all() or (-moves == rises).all()):
         return np.full(len(steps), np.nan)
     needed = [table.in_round(profile, step - 1).reservation for step in steps]
     return np.interp(needed, utilities, places, np.nan, np.nan).round(9)
 
 
-def _terms(table: Table, made: Any, names: Any, colours: Any) -> Plot:
+def _terms(table: Table, offers_by_seat: Any, names: Any, colours: Any) -> Plot:
     """Return a row for each issue, from its first to its last value, with the latest offers and the deal."""
-    issues, shape = table.space.issues[:_ISSUES], table.space.shape
+    issues = table.space.issues[:_ISSUES]
+    shape = table.space.shape
 
     def placed(outcome: int) -> tuple[list[tuple[float, int]], list[str]]:
         levels = table.space.levels(outcome)[:_ISSUES]
         points = [(level / max(shape[row] - 1, 1), row) for row, level in enumerate(levels)]
-        return points, [
-            shortened(number(each.value(at), short=True), 14) for each, at in zip(issues, levels, strict=True)
-        ]
+        values = [issue.value(level) for issue, level in zip(issues, levels, strict=True)]
+        return points, [shortened(number(value, short=True), 14) for value in values]
 
     tracks = [point for row in range(len(issues)) for point in ((0, row), (1, row), (np.nan, np.nan))]
-    marks, title = [Mark("line", "", "#c8c8c8", tracks)], "The latest offers"
+    marks = [Mark("line", "", "#c8c8c8", tracks)]
     outcome = table.deal.outcome if table.deal else None
-    for seat, own in made.items():
-        if len(own):  # after a deal, the first offers show how far each party has moved
-            points, texts = placed(int(own[-1 if outcome is None else 0, 1]))
+    for seat, offered in offers_by_seat.items():
+        if len(offered):  # after a deal, the first offers show how far each party has moved
+            points, texts = placed(int(offered[-1 if outcome is None else 0, 1]))
             texts = texts if seat in (0, 1, MEDIATOR) else []
             if outcome is not None and seat == 0:  # the terms of the deal are also above the row
                 apart = np.abs(np.subtract(points, placed(outcome)[0]))[:, 0]
                 texts = np.where(apart > 0.25, texts, "").tolist()
             side: Any = "top" if seat == 0 else "bottom"
             marks.append(Mark("dot", "", colours[seat], points, texts, 1.4 if seat == 0 else 1, side))
+
+    title = "The latest offers"
     if outcome is not None:
         points, texts = placed(outcome)
         marks.append(_deal(table, points)._replace(texts=texts))
         title = "The first offers and the terms of the deal"
     if len(issues) < len(shape):
         title += f" ({len(issues)} of {len(shape)} issues)"
-    for seat, own in made.items():  # the key
-        placeholder = [(np.nan, np.nan)] if len(own) else []
+
+    for seat, offered in offers_by_seat.items():  # the key
+        placeholder = [(np.nan, np.nan)] if len(offered) else []
         marks.append(Mark("line", f"Offers of {names[seat]}", colours[seat], placeholder))
     return Plot(
         title,
         Axis("", -0.15, 1.15),
-        Axis("", names=[fill(shortened(each.name, 32), 12) for each in issues]),
+        Axis("", names=[fill(shortened(issue.name, 32), 12) for issue in issues]),
         marks,
     )

@@ -18,7 +18,8 @@ __all__ = ["payoffs"]
 def payoffs(model: "Coalition") -> list[Plot]:
     """Bars show what each country earns now. Marks show what it earns if no country cooperates, and if all do."""
     columns = model.party_columns()
-    inside, sizes = columns["member"], [len(each) for each in model.memberships]
+    inside = columns["member"]
+    sizes = [len(members) for members in model.memberships]
     compared: Any = [
         ("diamond", "No cooperation", ORANGE, columns["payoff_alone"]),
         ("diamond", "Full cooperation", GREEN, columns["payoff_full"]),
@@ -27,6 +28,7 @@ def payoffs(model: "Coalition") -> list[Plot]:
     kinds = {"Member": (BLUE, inside), "Outside": (GREY, ~inside)}
     notes = {node: ", in" if member else ", out" for node, member in enumerate(inside.tolist())}
     bars = rows(title, "Payoff", model, columns["payoff"], kinds, compared, role="country", notes=notes)
+
     marks = [Mark("line", "", BLUE, by_step(sizes)), Mark("dot", "", BLUE, [(model.clock, sizes[-1])])]
     story = "Some countries still want to join or leave" if model.movers else "Nobody wants to join or leave"
     return [bars, course(story, "Members", marks, model.clock, 0, len(inside), counts=True)]

@@ -116,14 +116,17 @@ class Plot(NamedTuple):
 
     def labels(self, radius: float) -> tuple[list[Label], Any]:
         """Return the labels of a network whose nodes of size 1 have this radius, and its links, (k, 2, 2)."""
-        labels = [
-            Label(point, text, radius * mark.size if mark.side == "around" else 0)
-            for mark in self.marks
-            if mark.side in ("around", "on")
-            for point, text in zip(mark.xy.tolist(), mark.texts, strict=False)
-        ]
-        lasting = [mark for mark in self.marks if not mark.is_transient]
-        lines = [mark.xy for mark in lasting if labels and mark.kind in ("line", "dashed", "dotted")]
+        labels = []
+        for mark in self.marks:
+            if mark.side in ("around", "on"):
+                distance = radius * mark.size if mark.side == "around" else 0
+                for point, text in zip(mark.xy.tolist(), mark.texts, strict=False):
+                    labels.append(Label(point, text, distance))
+
+        lines = []
+        if labels:
+            lasting = [mark for mark in self.marks if not mark.is_transient]
+            lines = [mark.xy for mark in lasting if mark.kind in ("line", "dashed", "dotted")]
         links = np.reshape([ends for line in lines for ends in pairwise(line.tolist())], (-1, 2, 2))
         return labels, links[np.isfinite(links).all(axis=(1, 2))]
 
@@ -178,7 +181,8 @@ def rows(
     (n,). `marks` are for comparison: the kind, the name, the colour and a value for each party, (n,). `notes` follow
     the values of some parties.
     """
-    n, is_named = len(values), len(values) <= NAMED
+    n = len(values)
+    is_named = n <= NAMED
     shown = np.arange(n)
     if not is_named:
         order = np.argsort(-values, kind="stable")
@@ -186,22 +190,30 @@ def rows(
         # the traitors keep their share of the bars, but at least one
         few = traitors[some(len(traitors), 1 + _ROWS * len(traitors) // n)]
         shown = order[np.union1d(some(n, _ROWS), few)]
-    places, drawn = np.arange(len(shown)), []
+
+    places = np.arange(len(shown))
+    drawn = []
     for name, (colour, has) in kinds.items():
         drawn.append(Mark("bar", name, colour, np.column_stack([values[shown], places])[has[shown]]))
     for kind, name, colour, others in marks:
         points = np.column_stack([others[shown], places])[np.isfinite(others[shown])]
         drawn.append(Mark(kind, name, colour, points, size=0.7 if is_named else 0.35, is_raised=is_named))
-    every = np.array([np.zeros(len(shown)), values[shown], *(each[3][shown] for each in marks)])
-    x = Axis.around(quantity, every, 0.05 * (np.nanmin(every) < 0), 0.5 if notes else 0.25)
+
+    compared = [others[shown] for _, _, _, others in marks]
+    extent = np.array([np.zeros(len(shown)), values[shown], *compared])
+    room_below = 0.05 if np.nanmin(extent) < 0 else 0.0
+    x = Axis.around(quantity, extent, room_below, 0.5 if notes else 0.25)
+
     if is_named:
         numbers = [number(round(value, 9), short=True) for value in values.tolist()]
         texts = np.array([text + (notes or {}).get(node, "") for node, text in enumerate(numbers)])
-        ends, is_left = np.column_stack([values, places]), values < 0
+        ends = np.column_stack([values, places])
+        is_left = values < 0
         drawn.append(Mark("text", "", "", ends[~is_left], texts[~is_left].tolist(), side="right"))
         drawn.append(Mark("text", "", "", ends[is_left], texts[is_left].tolist(), side="left"))
         room = (x.high - x.low) * (0.04 + 0.025 * np.char.str_len(texts))
         x = x._replace(low=float(np.min((values - room)[is_left], initial=x.low)))
         return Plot(title, x, Axis("", names=names_of(model, range(n), role)), drawn)
+
     part = f"{len(shown)} of " if len(shown) < n else ""
     return Plot(title, x, Axis(f"{part}{n:,} parties, sorted", names=[""] * len(shown)), drawn)

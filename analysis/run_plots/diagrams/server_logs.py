@@ -46,31 +46,34 @@ def server_logs(model: "StoreModel") -> Sketch:
     """
     run = ensure_trace(model)
     incidents = read_incidents(run)
-    n, traitors, led = run.network.n, set(run.traitors.tolist()), run.simulation.led
-    leader = [server for _, server, _ in led[-1:]]
-    servers = first_of(
-        _SERVERS, leader, sorted(each for each in traitors if each < n)[:3], run.honest_servers, range(n)
-    )
+    n = run.network.n
+    traitors = set(run.traitors.tolist())
+    leader = [server for _, server, _ in run.simulation.led[-1:]]
+    faulty_servers = sorted(node for node in traitors if node < n)
+    servers = first_of(_SERVERS, leader, faulty_servers[:3], run.honest_servers, range(n))
     clients = [*run.party_setup.clients][:_CLIENTS]
+
     answers, summary = _answers(run, clients)
     logs = _logs(run, servers, incidents)
     for server in set(servers).difference(run.truthful_servers):
-        logs[server] = [(_SAID, _short(each)) for each in incidents.said[server]] or logs[server]
+        logs[server] = [(_SAID, _short(value)) for value in incidents.said[server]] or logs[server]
     spans = list(_spans(run, servers, incidents))
 
     sketch = Sketch(summary, scale=(1.2, 1.45))
     bottom = 0.89 - 0.034 * len(servers) if spans else 1.0
     height = min((bottom - 0.1) / (len(servers) + len(clients)), 0.12)
-    width, y = (1 - _LEFT) / _COLUMNS, 0.0
-    some = f" of {len(servers)} of the {n:,} servers" if len(servers) < n else ""
+    width = (1 - _LEFT) / _COLUMNS
+    y = 0.0
+    selection = f" of {len(servers)} of the {n:,} servers" if len(servers) < n else ""
     for heading, rows in (
-        (f"Latest log entries{some}", logs),
+        (f"Latest log entries{selection}", logs),
         ("Latest commands, with the answers to reads", answers),
     ):
         sketch.texts.append(Text((_LEFT, y + 0.025), heading, "left"))
         y += 0.05
         for node, cells in rows.items():
-            middle, y = y + height / 2, y + height
+            middle = y + height / 2
+            y += height
             row_name = _name(run, node)
             if node in leader:
                 row_name = f"★ {row_name}"
@@ -102,7 +105,8 @@ def _logs(
     run: "StoreModel", servers: Sequence[int], incidents: Incidents
 ) -> dict[int, Sequence[Cell | None]]:
     """Return the cells of each server. Entries for the same place of the log are in the same column."""
-    is_disk, truthful = hasattr(run, "audits"), set(run.truthful_servers)
+    is_disk = hasattr(run, "audits")
+    truthful = set(run.truthful_servers)
     held: dict[int, dict[Any, Any]] = {server: {} for server in servers}
     column: object
     ever: defaultdict[Any, set[Any]] = defaultdict(set)
@@ -131,11 +135,11 @@ def _logs(
             kind, text = _WRITE, f"W{_short(entry.value)}"
         return _WRONG if is_invented or len(ever[column]) > 1 else kind, text
 
-    columns = sorted({column for own in held.values() for column in own})[-_COLUMNS:]
-    return {
-        server: [cell(each, own[each]) if each in own else None for each in columns]
-        for server, own in held.items()
-    }
+    columns = sorted({column for entries in held.values() for column in entries})[-_COLUMNS:]
+    rows: dict[int, Sequence[Cell | None]] = {}
+    for server, entries in held.items():
+        rows[server] = [cell(column, entries[column]) if column in entries else None for column in columns]
+    return rows
 
 
 def _answers(run: "StoreModel", clients: Sequence[int]) -> tuple[dict[int, Sequence[Cell | None]], list[str]]:
@@ -144,33 +148,36 @@ def _answers(run: "StoreModel", clients: Sequence[int]) -> tuple[dict[int, Seque
     summary = [
         f"Step {run.clock}: {len(run.returned):,} of {plural(run.scenario.asked, 'command')} answered."
     ]
+
+    commands = {}
+    for client in clients:
+        commands[client] = [command for command in history if command.client == client]
+
     is_safe = getattr(run.scenario.protocol, "promise", None) is Consistency.SAFE
     # each client has its own disk, but all clients share the keys of the other stores
     is_disk = hasattr(run, "audits")
-    stores = (
-        [[each for each in history if each.client == client] for client in clients] if is_disk else [history]
-    )
-    wrong = {each for store in stores for each in wrong_reads(store, initial=0, overlapping=not is_safe)}
-    if (
-        is_disk
-        and hasattr(run, "told")
-        and (lies := [each.claim.believed for each in run.told() if each.is_lie])
-    ):
+    stores = list(commands.values()) if is_disk else [history]
+    wrong = {read for store in stores for read in wrong_reads(store, initial=0, overlapping=not is_safe)}
+
+    lies = []
+    if is_disk and hasattr(run, "told"):
+        lies = [answer.claim.believed for answer in run.told() if answer.is_lie]
+    if lies:
         summary.append(f"Servers told {plural(len(lies), 'lie')}, and clients believed {sum(lies):,}.")
     elif wrong:
         summary.append(f"{plural(len(wrong), 'read')} got a wrong answer.")
+
     rows: dict[int, Sequence[Cell | None]] = {}
     for client in clients:
         cells = []
-        for each in [each for each in history if each.client == client][-_COLUMNS:]:
-            kind, text = (
-                (_READ, f"R{_short(each.result) or '?'}")
-                if each.access is Access.READ
-                else (_WRITE, f"W{_short(each.value)}")
-            )
-            if each.returned is None:
+        for command in commands[client][-_COLUMNS:]:
+            if command.access is Access.READ:
+                kind, text = _READ, f"R{_short(command.result) or '?'}"
+            else:
+                kind, text = _WRITE, f"W{_short(command.value)}"
+            if command.returned is None:
                 kind = _EMPTY
-            elif each in wrong:
+            elif command in wrong:
                 kind = _WRONG
             cells.append((kind, text))
         rows[client] = cells
@@ -181,11 +188,14 @@ def _spans(
     run: "StoreModel", servers: Sequence[int], incidents: Incidents
 ) -> Iterator[tuple[str, int, float, float]]:
     """Yield the latest times in which servers were the newest leader, were down, or were cut off from a majority."""
-    led, n = run.simulation.led[-_RECENT:], run.network.n
-    for (begin, server, _), end in zip(led, [*(each[0] for each in led[1:]), inf], strict=False):
+    n = run.network.n
+    led = run.simulation.led[-_RECENT:]
+    successions = [begin for begin, _, _ in led[1:]]
+    for (begin, server, _), end in zip(led, [*successions, inf], strict=False):
         falls = [start for start, _, _ in incidents.outages[server] if start >= begin]
         if server in servers:
             yield _LEADS, server, begin, min([end, *falls])
+
     for stage in Row.of(run.scenario.channel.among(n, run.party_setup.parties)).stages:
         if isinstance(stage, Border):
             for server in servers:
@@ -194,6 +204,7 @@ def _spans(
                 )
                 if 2 * beyond >= n:
                     yield from ((_CUT, server, *span) for span in deque(stage.spans(run.clock), _RECENT))
+
     for server in servers:
         yield from ((_DOWN, server, begin, end) for begin, end, _ in incidents.outages[server][-_RECENT:])
 
@@ -212,11 +223,11 @@ def _time_line(
     for server, y in rows.items():
         sketch.texts.append(Text((_LEFT - 0.04, y), _name(run, server), "right", size=10))
         sketch.strokes.append(Stroke((_LEFT, y + 0.015), (1, y + 0.015), GREY, 0.5))
+
     for kind, server, *times in spans:
         left, right = (_LEFT + (1 - _LEFT) * min(time / now, 1) for time in times)
-        upper = rows[server] - (
-            0 if kind == _CUT else 0.013
-        )  # a leader can be cut off, so both must be visible
+        # a leader can be cut off, so both must be visible
+        upper = rows[server] - (0 if kind == _CUT else 0.013)
         sketch.boxes.append(
             Box((min(left, right - 0.004), upper), (right, rows[server] + 0.013), _COLOURS[kind])
         )

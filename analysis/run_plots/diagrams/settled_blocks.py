@@ -41,8 +41,10 @@ def _harm(model: "Settlement", outcome: dict[str, Any]) -> str:
     if outcome["stolen"]:
         return f"Traitors have stolen {plural(outcome['stolen'], 'unit')}."
     if outcome["missed_blocks"]:
-        servers, failed = model.committee.servers, f"{plural(outcome['missed_blocks'], 'block')} failed"
-        n, f = servers.network.n, servers.party_setup.f
+        failed = f"{plural(outcome['missed_blocks'], 'block')} failed"
+        servers = model.committee.servers
+        n = servers.network.n
+        f = servers.party_setup.f
         voters = int(np.count_nonzero(servers.simulation.sent[:n]))
         if model.committee.votes and voters < n - f and not servers.scenario.protocol.unproven(n, f):
             return f"{failed} with {plural(voters, 'vote')}; {n - f} would be enough."
@@ -52,76 +54,98 @@ def _harm(model: "Settlement", outcome: dict[str, Any]) -> str:
     return ""
 
 
+def _list_bids(model: "Settlement", *, of_buyers: bool) -> list[tuple[int, int, float, float]]:
+    """Return the node, the unit, and the least and the greatest price of each bid of one side, the best bid first.
+
+    Before the first period, the bids are the true values or costs.
+    """
+    bids: list[tuple[int, int, float, float]] = []
+    if model.clock:
+        bids += model.search.heard
+    else:
+        for node, worths in enumerate(model.endowments.worths):
+            bids += [(node, unit, worth, worth) for unit, worth in enumerate(worths)]
+    of_side = [bid for bid in bids if model.endowments.buys[bid[0]] == of_buyers]
+    return sorted(of_side, key=lambda bid: bid[2], reverse=of_buyers)
+
+
 def _bids(sketch: Sketch, model: "Settlement", bottom: float) -> None:
     """Add the bids of buyers in falling order, those of sellers in rising order, the price and the true price."""
-    low, high, liars = model.schedules.low, model.schedules.high, set(model.liars.tolist())
-    worths, buys = model.endowments.worths, model.endowments.buys
-    bids = (
-        model.search.heard
-        if model.clock
-        else [(node, unit, each, each) for node, own in enumerate(worths) for unit, each in enumerate(own)]
-    )
+    low, high = model.schedules.low, model.schedules.high
+    liars = set(model.liars.tolist())
+    worths = model.endowments.worths
 
     def y(price: float) -> float:
         return float(bottom - (bottom - _TOP) * np.clip((price - low) / (high - low or 1), 0, 1))
 
-    sides = [
-        sorted((each for each in bids if buys[each[0]] == side), key=lambda each: each[2], reverse=side)
-        for side in (True, False)
-    ]
-    most = max(*map(len, sides), 1)
-    for side, colour, meaning, shift in zip(
-        sides, (BLUE, ORANGE), ("buyer", "seller"), (0.4, 0.6), strict=True
-    ):
+    buyers = _list_bids(model, of_buyers=True)
+    sellers = _list_bids(model, of_buyers=False)
+    most = max(len(buyers), len(sellers), 1)
+    for side, colour, meaning, shift in ((buyers, BLUE, "buyer", 0.4), (sellers, ORANGE, "seller", 0.6)):
         sketch.key[meaning] = colour
         for place, (node, unit, least, greatest) in list(enumerate(side))[:: -(-most // _BIDS)]:
             x = _LEFT + (_RIGHT - _LEFT) * (place + shift) / most
             for price in {least, greatest}:
                 sketch.dot((x, y(price)), colour, 7, is_traitor=node in liars)
-                if node in liars and price != (truth := worths[node][min(unit, len(worths[node]) - 1)]):
-                    sketch.strokes.append(Stroke((x, y(truth)), (x, y(price)), VERMILION, 1.5))
-                    sketch.key["lie"] = VERMILION
+                if node in liars:
+                    truth = worths[node][min(unit, len(worths[node]) - 1)]
+                    if price != truth:
+                        sketch.strokes.append(Stroke((x, y(truth)), (x, y(price)), VERMILION, 1.5))
+                        sketch.key["lie"] = VERMILION
+
     sketch.strokes.append(Stroke((_LEFT, _TOP), (_LEFT, bottom)))
-    sketch.texts += [Text((_LEFT - 0.01, y(each)), number(each), "right", size=10) for each in (low, high)]
+    sketch.texts += [Text((_LEFT - 0.01, y(end)), number(end), "right", size=10) for end in (low, high)]
     heading = "Bids, one for each unit" if model.clock else "True values and costs, before the first bid"
-    if convicted := len(liars.intersection(model.evidence)):
+    convicted = len(liars.intersection(model.evidence))
+    if convicted:
         heading = f"Bids; those of {plural(convicted, 'convicted trader')} count no more"
     sketch.texts += [
         Text((0, 0.02), f"1. {heading}", "left"),
         Text((_LEFT - 0.04, y((low + high) / 2)), "money", "right"),
     ]
-    lines = [("true price", model.equilibrium.price, GREEN), ("price", model.price, PURPLE)]
-    lines = [line for line in lines[: 2 if model.clock else 1] if np.isfinite(line[1])]
+
+    lines = [("true price", model.equilibrium.price, GREEN)]
+    if model.clock:
+        lines.append(("price", model.price, PURPLE))
+    lines = [(name, price, colour) for name, price, colour in lines if np.isfinite(price)]
     for name, price, colour in lines:
         sketch.strokes.append(Stroke((_LEFT, y(price)), (_RIGHT, y(price)), colour, 2))
-        away = (
-            0.02 if (price, name) < max((line[1], line[0]) for line in lines) else -0.02
-        )  # from the other text
+        is_lower = (price, name) < max((other_price, other_name) for other_name, other_price, _ in lines)
+        away = 0.02 if is_lower else -0.02  # from the other text
         sketch.texts.append(Text((_RIGHT + 0.01, y(price) + away), f"{name} {price:.2f}", "left"))
 
 
 def _ledger(sketch: Sketch, model: "Settlement", *, has_rows: bool) -> None:
     """Add a column for the latest periods, or those with thefts: what each server entered, and the block."""
-    committee, servers, stolen = model.committee, model.committee.servers, [0, *model.clearing.stolen]
-    n, faulty = servers.network.n, set(servers.traitors.tolist())
+    committee = model.committee
+    servers = committee.servers
+    n = servers.network.n
+    faulty = set(servers.traitors.tolist())
     shown = first_of(_SERVERS if has_rows else 1, sorted(faulty)[:3], servers.honest_servers, range(n))
-    top, width = 0.47 if has_rows else 0.76, (1 - _LEFT) / _PERIODS
+
+    top = 0.47 if has_rows else 0.76
+    width = (1 - _LEFT) / _PERIODS
     height = (0.81 - top) / len(shown)
     rows = {server: top + height * (place + 0.5) for place, server in enumerate(shown)}
-    some = f"{len(shown)} of the {n} servers" if has_rows and len(shown) < n else "the servers"
+    which = f"{len(shown)} of the {n} servers" if has_rows and len(shown) < n else "the servers"
     sketch.texts += [
-        Text((0, top - 0.08), f"2. Did {some} agree on the traders' block?", "left"),
+        Text((0, top - 0.08), f"2. Did {which} agree on the traders' block?", "left"),
         Text((_LEFT - 0.04, 0.88), "3. Ledger", "right"),
     ]
+
     entered = {}
     for server, y in rows.items():
         name = shortened(party_name(servers.label(server), "server"), 12) if has_rows else "servers"
         sketch.name((_LEFT - 0.02, y), name, is_traitor=server in faulty)
-        entered[server] = {each.number: each.value for each in servers.ledger(server) if each is not None}
-    missing, latest = model.clearing.missing, range(model.clock, 0, -1)
+        entered[server] = {entry.number: entry.value for entry in servers.ledger(server) if entry is not None}
+
+    stolen = [0, *model.clearing.stolen]
+    missing = model.clearing.missing
+    latest = range(model.clock, 0, -1)
     periods = first_of(_PERIODS, latest[:1], (period for period in latest if stolen[period]), latest)
     for column, period in enumerate(periods):
-        x, (proposed, alone) = _LEFT + (column + 0.5) * width, committee.proposals[period - 1]
+        x = _LEFT + (column + 0.5) * width
+        proposed, alone = committee.proposals[period - 1]
         sketch.texts.append(Text((x, top - 0.025), f"period {period}", size=10))
         for server, y in rows.items():
             value = proposed if server == alone or not has_rows else entered[server].get(period - 1)
@@ -133,10 +157,12 @@ def _ledger(sketch: Sketch, model: "Settlement", *, has_rows: bool) -> None:
             elif value is None:
                 colour, text = _PALE, "waits" if period in missing and server not in faulty else "–"
             sketch.box((x, y), (0.84 * width, 0.88 * height), colour, text)
+
         if period in missing:
             sketch.box((x, 0.88), (0.84 * width, 0.1), _PALE, "no block")
             continue
-        header = model.book.blocks[period - 1 - sum(each < period for each in missing)].header
+        earlier_gaps = sum(gap < period for gap in missing)
+        header = model.book.blocks[period - 1 - earlier_gaps].header
         is_false = any(when == period and not nodes for when, nodes, _ in model.lies.believed)
         colour, meaning = (VERMILION, "false block") if is_false else (PURPLE, "block")
         sketch.box((x, 0.88), (0.84 * width, 0.1), colour, meaning=meaning)

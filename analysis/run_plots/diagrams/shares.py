@@ -25,7 +25,7 @@ def sides(model: "AgreementModel") -> dict[str, Any]:
 
 def course(title: str, name: str, marks: list[Mark], steps: int, *also: float, counts: bool = False) -> Plot:
     """Return a panel over time, whose vertical axis `also` contains some values."""
-    values = np.concatenate([also, *(each.xy[:, 1] for each in marks)])
+    values = np.concatenate([also, *(mark.xy[:, 1] for mark in marks)])
     along = Axis("Step", 0, 1.03 * max(steps, 4), counts=True)
     return Plot(title, along, Axis.around(name, values)._replace(counts=counts), marks)
 

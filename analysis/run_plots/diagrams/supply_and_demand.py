@@ -24,21 +24,25 @@ _NAMED, _LIARS = 12, 3  # largest numbers of units with the name of their trader
 @diagram("Supply and demand", model="market", place=0, main=True)
 def supply_and_demand(model: "Market") -> list[Plot]:
     """Curves show what buyers would pay and what sellers need. Theory expects deals where they meet."""
-    curves, deals = [*_curves(model)], [*_deals(model)]
-    units = max(float(each.xy[:, 0].max(initial=1)) for each in curves)
-    periods, found = max(model.scenario.held_periods, 1), model.equilibrium
-    periods = periods if periods <= max(4 * model.clock, 50) else max(model.clock, 10)
+    curves = [*_curves(model)]
+    deals = [*_deals(model)]
+    units = max(float(curve.xy[:, 0].max(initial=1)) for curve in curves)
+    periods = max(model.scenario.held_periods, 1)
+    if periods > max(4 * model.clock, 50):
+        periods = max(model.clock, 10)
     for kind, name, colour, price in limits(model.scenario.interventions):
         curves.append(Mark(kind, name, colour, [(0, price), (units, price)], size=0.7))
         deals.append(Mark(kind, "", colour, [(0.5, price), (periods + 0.5, price)], size=0.7))
+
+    equilibrium = model.equilibrium
     title = "Supply and demand allow no deal"
-    if found.quantity:
-        title = f"Supply and demand meet at {plural(found.quantity, 'unit')}"
-        title += f" and a price of {number(found.price, short=True)}"
-        curves.append(
-            Mark("dashed", "Equilibrium price", GREY, [(0, found.price), (units, found.price)], size=0.7)
-        )
-    prices = Axis.around("Price (money)", np.concatenate([each.xy[:, 1] for each in (*curves, *deals)]))
+    if equilibrium.quantity:
+        title = f"Supply and demand meet at {plural(equilibrium.quantity, 'unit')}"
+        title += f" and a price of {number(equilibrium.price, short=True)}"
+        level = [(0, equilibrium.price), (units, equilibrium.price)]
+        curves.append(Mark("dashed", "Equilibrium price", GREY, level, size=0.7))
+    prices = Axis.around("Price (money)", np.concatenate([mark.xy[:, 1] for mark in (*curves, *deals)]))
+
     broken = model.breached
     story = f"{plural(len(model.deals), 'deal')} in {plural(model.clock, 'period')}"
     if broken:
@@ -50,6 +54,7 @@ def supply_and_demand(model: "Market") -> list[Plot]:
         story += f"; traitors stole {number(outcome['stolen'], short=True)}"
     elif model.clock and np.isfinite(outcome["efficiency"]):
         story += f"; {share(outcome['efficiency'], short=True)} of the possible gains"
+
     return [
         Plot(title, Axis("Units", 0, 1.02 * units, counts=True), prices, curves),
         Plot(story, Axis("Period", 0.4, periods + 0.6, counts=True), prices, deals),
@@ -58,19 +63,23 @@ def supply_and_demand(model: "Market") -> list[Plot]:
 
 def _curves(model: "Market") -> Iterator[Mark]:
     """Yield the true curves, and the claimed curves if traitors change them. Traitors' units have rings."""
-    session, tax = model.session, model.scenario.tax
-    traitors, liars = set(model.traitors.tolist()), set(model.liars.tolist())
+    session = model.session
+    tax = model.scenario.tax
+    traitors = set(model.traitors.tolist())
+    liars = set(model.liars.tolist())
     count = sum(map(len, session.worths))
     for buys in (True, False):
         nodes = np.flatnonzero(session.buys == buys).tolist()
         owners = np.array([node for node in nodes for _ in session.worths[node]])
         true = np.array([worth for node in nodes for worth in session.worths[node]])
-        claimed, sign = true.copy(), -1 if buys else 1
+        claimed = true.copy()
         for node in liars.intersection(nodes):
             claims = np.array([*map(session.accounts.amount, session.claims[node])]) - (0 if buys else tax)
             # claims are rounded to ticks, which is no lie
             is_false = np.abs(claims - true[owners == node]) >= model.scenario.tick
             claimed[owners == node] = np.where(is_false, claims, true[owners == node])
+
+        sign = -1 if buys else 1
         order = np.argsort(sign * true, kind="stable")
         lines = side_curves(true[order], tax, buys=buys)
         yield from (Mark(kind, name, colour, _stairs(amounts)) for kind, name, colour, amounts in lines)
@@ -80,20 +89,23 @@ def _curves(model: "Market") -> Iterator[Mark]:
             yield Mark(
                 "dashed", f"Claimed {name.lower()}", colour, _stairs(sign * np.sort(sign * claimed)), size=0.7
             )
-        owners, points = owners[order], np.column_stack([np.arange(len(true)) + 0.5, true[order]])
-        theirs = np.flatnonzero(np.isin(owners, [*traitors]))
-        theirs = theirs[some(len(theirs), _POINTS // 4)]
+
+        owners = owners[order]
+        points = np.column_stack([np.arange(len(true)) + 0.5, true[order]])
+        of_traitors = np.flatnonzero(np.isin(owners, [*traitors]))
+        of_traitors = of_traitors[some(len(of_traitors), _POINTS // 4)]
         if count <= _NAMED:
             named = np.arange(len(true))
         elif len(traitors) <= _LIARS:
-            named = theirs
+            named = of_traitors
         else:
-            named = theirs[:0]
+            named = of_traitors[:0]
         named = named[np.unique(owners[named], return_index=True)[1]]
         texts = [shortened(model.label(node), 12) for node in owners[named].tolist()]
         yield Mark("text", "", "", points[named], texts, side="top" if buys else "bottom")
-        yield Mark("ring", "Unit of a traitor", VERMILION, points[theirs], size=0.7)
-        false = theirs[lies[theirs]]
+        yield Mark("ring", "Unit of a traitor", VERMILION, points[of_traitors], size=0.7)
+
+        false = of_traitors[lies[of_traitors]]
         said = np.column_stack([points[false, 0], claimed[order][false]])
         yield Mark("dotted", "", VERMILION, ways(points[false], said), size=0.7)
         yield Mark("diamond", "What it claims", VERMILION, said)
@@ -111,8 +123,8 @@ def _deals(model: "Market") -> Iterator[Mark]:
     shown = some(len(model.closes), _POINTS).tolist()
     levels = [(at + end, model.predictions[at].equilibrium.price) for at in shown for end in (0.5, 1.5)]
     yield Mark("dashed", "Equilibrium price", GREY, levels, size=0.7)
-    kept = np.array([deal.ending is Ending.AGREED for deal in model.deals[: closes[-1]]], dtype=bool)
-    looks: Any = (("dot", "Deal", GREEN, kept, 0.6), ("cross", "Broken deal", VERMILION, ~kept, 0.75))
+    is_kept = np.array([deal.ending is Ending.AGREED for deal in model.deals[: closes[-1]]], dtype=bool)
+    looks: Any = (("dot", "Deal", GREEN, is_kept, 0.6), ("cross", "Broken deal", VERMILION, ~is_kept, 0.75))
     for kind, name, colour, chosen, size in looks:
         numbers = np.flatnonzero(chosen)
         numbers = numbers[some(len(numbers), _POINTS)]

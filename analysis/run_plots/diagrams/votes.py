@@ -24,12 +24,15 @@ _ROWS = 100
 def votes(model: "Treaty") -> Plot:
     """Rows are countries: what they gain from the draft, how they vote, and what they have ratified."""
     model = ensure_trace(model)
-    setup, honest, n = model.party_setup, set(model.honest), model.network.n
+    setup = model.party_setup
+    honest = set(model.honest)
+    n = model.network.n
     names = dict(enumerate(map(str, setup.drafts)))  # draft 0 is the proposer's first choice
     yes, other, no = f"For deal {names[0]}", "For another deal", "Against, or nothing yet"
     colours = {yes: BLUE, other: GREEN, no: GREY, "Traitor": VERMILION}
     cells: dict[str, list[tuple[tuple[int, int], str]]] = {kind: [] for kind in colours}
-    shown, sent = some(n, _ROWS).tolist(), _sent(model)
+    shown = some(n, _ROWS).tolist()
+    sent = _sent(model)
 
     def cell(drafts: Sequence[Any]) -> tuple[str, str]:
         if not drafts:
@@ -39,26 +42,20 @@ def votes(model: "Treaty") -> Plot:
 
     for row, node in enumerate(shown):
         gain = float(setup.surplus[0][node])
-        columns = [
-            (yes if gain >= 0 else no, f"{gain:+.2f}"),
-            cell(model.drafts_of(node) if node in honest else sent.get(node, [])),
-            cell([each.value for each in model.simulation.decisions[node][:1]]),
-        ]
+        voted = model.drafts_of(node) if node in honest else sent.get(node, [])
+        ratified = [decision.value for decision in model.simulation.decisions[node][:1]]
+        columns = [(yes if gain >= 0 else no, f"{gain:+.2f}"), cell(voted), cell(ratified)]
         for column, (kind, text) in enumerate(columns):  # a traitor's gain is true, whatever it says
             cells[kind if node in honest or not column else "Traitor"].append(((column, row), text))
+
     is_named = n <= NAMED
-    marks = [
-        Mark(
-            "dot",
-            kind,
-            colours[kind],
-            [at for at, _ in own],
-            [text for _, text in own] * is_named,
-            side="right",
-            size=float(np.clip(20 / n, 0.6, 1.4)),
-        )
-        for kind, own in cells.items()
-    ]
+    size = float(np.clip(20 / n, 0.6, 1.4))
+    marks = []
+    for kind, entries in cells.items():
+        points = [point for point, _ in entries]
+        texts = [text for _, text in entries] if is_named else []
+        marks.append(Mark("dot", kind, colours[kind], points, texts, side="right", size=size))
+
     heads = Axis("", -0.15, 2.7, [f"Gain from\ndeal {names[0]}", "Votes\nfor deal", "Has\nratified"])
     rows = Axis("", names=names_of(model, shown, "country"))
     if not is_named:
@@ -66,8 +63,9 @@ def votes(model: "Treaty") -> Plot:
         if len(shown) < n:
             countries = f"{len(shown)} of {countries}"
         rows = Axis(countries, names=[""] * len(shown))
+
     deals = model.deals
-    result = f"{sum(len(each.parties) for each in deals)} of {len(honest)} honest countries ratify"
+    result = f"{sum(len(deal.parties) for deal in deals)} of {len(honest)} honest countries ratify"
     if len(deals) > 1:
         result = f"{len(deals)} different treaties are ratified"
     title = (
@@ -84,9 +82,8 @@ def _sent(model: "Treaty") -> dict[int, list[Any]]:
 
     for event in model.simulation.trace or ():
         if isinstance(event, Choice) and event.sender in drafts:
-            message: Any = getattr(
-                event.what, "message", event.what
-            )  # traitors wrap their messages to each other
+            # traitors wrap their messages to each other
+            message: Any = getattr(event.what, "message", event.what)
             if getattr(message, "is_vote", False):
                 drafts[event.sender].append(message.about)
     return drafts
