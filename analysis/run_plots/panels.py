@@ -47,8 +47,10 @@ _ROWS = 40  # largest number of parties that have a row each
 def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None:
     """Draw the network of a run, with its parties at the present step."""
     assert has_network(model)
-    where, values = draw_links(model.network, ax), held(model)
+    where = draw_links(model.network, ax)
+    values = held(model)
     size = node_size(model.network)
+
     known = np.zeros(len(where), dtype=bool)
     if values is not None and trail is not None:
         known = np.isfinite(values[: len(where)])
@@ -58,9 +60,11 @@ def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None
         if known.any():
             ax.figure.colorbar(drawn, ax=ax, shrink=0.6)
     ax.scatter(where[~known][:, 0], where[~known][:, 1], s=size, color=GREY, zorder=2)
+
     rings = where[[node for node in traitors_of(model).tolist() if node < len(where)]]
     ax.scatter(rings[:, 0], rings[:, 1], s=size, color="none", edgecolors=VERMILION, linewidths=1.8, zorder=3)
     name_nodes(model.network, where, ax)
+
     what = f"{quantity(model)[0].capitalize()} on the network" if known.any() else "Network"
     title = f"{what} at step {model.clock}"
     if len(rings):
@@ -70,7 +74,8 @@ def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None
 
 def draw_space(ax: Axes, model: "mesa.Model") -> None:
     """Draw the space of a Mesa model, with its agents."""
-    placed, where = agents_in(model), space_of(model)
+    placed = agents_in(model)
+    where = space_of(model)
     graph = getattr(where, "G", None)
     if graph is not None:
         order = {node: place for place, node in enumerate(graph)}
@@ -78,6 +83,7 @@ def draw_space(ax: Axes, model: "mesa.Model") -> None:
     else:
         spots = scaled(where, np.array([at for _, at in placed], dtype=float).reshape(-1, 2))
         ax.set_aspect("equal")
+
     values = traits(model, [agent for agent, _ in placed])
     size = float(np.clip(2400 / len(placed), 4, 70))
     palette = Palette().add_model(model).add_values(values)
@@ -97,11 +103,11 @@ def draw_space(ax: Axes, model: "mesa.Model") -> None:
         texts = np.array([text_of(value) for value in values])
         pale = min((kind.__name__ for kind in ground), default=None)
         for place, kind in enumerate(palette.list_kinds(values)):
-            is_own = texts == kind
-            if not is_own.any() and place >= _KINDS:
+            is_of_kind = texts == kind
+            if not is_of_kind.any() and place >= _KINDS:
                 continue
-            x, y = spots[is_own].T
-            area, layer = (size, 1.5) if is_ground[is_own].any() else (max(size, 12), 2)
+            x, y = spots[is_of_kind].T
+            area, layer = (size, 1.5) if is_ground[is_of_kind].any() else (max(size, 12), 2)
             ax.scatter(
                 x, y, label=kind, s=area, color=GROUND if kind == pale else colour_of(place), zorder=layer
             )
@@ -117,7 +123,8 @@ def held_so_far(model: "AgreementModel") -> Trail | None:
     if held(model) is None or not quantity(model)[0]:
         return None
     with guard_repeat(type(model), model.scenario):
-        trail, again = Trail(), type(model)(model.scenario, rng=model.seed, record=())
+        trail = Trail()
+        again = type(model)(model.scenario, rng=model.seed, record=())
         trail.note(again)
         while again.running and again.clock < model.clock:
             again.step()
@@ -134,6 +141,7 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
         _rows(trail, ax, model)
         ax.set_title(f"{title}\nBlue is 1, and white is 0")
         return
+
     if trail.values:
         traitors = set(traitors_of(model).tolist())
         for party, line in enumerate(np.array(trail.values).T):
@@ -145,12 +153,11 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
             ax.plot([], [], color=VERMILION, linestyle="--", label="Traitor")
             keep_in_legend(ax)
             ax.legend()
-    elif trail.hull and len(filled := np.flatnonzero(np.sum(trail.counts, axis=0))) == 2:  # as in a vote
-        both = np.array(trail.counts)[:, filled]
+    elif trail.hull and len(_find_filled_bins(trail)) == 2:  # as in a vote
+        both = np.array(trail.counts)[:, _find_filled_bins(trail)]
         shares = both / np.maximum(both.sum(axis=1, keepdims=True), 1)
-        _curves(
-            ax, trail.steps, {f"{value:g}": share for value, share in zip(trail.hull, shares.T, strict=True)}
-        )
+        share_by_value = {f"{value:g}": share for value, share in zip(trail.hull, shares.T, strict=True)}
+        _curves(ax, trail.steps, share_by_value)
         ax.lines[-1].set_color(ORANGE)  # red would mean a traitor
         ax.legend(title=title)
         title = "Share of parties"
@@ -162,16 +169,24 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     ax.set(xlabel="Step", ylabel=title)
 
 
+def _find_filled_bins(trail: Trail) -> Any:
+    """Return the bins of values in which a party has ever been."""
+    return np.flatnonzero(np.sum(trail.counts, axis=0))
+
+
 def _is_yes_or_no(values: Any) -> bool:
     return {*np.unique(values).tolist()} == {0, 1}
 
 
 def _rows(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     """Draw a row for each party, which is filled at the steps at which its value is 1."""
-    values, colours = np.array(trail.values).T, ListedColormap(["#f7f7f7", BLUE])
+    values = np.array(trail.values).T
+    colours = ListedColormap(["#f7f7f7", BLUE])
     ax.pcolormesh(trail.steps, range(len(values)), values, shading="nearest", cmap=colours, rasterized=True)
-    traitors, rows = {*traitors_of(model).tolist()}, range(0, len(values), 1 + len(values) // 20)
-    ax.set_yticks(rows, [f"traitor {each}" if each in traitors else f"{each}" for each in rows])
+
+    traitors = {*traitors_of(model).tolist()}
+    rows = range(0, len(values), 1 + len(values) // 20)
+    ax.set_yticks(rows, [f"traitor {party}" if party in traitors else f"{party}" for party in rows])
     ax.set(xlabel="Step" if trail.every == 1 else f"Step (one in {trail.every} is shown)", ylabel="Party")
 
 
@@ -202,7 +217,8 @@ def _is_number(value: Any) -> bool:
 
 
 def _curves(ax: Axes, steps: Any, recorded: dict[str, Any]) -> None:
-    numbers = {name: each for name, each in recorded.items() if each.dtype.kind in "biuf" and len(each)}
+    numeric = {name: values for name, values in recorded.items() if values.dtype.kind in "biuf"}
+    numbers = {name: values for name, values in numeric.items() if len(values)}
     for place, (name, values) in enumerate(numbers.items()):
         along = np.arange(len(values)) if steps is None else steps
         dashes = ("-", "--", ":")[place // _KINDS % 3]

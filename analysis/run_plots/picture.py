@@ -78,18 +78,23 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
             if width is not None:
                 keep_width(page)
             return page
+
         inches = width or (PAGE if len(panels) > 1 else 0.65 * PAGE)
         height = 0.42 * PAGE
         if width is None and plots:
             wider, higher = _scale(model, plots)
-            inches, height = wider * inches, higher * height
+            inches *= wider
+            height *= higher
         page = Page(figsize=(inches, height), layout="constrained")
+
         across = len(panels) if inches >= _SIDE_BY_SIDE else 1
         grid = []
         for place, paint in enumerate(panels, start=1):
             grid.append(page.add_subplot(len(panels) // across, across, place))
             paint(grid[-1], run)
-        if conducts := _name_conducts(model):
+
+        conducts = _name_conducts(model)
+        if conducts:
             page.suptitle(fill(conducts, int(_LETTERS_PER_INCH * inches)), fontsize=font_size(8))
         recolour(page)
         keep_as_text(page)
@@ -109,7 +114,8 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
             "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
             "values over time"
         )
-    earlier, formulas = ax.figure.findobj(), formulas_in(ax.figure)
+    earlier = ax.figure.findobj()
+    formulas = formulas_in(ax.figure)
     with style():
         panels[0](ax, getattr(model, "mesa_model", model))
         recolour(ax.figure, but=earlier)
@@ -136,9 +142,13 @@ def _scale(model: "mesa.Model", plots: list[Plot]) -> tuple[float, float]:
     first = plots[0]
     if first.scale:
         return first.scale
-    if not (first.x.name or first.y.names) and has_network(model) and model.network.n > _FEW:
+    is_network = not (first.x.name or first.y.names) and has_network(model) and model.network.n > _FEW
+    if is_network:
         return 1.5, 1.8
-    return 1.0 if len(plots) > 1 else 1.15, 1.2 + 0.035 * max(sum(map(bool, first.y.names)) - _FEW, 0)
+
+    named_rows = sum(1 for name in first.y.names if name)
+    wider = 1.0 if len(plots) > 1 else 1.15
+    return wider, 1.2 + 0.035 * max(named_rows - _FEW, 0)
 
 
 def _has_chart(model: "mesa.Model") -> TypeGuard[AgreementModel]:
@@ -161,7 +171,7 @@ def _choose_content(model: "mesa.Model", panel: int | None) -> _Content:
     if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
         raise InputError(
             f"panel={quote_value(panel)}: the picture of this run has {plural(len(panels), 'panel')}; use "
-            f"{' or '.join(f'panel={each}' for each in range(len(panels)))}"
+            f"{' or '.join(f'panel={place}' for place in range(len(panels)))}"
         )
     return content._replace(panels=[panels[panel]])
 
@@ -173,7 +183,8 @@ def _build_content(model: "mesa.Model") -> _Content:
         chart = replace(chart, title=f"{_name_conducts(model)} {chart.title}".lstrip())
         return _Content([partial(_draw_chart, chart)], [], chart)
 
-    diagrams, plots = [], []
+    diagrams = []
+    plots = []
     if isinstance(model, AgreementModel):
         diagrams = main_diagrams(model)
         plots = [plot for diagram in diagrams for plot in diagram.plots(model)]
@@ -206,7 +217,8 @@ def _draw_chart(chart: SequenceChart, ax: Axes, model: "mesa.Model") -> None:
 
 def _panels(model: AgreementModel) -> list[Paint]:
     """Return the panels for a model of accord."""
-    trail, network = held_so_far(model), getattr(model, "network", None)
+    trail = held_so_far(model)
+    network = getattr(model, "network", None)
     if isinstance(network, Network) and network.n <= MAX_NODES and not _is_complete(network):
         return [partial(draw_network, trail), _history(trail)]
     return [_history(trail)]
@@ -230,4 +242,6 @@ def _mesa_panels(model: "mesa.Model") -> list[Paint]:
     panels: list[Paint] = [draw_space] if space_of(model) is not None and len(agents_in(model)) else []
     if isinstance(model, Society) and not (panels or read_reporters(model)):
         return [draw_society]
-    return [*panels, *([draw_reporters] if has_data or not panels else [])]
+    if has_data or not panels:
+        panels.append(draw_reporters)
+    return panels

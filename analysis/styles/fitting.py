@@ -96,26 +96,33 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
     down, across = cell.get_gridspec().get_geometry()
     engine: Any = page.get_layout_engine()
     whole = page.bbox.width - 2 * EDGE * page.dpi
+
     texts = {text: text.get_text() for ax in panels for text in _titles(ax)}
     for text in page.texts:
         _wrap(text, text.get_text().replace("\n", " "), whole)
     for legend in page.legends:
         _reflow(legend, whole)
-    legends = [(ax, own) for ax in panels if (own := ax.get_legend()) is not None]
-    for _, legend in legends:
-        legend.set_in_layout(False)
+
+    legends = []
+    for ax in panels:
+        panel_legend = ax.get_legend()
+        if panel_legend is not None:
+            panel_legend.set_in_layout(False)
+            legends.append((ax, panel_legend))
+
     for ax in panels:
         wrap_rows(ax, whole / 3)
         for text in _titles(ax):
             _wrap(text, texts[text], (whole - _MARGIN * page.dpi) / across)
-    extra = sum(each.get_window_extent().height for each in (*page.texts, *page.legends)) / page.dpi
+    extra = sum(artist.get_window_extent().height for artist in (*page.texts, *page.legends)) / page.dpi
     page.set_figheight(down * (aspect * page.get_figwidth() / across + 2.5) + extra)  # enough for all labels
 
     # Labels that still overprint would take room from the panels, so the first measurements leave them out.
     hidden = [ax.xaxis for ax in panels if ax.xaxis.get_visible()]
     for axis in hidden:
         axis.set_visible(False)
-    margins = [text for ax in panels for text in ax.texts if text.get_rotation() == 270]
+    inner_texts = [text for ax in panels for text in ax.texts]
+    margins = [text for text in inner_texts if text.get_rotation() == 270]
     upright = {text: text.get_text() for text in (*(ax.yaxis.label for ax in page.axes), *margins)}
     bars = [ax.yaxis.label for ax in page.axes if ax not in panels]  # a colour bar stands beside all rows
     for _ in range(2):  # further lines of these labels make the panels smaller
@@ -125,6 +132,7 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
             _wrap(text, words, height * (down if text in bars else 1))
     for axis in hidden:
         axis.set_visible(True)
+
     for ax in panels:
         _separate_ticks(ax)
     engine.execute(page)  # the outer labels can narrow a panel
@@ -133,13 +141,15 @@ def fit(page: Figure, panels: Sequence[Axes], aspect: float) -> None:
     room = _box(panels[0]).width
     for text, words in texts.items():
         _wrap(text, words, room)
+
     # panels with equal legends need only the last one
-    last = {tuple(each.get_text() for each in legend.get_texts()): legend for _, legend in legends}
+    last = {tuple(entry.get_text() for entry in legend.get_texts()): legend for _, legend in legends}
     for ax, legend in legends:
         if legend in last.values():
             _move_below(ax, legend, room)
         else:
             legend.remove()
+
     for _ in range(2):  # the gaps between panels depend on the height
         engine.execute(page)
         page.set_figheight(page.get_figheight() + down * (height - _box(panels[0]).height) / page.dpi)
@@ -199,7 +209,8 @@ def fit_axes(ax: Axes) -> None:
 def _arrange_texts(ax: Axes) -> None:
     wrap_titles(ax)
     _separate_ticks(ax)
-    if legend := ax.get_legend():
+    legend = ax.get_legend()
+    if legend is not None:
         _move_below(ax, legend, ax.bbox.width)
     # the label is centred, and may reach beside the texts above and below the Axes
     whole = measure_with_texts(ax)
@@ -237,8 +248,10 @@ def _box(ax: Axes) -> Any:
 def _titles(ax: Axes) -> list[Text]:
     """Return the horizontal texts around a panel: its three titles, and the label of the horizontal axis."""
     titles = {ax.get_title(loc=place) for place in ("left", "center", "right")}
-    found = [each for each in ax.get_children() if isinstance(each, Text) and each not in ax.texts]
-    return [each for each in (*found, ax.xaxis.label) if each.get_text() in {*titles, ax.get_xlabel()} - {""}]
+    wanted = {*titles, ax.get_xlabel()} - {""}
+    texts = [child for child in ax.get_children() if isinstance(child, Text)]
+    around = [text for text in texts if text not in ax.texts]
+    return [text for text in (*around, ax.xaxis.label) if text.get_text() in wanted]
 
 
 def _length(text: Text, words: str) -> float:
@@ -253,10 +266,11 @@ def _wrap_words(text: Text, words: str, room: float) -> str:
     if not words or _length(text, words) <= room:
         return words
     lines = []
-    for given in words.split("\n"):
+    for paragraph in words.split("\n"):
         lines.append("")
-        for word in re.split("(?<= )", given):
-            for piece in [word] if _length(text, word.rstrip()) <= room else _BREAKS.split(word):
+        for word in re.split("(?<= )", paragraph):
+            pieces = [word] if _length(text, word.rstrip()) <= room else _BREAKS.split(word)
+            for piece in pieces:
                 if lines[-1] and _length(text, (lines[-1] + piece).rstrip()) > room:
                     lines.append("")
                 lines[-1] += piece
@@ -271,19 +285,20 @@ def wrap_rows(ax: Axes, room: float) -> None:
     """Break the names of rows into lines of at most `room` pixels, so that they leave space for the panel."""
     if isinstance(ax.yaxis.get_major_locator(), FixedLocator):
         labels = ax.get_yticklabels()
-        wrapped = [_wrap_words(each, each.get_text(), room) for each in labels]
-        if wrapped != [each.get_text() for each in labels]:
+        wrapped = [_wrap_words(label, label.get_text(), room) for label in labels]
+        if wrapped != [label.get_text() for label in labels]:
             ax.set_yticks(ax.get_yticks(), wrapped)
 
 
 def _shown_ticks(ax: Axes, *, minor: bool = False) -> list[Text]:
     low, high = sorted(ax.get_xlim())
     labels = ax.get_xticklabels(minor=minor) if ax.axison else []
-    return [each for each in labels if each.get_text() and low <= each.get_position()[0] <= high]
+    in_range = [label for label in labels if low <= label.get_position()[0] <= high]
+    return [label for label in in_range if label.get_text()]
 
 
 def _overprint(labels: Sequence[Text]) -> bool:
-    boxes = sorted((each.get_window_extent() for each in labels), key=lambda box: box.x0)
+    boxes = sorted((label.get_window_extent() for label in labels), key=lambda box: box.x0)
     return any(right.x0 - left.x1 < labels[0].figure.dpi / 25 for left, right in pairwise(boxes))
 
 
@@ -298,37 +313,46 @@ def _apart(fixed: Sequence[Text], labels: Sequence[Text]) -> list[Text]:
 
 def _separate_ticks(ax: Axes) -> None:
     """Make room between the labels of the horizontal axis. Numbers are thinned out, and names are broken or turned."""
-    labels, minor = _shown_ticks(ax), _shown_ticks(ax, minor=True)
+    labels = _shown_ticks(ax)
+    minor = _shown_ticks(ax, minor=True)
     if minor and _overprint([*labels, *minor]):  # a short logarithmic axis also names its minor ticks
-        names = {each.get_position()[0]: each.get_text() for each in _apart(labels, minor)}
+        names = {label.get_position()[0]: label.get_text() for label in _apart(labels, minor)}
         ax.xaxis.set_minor_formatter(lambda place, _: names.get(place, ""))
+
     locator = ax.xaxis.get_major_locator()
     # a name that reaches far beyond its panel would make the panel narrower
-    reach = max((each.get_window_extent().x1 - ax.bbox.x1 for each in labels), default=0) / ax.figure.dpi
-    if not _overprint(labels) and not (reach > 0.15 and isinstance(locator, FixedLocator)):
+    reach = max((label.get_window_extent().x1 - ax.bbox.x1 for label in labels), default=0) / ax.figure.dpi
+    reaches_out = reach > 0.15 and isinstance(locator, FixedLocator)
+    if not _overprint(labels) and not reaches_out:
         return
-    places, words = [each.get_position()[0] for each in labels], [each.get_text() for each in labels]
+
+    are_numbers = all(re.fullmatch(r"[-\u2212+.,e\d %]+", label.get_text()) for label in labels)
     if isinstance(locator, MaxNLocator):
         for bins in range(len(labels) - 2, 0, -1):
             locator.set_params(nbins=bins)
             if not _overprint(_shown_ticks(ax)):
                 break
-        return
-    if not isinstance(locator, FixedLocator) or all(
-        re.fullmatch(r"[-\u2212+.,e\d %]+", each) for each in words
-    ):
+    elif are_numbers or not isinstance(locator, FixedLocator):
         kept = _apart([], labels)
-        ax.set_xticks([each.get_position()[0] for each in kept], [each.get_text() for each in kept])
-        return
+        ax.set_xticks([label.get_position()[0] for label in kept], [label.get_text() for label in kept])
+    else:
+        _break_or_turn_names(ax, labels)
+
+
+def _break_or_turn_names(ax: Axes, labels: Sequence[Text]) -> None:
+    """Break the names on the horizontal axis into lines. If that is not enough, turn them upright."""
+    places = [label.get_position()[0] for label in labels]
+    names = [label.get_text() for label in labels]
     ticks = sorted(ax.transData.transform([(x, 1) for x in places])[:, 0])
     gap = min((right - left for left, right in pairwise(ticks)), default=ax.bbox.width)
-    broken = [_wrap_words(labels[0], each, 0.85 * gap) for each in words]
+    broken = [_wrap_words(labels[0], name, 0.85 * gap) for name in names]
     ax.set_xticks(places, broken, rotation=0, ha="center")
-    if not _overprint(_shown_ticks(ax)) and max(each.count("\n") for each in broken) < 4:
+    if not _overprint(_shown_ticks(ax)) and max(name.count("\n") for name in broken) < 4:
         return
+
     line = 1.25 * float(labels[0].get_fontsize()) * ax.figure.dpi / 72
-    broken = [_wrap_words(labels[0], each, 1.1 * ax.figure.dpi) for each in words]
-    fits = line * max(1 + each.count("\n") for each in broken) < gap
+    broken = [_wrap_words(labels[0], name, 1.1 * ax.figure.dpi) for name in names]
+    fits = line * max(1 + name.count("\n") for name in broken) < gap
     every = math.ceil(0.85 * line / gap)  # with very many levels, even upright names have no room
     upright: dict[str, Any] = {
         "rotation": 90,
@@ -337,7 +361,7 @@ def _separate_ticks(ax: Axes) -> None:
         "ma": "right",
         "rotation_mode": "default",
     }
-    ax.set_xticks(places[::every], (broken if fits else words)[::every], **upright)
+    ax.set_xticks(places[::every], (broken if fits else names)[::every], **upright)
 
 
 def _reflow(legend: Legend, room: float) -> None:

@@ -16,9 +16,8 @@ from matplotlib.ft2font import FaceFlags
 __all__ = ["font_for"]
 
 _LOG = getLogger(__name__)
-_told = mmap(
-    -1, 1
-)  # whether the user knows that a font is missing; the processes that draw a report share this byte
+# whether the user knows that a font is missing; the processes that draw a report share this byte
+_told = mmap(-1, 1)
 
 
 def font_for(text: str, font: FontProperties) -> FontProperties:
@@ -26,21 +25,24 @@ def font_for(text: str, font: FontProperties) -> FontProperties:
 
     If no installed font has a letter, the log says so once. matplotlib would warn of each letter in each drawing.
     """
-    missing = {each for each in text if each != "\n" and not " " <= each <= "~"}
+    missing = {letter for letter in set(text) - {"\n"} if not " " <= letter <= "~"}
     families = font.get_family()
     if missing:
         for family in families:
             missing -= _letters(family, frozenset(missing))
-    _silence({each for each in missing if not each.isprintable()})
-    missing = {each for each in missing if each.isprintable()}
+
+    _silence({letter for letter in missing if not letter.isprintable()})
+    missing = {letter for letter in missing if letter.isprintable()}
     while missing:
-        found = {family: _letters(family, frozenset(missing)) for family in _families()}
-        best = max(found, key=lambda family: len(found[family]))
-        if not found[best]:
+        supplied = {family: _letters(family, frozenset(missing)) for family in _families()}
+        best = max(supplied, key=lambda family: len(supplied[family]))
+        if not supplied[best]:
             _tell(missing)
             _silence(missing)
             break
-        families, missing = [*families, best], missing - found[best]
+        families = [*families, best]
+        missing = missing - supplied[best]
+
     extended = font.copy()
     extended.set_family(families)
     return extended
@@ -51,7 +53,7 @@ def _letters(family: str, wanted: frozenset[str]) -> frozenset[str]:
     with suppress(OSError, RuntimeError, ValueError):  # its file is missing or damaged
         font = get_font(findfont(FontProperties(family=[family]), fallback_to_default=False))
         if FaceFlags.SCALABLE in font.face_flags and FaceFlags.COLOR not in font.face_flags:
-            return frozenset(each for each in wanted if font.get_char_index(ord(each)))
+            return frozenset(letter for letter in wanted if font.get_char_index(ord(letter)))
     return frozenset()
 
 
@@ -61,7 +63,8 @@ def _families() -> list[str]:
     for path in _find_unlisted_fonts():
         with suppress(OSError, RuntimeError, ValueError):  # matplotlib cannot read every kind of font
             fontManager.addfont(path)
-    names = {each.name for each in fontManager.ttflist if each.style == "normal" and each.weight == 400}
+    upright = (font for font in fontManager.ttflist if font.style == "normal")
+    names = {font.name for font in upright if font.weight == 400}
     # "Last Resort" claims to have all letters, but it shows only boxes
     real = (name for name in names if "lastresort" not in name.replace(" ", "").lower())
     return sorted(real, key=lambda name: ("Sans" not in name, "Mono" in name, name))
@@ -69,7 +72,7 @@ def _families() -> list[str]:
 
 def _find_unlisted_fonts() -> Iterator[str]:
     """Yield the fonts that were installed after matplotlib had stored its list."""
-    listed = {each.fname for each in fontManager.ttflist}
+    listed = {font.fname for font in fontManager.ttflist}
     yield from (path for path in sorted(findSystemFonts()) if path not in listed)
 
 
@@ -85,7 +88,7 @@ def _tell(missing: set[str]) -> None:
 
 def _silence(missing: set[str]) -> None:
     """Turn off matplotlib's warnings of these letters. They would appear later, when the user saves the figure."""
-    for each in missing:
-        warnings.filterwarnings("ignore", f"Glyph {ord(each)} ", UserWarning)
+    for letter in missing:
+        warnings.filterwarnings("ignore", f"Glyph {ord(letter)} ", UserWarning)
     if missing:
         warnings.filterwarnings("ignore", "Matplotlib currently does not support .* natively", UserWarning)

@@ -32,7 +32,7 @@ def keep_as_text(drawn: Artist, but: Collection[str] = ()) -> None:
     The texts in `but` stay formulas. `formulas_in` finds those that the user has put into a figure.
     """
     for words, artists in _texts(drawn):
-        is_literal = any("$" in each and each not in but for each in words)
+        is_literal = any("$" in text and text not in but for text in words)
         letters = "".join(words)
         for artist in artists:
             if is_literal:
@@ -52,12 +52,12 @@ def keep_in_legend(ax: Axes) -> None:
 
 def formulas_in(drawn: Artist) -> set[str]:
     """Return the texts of a drawing that matplotlib may read as formulas."""
-    return {
-        each
-        for words, artists in _texts(drawn)
-        for each in words
-        if "$" in each and artists[0].get_parse_math()
-    }
+    formulas: set[str] = set()
+    for words, artists in _texts(drawn):
+        for text in words:
+            if "$" in text and artists[0].get_parse_math():
+                formulas.add(text)
+    return formulas
 
 
 def text_width(text: str, size: float) -> float:

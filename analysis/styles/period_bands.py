@@ -22,16 +22,21 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
     Return the colour and the rows of each line.
     """
     steps = steps[steps["step"] > 0]
-    varied = [each for each in LINES if each in steps.columns and steps[each].nunique(dropna=False) > 1]
+    present = [name for name in LINES if name in steps.columns]
+    varied = [name for name in present if steps[name].nunique(dropna=False) > 1]
     groups = steps.groupby(varied, sort=False, dropna=False, observed=True) if varied else [((), steps)]
+
     lines = []
     for place, (levels, part) in enumerate(groups):
-        colour, values = colour_of(place % _COLOURS), part[shown].astype(float).groupby(part["step"])
+        colour = colour_of(place % _COLOURS)
         named = (f"{name} = {number(level) or 'none'}" for name, level in zip(varied, levels, strict=True))
-        mean, label = values.mean(), ", ".join(named) or "Mean of the runs"
+        label = ", ".join(named) or "Mean of the runs"
+        values = part[shown].astype(float).groupby(part["step"])
+        mean = values.mean()
         ax.plot(
             mean.index, mean, color=colour, marker=marker_of(place), markersize=3, linewidth=1.2, label=label
         )
+
         low, high = values.quantile(0.05), values.quantile(0.95)
         ax.fill_between(mean.index, low, high, color=colour, alpha=0.18, linewidth=0)
         # a band has no width in a period whose neighbours have no values, so this period gets a bar
@@ -39,6 +44,7 @@ def period_bands(steps: DataFrame, shown: str, ax: Axes) -> list[tuple[str, Data
         if len(alone):
             ax.vlines(alone, low[alone], high[alone], color=colour, alpha=0.18, linewidth=8)
         lines.append((colour, part))
+
     ax.xaxis.set_major_locator(MaxNLocator(6, integer=True, min_n_ticks=1))
     ax.set_xlabel("Period")
     return lines

@@ -52,6 +52,10 @@ def check_format(path: Path) -> None:
         raise InputError(f"{path}: a state graph is saved as {', '.join(_FORMATS)}; use {path.stem}.graphml")
 
 
+def _is_single_value(decisions: str) -> bool:
+    return bool(decisions) and " " not in decisions
+
+
 def _draw_graph(graph: "nx.DiGraph[int]") -> Figure:
     columns: dict[int, list[int]] = defaultdict(list)
     for state, steps in nx.get_node_attributes(graph, "step").items():
@@ -61,14 +65,16 @@ def _draw_graph(graph: "nx.DiGraph[int]") -> Figure:
         for steps, states in columns.items()
         for row, state in enumerate(states)
     }
+
     figure = Figure(figsize=(PAGE, 0.6 * PAGE))
     ax = figure.subplots()
     lines = [(places[before], places[after]) for before, after in graph.edges]
     ax.add_collection(LineCollection(lines, colors=GREY, linewidths=0.3, alpha=0.5))
+
     groups: dict[str, list[int]] = defaultdict(list)
     for state, decisions in nx.get_node_attributes(graph, "decisions").items():
         groups[decisions].append(state)
-    values = sorted(each for each in groups if each and " " not in each)
+    values = sorted(decisions for decisions in groups if _is_single_value(decisions))
     for decisions in sorted(groups):
         x, y = zip(*(places[state] for state in groups[decisions]), strict=True)
         if " " in decisions:
@@ -78,6 +84,7 @@ def _draw_graph(graph: "nx.DiGraph[int]") -> Figure:
             ax.scatter(x, y, s=9, color=colour, label=f"decided {decisions}", zorder=2)
         else:
             ax.scatter(x, y, s=9, color=GREY, label="no decision", zorder=2)
+
     ax.set_xlabel("Smallest number of steps from the initial state")
     ax.set_yticks([])
     ax.spines["left"].set_visible(False)

@@ -36,21 +36,25 @@ def stress_layout(links: csr_array) -> Places:
     count, component = connected_components(links, directed=False)
     if count == 1:
         return _place_nodes(links)
+
     sizes = np.bincount(component)
     members = np.split(np.argsort(component, kind="stable"), np.cumsum(sizes)[:-1])
     width = 1.2 * max(np.sqrt(links.shape[0]), np.sqrt(sizes.max()))
     where = np.empty((links.shape[0], 2))
+
     left = top = height = 0.0
-    for each in np.argsort(-sizes, kind="stable").tolist():  # fill rows, the largest component first
-        side = float(np.sqrt(sizes[each]))
+    for number in np.argsort(-sizes, kind="stable").tolist():  # fill rows, the largest component first
+        side = float(np.sqrt(sizes[number]))
         if left and left + side > width:
-            left, top, height = 0.0, top + height, 0.0
-        nodes = members[each]
+            top += height
+            left = height = 0.0
+        nodes = members[number]
         placed = _place_nodes(links[nodes][:, nodes])
         span = max(float(np.ptp(placed, axis=0).max()), 1e-9)
         room = placed - (placed.min(axis=0) + placed.max(axis=0)) / 2
         where[nodes] = 0.85 * side * room / span + [left + side / 2, -top - side / 2]
-        left, height = left + side, max(height, side)
+        left += side
+        height = max(height, side)
     return where
 
 
@@ -69,7 +73,8 @@ def _place_nodes(links: csr_array) -> Places:
 def _distances(links: csr_array) -> tuple[NDArray[np.intp], Places]:
     """Return pivots that are far from each other, (k,), and the distance of each node from each pivot, (n, k)."""
     n = links.shape[0]
-    pivots, far = [int(np.diff(links.indptr).argmax())], []
+    pivots = [int(np.diff(links.indptr).argmax())]
+    far = []
     nearest = np.full(n, np.inf)
     for _ in range(min(_PIVOTS, n)):
         far.append(dijkstra(links, indices=pivots[-1:], unweighted=True)[0])

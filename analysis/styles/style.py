@@ -130,8 +130,8 @@ def style() -> Iterator[None]:
 
     Settings that the user has made in matplotlib or seaborn stay as they are.
     """
-    own = _SETTINGS | {name: font_size(points) for name, points in _SIZES.items()}
-    with mpl.rc_context(cast(Any, {name: value for name, value in own.items() if not _is_set(name)})):
+    settings = _SETTINGS | {name: font_size(points) for name, points in _SIZES.items()}
+    with mpl.rc_context(cast(Any, {name: value for name, value in settings.items() if not _is_set(name)})):
         yield
         is_interactive = mpl.is_interactive()
     # A notebook turns this setting on when pyplot makes its first figure. Without it, later figures do not appear.
@@ -140,7 +140,8 @@ def style() -> Iterator[None]:
 
 def _is_set(name: Any) -> bool:
     """Return whether the user has made a setting of matplotlib."""
-    value, default = mpl.rcParams[name], mpl.rcParamsDefault[name]
+    value = mpl.rcParams[name]
+    default = mpl.rcParamsDefault[name]
     # Papers often need 10 points, which is also matplotlib's default. A number that the user gave is another object.
     return value is not default if isinstance(default, float) else bool(value != default)
 
@@ -157,8 +158,8 @@ def colour_map(default: str = VALUES) -> Any:
 
 def palette() -> list[Any]:
     """Return the colours for the levels of a factor: those that the user has set, or else accord's."""
-    own = mpl.rcParams["axes.prop_cycle"].by_key().get("color") if _is_set("axes.prop_cycle") else None
-    return list(own or (colour for colour, _ in _LEVELS))
+    of_user = mpl.rcParams["axes.prop_cycle"].by_key().get("color") if _is_set("axes.prop_cycle") else None
+    return list(of_user or (colour for colour, _ in _LEVELS))
 
 
 def recolour(drawn: Artist, but: Collection[Artist] = ()) -> None:
@@ -170,8 +171,9 @@ def recolour(drawn: Artist, but: Collection[Artist] = ()) -> None:
     others = {old.lower(): to_rgb(new) for old, new in pairs if old != new}
     if not others:
         return
+
     for artist in set(drawn.findobj()).difference(but):
-        names = next((each for kind, each in _COLOURED.items() if isinstance(artist, kind)), ())
+        names = next((attributes for kind, attributes in _COLOURED.items() if isinstance(artist, kind)), ())
         # read all colours first, because one can follow another, as a marker follows its line
         colours = {name: to_rgba_array(getattr(artist, f"get_{name}")()).copy() for name in names}
         for name, rows in colours.items():
@@ -221,11 +223,14 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
     """
     figure = drawn.get_figure(root=True) if isinstance(drawn, Axes) else drawn
     assert figure is not None, "an Axes that was removed from its figure cannot be saved"
+
     stem = Path(path)
     stem = stem.with_suffix("") if stem.suffix in (".png", ".pdf") else stem
     stem.parent.mkdir(parents=True, exist_ok=True)
     png, pdf = stem.with_name(f"{stem.name}.png"), stem.with_name(f"{stem.name}.pdf")
-    engine, dpi = figure.get_layout_engine(), figure.dpi
+
+    engine = figure.get_layout_engine()
+    dpi = figure.dpi
     with style():
         # place the panels once for both files, because `savefig` would draw the whole figure to place them
         if engine is not None and figure.axes:

@@ -6,7 +6,7 @@ an answer. Crashes, restarts, new leaders and partitions are *incidents*: they e
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from heapq import merge
-from itertools import chain, islice
+from itertools import chain, islice, product
 from operator import attrgetter
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -85,7 +85,7 @@ def lines_of(run: "MessageModel", lost: bool) -> tuple[Line, ...]:
     """
     missing = _lost(run) if lost else {}
     assert run.simulation.trace is not None
-    choices = (each for each in run.simulation.trace if isinstance(each, Choice))
+    choices = (entry for entry in run.simulation.trace if isinstance(entry, Choice))
     events = enumerate(zip(choices, run.simulation.deeds, strict=True), 1)
     lines = (line for count, event in events for line in (*_event_lines(*event), *missing.get(count, ())))
     return tuple(_with_outages(_merge_lines(_with_partitions(tuple(lines), run))))
@@ -94,7 +94,7 @@ def lines_of(run: "MessageModel", lost: bool) -> tuple[Line, ...]:
 def latest_lines(run: "MessageModel", most: int) -> tuple[Line, ...]:
     """Return at most `most` latest lines. The function reads only the end of the trace, so it is fast for long runs."""
     assert run.simulation.trace is not None
-    choices = (each for each in reversed(run.simulation.trace) if isinstance(each, Choice))
+    choices = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
     events = islice(zip(choices, reversed(run.simulation.deeds), strict=False), _TAIL)
     backwards = chain.from_iterable(reversed(_event_lines(*event)) for event in events)
     lines = tuple(islice(_merge_lines(backwards), most))[::-1]
@@ -104,15 +104,18 @@ def latest_lines(run: "MessageModel", most: int) -> tuple[Line, ...]:
 # Events of parties ------------------------------------------------------------------------------------------
 
 
-def _event_lines(event: Choice, did: Sequence[Effect]) -> list[Line]:
+def _event_lines(event: Choice, effects: Sequence[Effect]) -> list[Line]:
     """Return the lines of an event and of its results."""
-    results = [line for effect in did if (line := _result(event, effect))]
+    lines = (_result(event, effect) for effect in effects)
+    results = [line for line in lines if line is not None]
     if event.sender == event.node:
         return results
+
     if event.sender == TIMER:
         # the timers of crashes and restarts belong to the fault, not to the party
-        own = any(isinstance(effect, Stop | Restart) for effect in did)
-        if own or not (results or any(isinstance(effect, Send) for effect in did)):
+        is_of_fault = any(isinstance(effect, Stop | Restart) for effect in effects)
+        is_visible = bool(results) or any(isinstance(effect, Send) for effect in effects)
+        if is_of_fault or not is_visible:
             return results
     return [_cause(event), *results]
 
@@ -169,7 +172,8 @@ def _merge_lines(lines: Iterable[Line]) -> Iterator[Line]:
             continue
         if last is not None:
             yield last._replace(parties=tuple(sorted(parties)))
-        last, parties = line, set(line.parties)
+        last = line
+        parties = set(line.parties)
     if last is not None:
         yield last._replace(parties=tuple(sorted(parties)))
 
@@ -193,8 +197,11 @@ def _with_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Lin
 
     A partition comes before all other lines with the same time, because it stops the messages that are sent then.
     """
-    since, now = lines[0].time if lines else 0.0, run.simulation.now
-    parties = sorted({party for line in lines for party in (*line.parties, line.sender) if party is not None})
+    since = lines[0].time if lines else 0.0
+    now = run.simulation.now
+    involved = {party for line in lines for party in (*line.parties, line.sender)}
+    parties = sorted(party for party in involved if party is not None)
+
     channel = run.scenario.channel
     changes: list[Line] = []
     stages = Row.of(channel.among(run.network.n, run.party_setup.parties)).stages
@@ -209,26 +216,29 @@ def _with_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Lin
                     Line(begin, "partition", (), f"{name}: {sides}" if sides else f"{name} begins"),
                     Line(end, "partition", (), f"{name} ends"),
                 ]
+
     shown = sorted((line for line in changes if since <= line.time <= now), key=attrgetter("time"))
     return merge(shown, lines, key=attrgetter("time"))
 
 
 def _sides(border: Border, parties: Sequence[int], label: Callable[[int], str]) -> str:
     """Return the sides of a border, such as "0, 1 | 2, 3"; empty if the border does not have such sides."""
-    stopped = {(one, other) for one in parties for other in parties if border.crosses(one, other)}
+    stopped = {pair for pair in product(parties, repeat=2) if border.crosses(*pair)}
     groups: dict[frozenset[int], list[int]] = {}
     for party in parties:
-        beyond = frozenset(each for each in parties if {(party, each), (each, party)} & stopped)
+        beyond = frozenset(other for other in parties if {(party, other), (other, party)} & stopped)
         if beyond:
             groups.setdefault(beyond, []).append(party)
+
     sides = list(groups.values())
     if not sides or any(set(chain(*sides)) - set(side) != beyond for beyond, side in groups.items()):
         return ""
-    most = max(sides, key=len) if sum(map(len, sides)) == len(parties) else []
-    names = [
-        "all others" if side is most and len(side) > _LISTED else ", ".join(map(label, side))
-        for side in sides
-    ]
+
+    names = [", ".join(map(label, side)) for side in sides]
+    largest = max(sides, key=len)
+    if sum(map(len, sides)) == len(parties) and len(largest) > _LISTED:
+        names[sides.index(largest)] = "all others"
+
     if len(stopped) == sum(len(beyond) * len(side) for beyond, side in groups.items()):
         return " | ".join(names)
     senders, recipients = ({pair[place] for pair in stopped} for place in (0, 1))
