@@ -64,10 +64,14 @@ class Measure:
     ) -> None:
         update_wrapper(self, take)
         self._take = take
-        self.features, self.theory = parse_enum_members(Feature, features), parse_enum_members(Theory, theory)
-        self.needs, self.needs_steps, self.needs_parties = map(tuple, (needs, needs_steps, needs_parties))
+        self.features = parse_enum_members(Feature, features)
+        self.theory = parse_enum_members(Theory, theory)
+        self.needs = tuple(needs)
+        self.needs_steps = tuple(needs_steps)
+        self.needs_parties = tuple(needs_parties)
         self._cases = cases or (lambda runs: runs)
-        self._answer, self.has_words = answer, answer is not None
+        self._answer = answer
+        self.has_words = answer is not None
         self.check = check
         self.is_printed = is_printed
         self.digest = digest or (lambda table: table)
@@ -107,9 +111,11 @@ class Measure:
 
         require_model_declarations(result, self.features, self.theory, f"measure {self._name}")
         warn_of_changed_parts(result)
-        constant = [each for each in self.needs if each not in result.factors]
+
+        constant = [name for name in self.needs if name not in result.factors]
         runs = self._used(add_default_settings(result.runs if runs is None else runs, constant))
-        table = self._table(runs, getattr(result.only(runs["run"]), self.beside) if self.beside else None)
+        beside = getattr(result.only(runs["run"]), self.beside) if self.beside else None
+        table = self._table(runs, beside)
         return name_text_columns(result, table) if named else table
 
     @count_as_one_call
@@ -169,7 +175,9 @@ class Measure:
         if "runs" not in table.columns:
             return self._answer(table)
         text = self._answer(table) if table["runs"].any() else ""
-        return text and f"{text} {describe_endings(self._counted(table))}".strip()
+        if not text:
+            return text
+        return f"{text} {describe_endings(self._counted(table))}".strip()
 
     @property
     def _name(self) -> str:

@@ -38,10 +38,12 @@ def alternatives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     """
     runs = with_seller(described(runs), parties, "measure alternatives")
     by = factors(runs, "buyers", "rival_offers", "conduct", "traitors", named=("network",))
-    same = [runs[each] for each in (*by, "replicate") if each not in ATTACK_FACTORS]
+
+    same = [runs[name] for name in (*by, "replicate") if name not in ATTACK_FACTORS]
     is_honest = (runs["traitors"] == 0) | (runs["conduct"] == "honest")
     honest = runs["seller_gain"].where(is_honest).groupby(same, dropna=False).transform("mean")
     runs = runs.assign(change=runs["seller_gain"] - honest)
+
     stable = [name for name in ("least_stable", "most_stable") if name in runs.columns]
     return summarise(
         runs,

@@ -69,13 +69,12 @@ def availability(runs: DataFrame) -> DataFrame:
     ]
 
     def measured(confidence: float) -> DataFrame:
-        return DataFrame(
-            [
-                {**point, "p": p, **_estimate_availability(*counts, p, confidence)}
-                for point, counts in points
-                for p in _PROBABILITIES
-            ]
-        )
+        estimates = []
+        for point, counts in points:
+            for p in _PROBABILITIES:
+                estimate = _estimate_availability(*counts, p, confidence)
+                estimates.append({**point, "p": p, **estimate})
+        return DataFrame(estimates)
 
     table = measured(0.95)
     rows = table[["protocol", "nodes", "f", "p"]].itertuples(index=False, name=None)
@@ -91,8 +90,9 @@ def availability(runs: DataFrame) -> DataFrame:
 
 def _count_runs(strata: DataFrame) -> tuple[dict[str, int], Counts, Counts]:
     """Return the total numbers of runs. For each number of down servers, also count the answered runs and all runs."""
-    n, strata = int(strata["nodes"].iloc[0]), strata.set_index("traitors")
-    totals = {each: int(strata[each].sum()) for each in ("runs", "failed", "cut") if each in strata.columns}
+    n = int(strata["nodes"].iloc[0])
+    strata = strata.set_index("traitors")
+    totals = {name: int(strata[name].sum()) for name in ("runs", "failed", "cut") if name in strata.columns}
     trials = strata["runs"].reindex(range(n), fill_value=0).to_numpy()
     answered = (strata["answered"].reindex(range(n)).fillna(0.0) * trials).round().to_numpy()
     return totals, answered, trials

@@ -48,19 +48,22 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     alternatives. This outcome is the theory of the model `matching`, and not an equilibrium of the negotiation.
     """
     runs = described(runs)
-    settings = zip(*(read_field_values(runs, each) for each in ("domain", "capacity", "roles")), strict=True)
-    runs = runs.assign(pie=[_size(*each) for each in settings]).dropna(subset="pie")
+    settings = zip(*(read_field_values(runs, name) for name in ("domain", "capacity", "roles")), strict=True)
+    runs = runs.assign(pie=[_size(*setting) for setting in settings]).dropna(subset="pie")
     if runs.empty:
         raise InputError(
             "measure balanced-outcomes needs runs in which each party can divide one pie; use domain=pie and "
             "capacity=1, without roles, powers and reservation values"
         )
-    gains, shares = {}, {}
+
+    gains = {}
+    shares = {}
     for run, rows in select_last_steps(parties[parties["run"].isin(runs["run"])]).groupby("run"):
         nodes = rows.sort_values("table", kind="stable")["party"].to_numpy(dtype=np.intp)
         central = int(np.bincount(nodes).argmax())
         gains[run] = rows["gain"][rows["party"] == central].sum()
         shares[run] = _compute_balanced_share(np.sort(nodes.reshape(-1, 2)).tobytes(), central)
+
     runs = runs.assign(gain=runs["run"].map(gains), balanced=runs["run"].map(shares) * runs["pie"])
     return summarise(runs, factors(runs, "network", "rival_offers"), means=("gain", "balanced"))
 

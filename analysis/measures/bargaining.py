@@ -19,12 +19,19 @@ from . import measure
 
 __all__ = ["bargaining"]
 
+_DISTANCES = (
+    "frontier_distance",
+    "nash_distance",
+    "kalai_smorodinsky_distance",
+    "egalitarian_distance",
+    "utilitarian_distance",
+)
+_NOT_NEGATIVE = (*_DISTANCES, "round", "offers")
 _MEANS = (
     *("utility", "rival_utility", "welfare", "efficiency", "nash_product", "share"),
-    *("frontier_distance", "nash_distance", "kalai_smorodinsky_distance", "egalitarian_distance"),
-    *("utilitarian_distance", "round", "offers", "opposition"),
+    *_NOT_NEGATIVE,
+    "opposition",
 )
-_NOT_NEGATIVE = [each for each in _MEANS if each in ("round", "offers") or each.endswith("_distance")]
 _RANGES = {"efficiency": (-inf, 1.0), **dict.fromkeys(_NOT_NEGATIVE, (0.0, inf))}
 
 

@@ -76,9 +76,10 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     runs = described(runs)
     by = factors(runs, "network", "matching")
     last = {
-        run: (each["gain"].to_numpy(dtype=float), each["due"].to_numpy(dtype=float))
-        for run, each in select_last_steps(parties).groupby("run")
+        run: (rows["gain"].to_numpy(dtype=float), rows["due"].to_numpy(dtype=float))
+        for run, rows in select_last_steps(parties).groupby("run")
     }
+
     ended = select_finished_runs(runs)
     known = ended[ended["run"].isin(last)]
     models: Iterator[AgreementModel] = rebuild_models(known)
@@ -86,6 +87,7 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
     for run, model in zip(known["run"], models, strict=True):
         assert has_network(model)
         networks[run] = model.network
+
     statistics = [_statistics(networks[run], *last[run]) if run in last else {} for run in ended["run"]]
     runs = runs.join(
         DataFrame(statistics, index=ended.index, columns=[*_RANKS, "gini", "apart"], dtype=float)
@@ -97,7 +99,8 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
         means=(*_RANKS, "gini", "apart"),
         ranges={**dict.fromkeys(_RANKS, (-1, 1)), "gini": (0, 1), "apart": (0, np.inf)},
     )
-    places = [each for each in by if each != "matching"]
+
+    places = [name for name in by if name != "matching"]
     ended = ended[ended["run"].isin(last)]
     parts = ended.groupby([*places, "replicate"], sort=False, dropna=False)
     split = {key: _parts([last[run][0] for run in group["run"]]) for key, group in parts}
@@ -105,24 +108,28 @@ def bargaining_power(runs: DataFrame, parties: DataFrame) -> DataFrame:
         [(*key, *part) for key, part in split.items()], columns=[*places, "replicate", *_PARTS]
     )
     means = shared.groupby(places, sort=False, dropna=False)[list(_PARTS)].mean().reset_index()
-    ranges = [
-        (*key, *_range([networks[run] for run in group["run"]], [last[run][0] for run in group["run"]]))
-        for key, group in ended.groupby(by, sort=False, dropna=False)
-    ]
+
+    ranges = []
+    for key, group in ended.groupby(by, sort=False, dropna=False):
+        of_group = [networks[run] for run in group["run"]]
+        gains = [last[run][0] for run in group["run"]]
+        ranges.append((*key, *_range(of_group, gains)))
     table = table.merge(DataFrame(ranges, columns=[*by, *_RANGE]), on=by, how="left")
     return table.merge(means, on=places, how="left")
 
 
 def _range(networks: list[Network], gains: list[Values]) -> tuple[float, str | None, float, str | None]:
     """Return the greatest mean gain, the parties that have it, the smallest mean gain, and the parties that have it."""
-    if len({each.digest for each in networks}) > 1:
-        ends = [(each.max(), each.min()) for each in gains]
+    if len({network.digest for network in networks}) > 1:
+        ends = [(of_run.max(), of_run.min()) for of_run in gains]
         greatest, smallest = np.mean(ends, axis=0).tolist()
         return greatest, None, smallest, None
+
     mean = np.mean(gains, axis=0)
     near = _EQUAL * max(mean.max(), 0.0)
     names = np.array([party_name(label) for label in networks[0].node_labels])
-    strongest, weakest = names[mean >= mean.max() - near], names[mean <= mean.min() + near]
+    strongest = names[mean >= mean.max() - near]
+    weakest = names[mean <= mean.min() + near]
     return (
         float(mean.max()),
         _join_names(strongest.tolist()),

@@ -64,9 +64,8 @@ def best_lies(runs: DataFrame) -> DataFrame:
         If there is no run in which exactly one unit misreports its costs.
     """
     runs = described(runs)
-    multiples = [
-        each.factor if isinstance(each, Misreport) else nan for each in read_field_values(runs, "conduct")
-    ]
+    conducts = read_field_values(runs, "conduct")
+    multiples = [conduct.factor if isinstance(conduct, Misreport) else nan for conduct in conducts]
     runs = runs.assign(factor=multiples, truth=honest_gains(runs))
     runs = runs[(runs["traitors"] == 1) & runs["factor"].notna()]
     if runs.empty:
@@ -74,12 +73,15 @@ def best_lies(runs: DataFrame) -> DataFrame:
             "measure best-lies needs runs in which one unit misreports its costs, but there are none; "
             "sweep traitors=1 with conduct='misreport(factor=...)'"
         )
+
     by = factors(runs, "payment", "placement", pooled=["conduct"])
-    rows, cut = [], is_cut(runs)
+    cut = is_cut(runs)
+    rows = []
     for key, part in runs.groupby(by, sort=False, dropna=False):
         done = select_finished_runs(part)
         row = {**dict(zip(by, key, strict=True)), "runs": len(done), "failed": len(part) - len(done)}
-        row |= {"cut": int(cut[part.index].sum())} if cut.any() else {}
+        if cut.any():
+            row["cut"] = int(cut[part.index].sum())
         rows.append({**row, **_best(done)} if len(done) else row)
     return DataFrame(rows)
 
@@ -88,7 +90,9 @@ def _best(runs: DataFrame) -> dict[str, float]:
     """Return the best multiple for a unit, with its gains and its excess cost."""
     means = runs.groupby("factor")[_MEANS].mean()
     place = int(means["traitor_gain"].to_numpy().argmax())
-    factor, (gain, truth, excess) = float(means.index[place]), means.iloc[place]
+    factor = float(means.index[place])
+    gain, truth, excess = means.iloc[place]
+
     models: Iterator[Dispatch] = rebuild_models(runs[runs["factor"] == factor])
     theory = [
         lie(model.units, int(model.traitors[0]), factor, model.scenario.payment).gain for model in models

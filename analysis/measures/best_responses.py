@@ -12,7 +12,8 @@ from . import measure
 __all__ = ["best_responses"]
 
 
-_ROLES, _BOTH = ("first", "second"), "both"
+_ROLES = ("first", "second")
+_BOTH = "both"
 
 
 def _digest(table: DataFrame) -> DataFrame:
@@ -55,6 +56,7 @@ def _pair_tactics(met: DataFrame) -> DataFrame:
     if not have_two_roles(met):
         game = payoffs(met)
         return _pair_tactics_in_role(met, game, game)
+
     parts = [met[met["side"] == side] for side in (0, 1)]
     games = [payoffs(part) for part in parts]
     tables = [
@@ -67,12 +69,15 @@ def _pair_tactics(met: DataFrame) -> DataFrame:
 def _pair_tactics_in_role(met: DataFrame, game: Payoffs, other: Payoffs) -> DataFrame:
     """Return the pairs of tactics from the encounters in one role. `other` has the payoffs of the opponents' role."""
     pairs = [(entry, opponent) for entry in game.entries for opponent in game.entries]
-    by, ended = ["entry", "opponent"], select_finished_runs(met)
+    by = ["entry", "opponent"]
+    ended = select_finished_runs(met)
     counts = met.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
     done = ended.groupby(by).size().reindex(pairs, fill_value=0).to_numpy()
+
     values = game.samples.reshape(len(game.samples), -1)
-    intervals = np.array([mean_interval(each[~np.isnan(each)]) for each in values.T])
-    order = [other.entries.index(each) for each in game.entries]
+    intervals = np.array([mean_interval(samples[~np.isnan(samples)]) for samples in values.T])
+    order = [other.entries.index(entry) for entry in game.entries]
+
     table = DataFrame(pairs, columns=by).assign(
         runs=done,
         failed=counts - done,

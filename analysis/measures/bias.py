@@ -50,6 +50,7 @@ def bias(runs: DataFrame) -> DataFrame:
         shares={"agreed": judge_properties(runs, "agreement")},
         means=["final_disagreement", "mean_error", "drift"],
     )
-    groups = [runs[each] for each in by]
+
+    groups = [runs[name] for name in by]
     theory = expected.reindex(runs.index).groupby(groups, sort=False, dropna=False).mean()
     return table.assign(theory=theory.to_numpy())

@@ -50,8 +50,9 @@ def clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
         runs,
         by,
         shares={"ended": runs["termination"] == "held"},
-        means={each: runs[each] for each in ("clusters", "large")},
+        means={name: runs[name] for name in ("clusters", "large")},
     )
-    theory = runs["theory"].groupby([runs[each] for each in by], sort=False, dropna=False).mean()
+
+    theory = runs["theory"].groupby([runs[name] for name in by], sort=False, dropna=False).mean()
     bounds = [getattr(rule, "epsilon", nan) for rule in read_field_values(runs.drop_duplicates(by), "rule")]
     return table.assign(theory=theory.to_numpy(), epsilon=bounds)

@@ -66,6 +66,7 @@ def command_cost(runs: DataFrame) -> DataFrame:
         ("f",),
         "measure command-cost (runs without traitors in which all commands were answered)",
     )
+
     runs = separate_sizes(runs).assign(
         f=runs["f"].astype("Int64").fillna(0).astype(int),
         waited=runs["latency"] * runs["answered"],
@@ -76,13 +77,15 @@ def command_cost(runs: DataFrame) -> DataFrame:
     left = runs[waits & waits.groupby(number_groups(runs, same)).transform("all")].drop_duplicates(same)
     endings = left.filter([*same, "status", "termination", "ended"]).assign(waits=True)
     marginal = concat([_marginal(runs[~waits], same).assign(waits=False), endings], ignore_index=True)
+
     family = marginal["protocol"].str.partition("(")[0]
     points = [*zip(family, marginal["nodes"], marginal["f"], strict=True)]
-    marginal["formula"] = [_or_nan(messages(*each)) for each in points]
-    marginal["formula_delays"] = [_or_nan(delays(*each)) for each in points]
-    exact = np.isclose(marginal["messages"], marginal["formula"]) & np.isclose(
-        marginal["waited"], marginal["formula_delays"]
-    )
+    marginal["formula"] = [_or_nan(messages(*point)) for point in points]
+    marginal["formula_delays"] = [_or_nan(delays(*point)) for point in points]
+    same_messages = np.isclose(marginal["messages"], marginal["formula"])
+    same_delays = np.isclose(marginal["waited"], marginal["formula_delays"])
+    exact = same_messages & same_delays
+
     waits = marginal["waits"]
     table = summarise(
         marginal,
@@ -93,6 +96,7 @@ def command_cost(runs: DataFrame) -> DataFrame:
         means={name: build_duration(marginal[column], waits, least=None) for name, column in _COSTS.items()},
     )
     table = table.merge(marginal[[*by, "formula", "formula_delays"]].drop_duplicates(), on=by)
+
     applies = runs[by].assign(formula_applies=is_lockstep(runs, clients=1, reads=0))
     return table.merge(applies.drop_duplicates(by), on=by)
 
@@ -102,6 +106,7 @@ def _marginal(runs: DataFrame, same: list[str]) -> DataFrame:
     ordered = runs.sort_values("commands", kind="stable")
     first, last = (ordered[~ordered.duplicated(same, keep=end)].set_index(same) for end in ("first", "last"))
     last = last.loc[first.index]
+
     counted = ["asked", *_COSTS.values()]
     before = first[counted].astype(float).where(first["commands"] < last["commands"], 0.0)
     marginal = last[counted].astype(float) - before

@@ -41,24 +41,22 @@ def conservation(runs: DataFrame) -> DataFrame:
     runs = select_honest_runs(described(runs))
     # if a rule does not conserve the mean, the property `average` is "inconclusive" in every run
     by = factors(runs, "network", pooled=ATTACK_FACTORS)
-    conserving = (
-        runs["average"]
-        .isin(["held", "violated"])
-        .groupby([runs[each] for each in by], dropna=False)
-        .transform("any")
-    )
+    is_judged = runs["average"].isin(["held", "violated"])
+    conserving = is_judged.groupby([runs[name] for name in by], dropna=False).transform("any")
     runs = runs[conserving.astype(bool)]
     if runs.empty:
         raise InputError(
             "measure conservation needs runs without traitors under a rule that conserves the mean, but "
             "there are none; sweep traitors=0 with rule=linear"
         )
+
     low, high = runs["initial_low"], runs["initial_high"]
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)
     departure: Series[float] = (runs["mean_error"] / scale).fillna(0.0).where(runs["mean_error"].notna())
+
     by = factors(runs, "network", pooled=ATTACK_FACTORS)
     table = summarise(
         runs, by, shares={"conserved": judge_properties(runs, "average", fails=departure > _LIMIT)}
     )
-    greatest = departure.groupby([runs[each] for each in by], sort=False, dropna=False).max()
+    greatest = departure.groupby([runs[name] for name in by], sort=False, dropna=False).max()
     return table.assign(greatest_departure=greatest.to_numpy())

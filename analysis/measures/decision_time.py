@@ -23,10 +23,13 @@ def _digest(table: DataFrame) -> DataFrame:
     """Return the worst results of any scheduler and stabilisation time. Networks that never stabilise have a column."""
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     by = [name for name in list_key_columns(table) if name not in ("stable_from", "scheduler")]
-    groups, is_stable = number_groups(table, by), np.isfinite(table["stable_from"])
+    groups = number_groups(table, by)
+    is_stable = np.isfinite(table["stable_from"])
+
     safety, decisions = (table.filter([name, f"{name}_upper"]) for name in ("safe", "decided"))
     never = decisions.rename(columns=lambda name: name.replace("decided", "decided_if_never_stable"))
     shares = safety.join(decisions.where(is_stable)).join(never.mask(is_stable)).groupby(groups).min()
+
     worst = (
         table[by]
         .groupby(groups)
@@ -65,9 +68,10 @@ def decision_time(runs: DataFrame) -> DataFrame:
         guaranteed termination.
     """
     runs = separate_sizes(described(runs))
-    runs = runs.assign(stable_from=[each.since for each in find_stability.of(runs)])
+    runs = runs.assign(stable_from=[stability.since for stability in find_stability.of(runs)])
     waits = runs["termination"] != "held"
     runs = runs.assign(after=quantities["after"].of(runs))
+
     by = factors(runs, "protocol", "nodes", "traitors", "conduct", "stable_from", named=["channel"])
     table = summarise(
         runs,

@@ -19,7 +19,8 @@ _ATTACK = ("conduct", "placement", "server_conduct", "server_placement")  # the 
 
 def _lost(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series[float]":
     """Return the gain with all defences minus the gain of each run, for the same traders and random numbers."""
-    keys = [each for each in (*by, "replicate") if each != "defences" and each in runs.columns]
+    present = [name for name in (*by, "replicate") if name in runs.columns]
+    keys = [name for name in present if name != "defences"]
     protected = runs["defences"] == "all defences"
     best = runs.loc[protected, keys].assign(best=gains[protected]).drop_duplicates(keys)
     return runs[keys].merge(best, how="left", on=keys)["best"].set_axis(runs.index) - gains
@@ -30,17 +31,20 @@ def _digest(table: DataFrame) -> DataFrame:
     by = [key for key in list_key_columns(table) if key.partition(".")[0] not in _ATTACK]
     servers = table.get("faulty", 0 * table["runs"])
     lied = (table["traitors"] > 0) | (servers > 0)
-    worst = table[lied | (not lied.any())].sort_values("gain", kind="stable").drop_duplicates(by).sort_index()
+    attacks = table[lied] if lied.any() else table
+    worst = attacks.sort_values("gain", kind="stable").drop_duplicates(by).sort_index()
     sets = DataFrame([BY_NAME[name] for name in worst["defences"]], index=worst.index)
     rows = worst.assign(**sets, lying_servers=servers)
+
     missing = [name for name in ("quorum", "proofs") if not rows[name].all()]
     settings = [key for key in by if key not in ("defences", "traitors", *missing)]
     if "faulty_servers" not in by and servers.any():
         settings.append("lying_servers")  # by default, their number follows from that of the traitors
     # honest servers and complete defences come first
-    first = [*(["faulty_servers"] if "faulty_servers" in by else []), *missing]
+    first = ["faulty_servers", *missing] if "faulty_servers" in by else missing
     rows = rows.sort_values(first, ascending=[name not in missing for name in first], kind="stable")
     rows = rows[[*settings, *missing, "traitors", "averaging", "runs", "gain", "gain_low", "gain_high"]]
+
     gains = spread_levels(rows, "averaging", "gain")
     for end in ("_low", "_high"):
         gains = gains.join(
@@ -81,7 +85,7 @@ def defences(runs: DataFrame) -> DataFrame:
     """
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)
-    groups = [runs[each] for each in by]
+    groups = [runs[name] for name in by]
     shares = {name: compute_ratio_terms(part, whole, groups) for name, (part, whole) in harms(runs).items()}
     table = summarise(
         runs,
@@ -95,8 +99,11 @@ def defences(runs: DataFrame) -> DataFrame:
         },
         ranges=dict.fromkeys(("price_error", "stolen", "imbalance", "disagreement"), (0.0, inf)),
     )
+
     points = runs.assign(chosen=runs["placement"] != "random")
-    totals = {"chosen": "any", **({"faulty": "max"} if "faulty" in runs.columns else {})}
+    totals = {"chosen": "any"}
+    if "faulty" in runs.columns:
+        totals["faulty"] = "max"
     if "imbalance_bound" in runs.columns:
         covered = runs["imbalance_bound"].notna()
         beyond = covered & (runs["imbalance"] > runs["imbalance_bound"]).fillna(False)

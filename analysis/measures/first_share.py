@@ -47,21 +47,21 @@ def first_share(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     runs = runs[is_equilibrium.of(runs).astype(bool)]
-    found = division.of(runs)
-    runs, divisions = runs[found.notna()], found[found.notna()]
+    divisions = division.of(runs)
+    runs = runs[divisions.notna()]
+    divisions = divisions[divisions.notna()]
     require_rows_and_columns(runs, (), "measure first-share (runs in which a pie is divided in equilibrium)")
-    runs = runs.assign(
-        first=[each.discounts[0] for each in divisions],
-        second=[each.discounts[1] for each in divisions],
-        theory=[each.share for each in divisions],
-        error=[each.error for each in divisions],
-    )
+    runs = runs.assign(first=[pie.discounts[0] for pie in divisions])
+    runs = runs.assign(second=[pie.discounts[1] for pie in divisions])
+    runs = runs.assign(theory=[pie.share for pie in divisions], error=[pie.error for pie in divisions])
+
     by = [*factors(runs, "first", "second", "deadline", "domain"), "theory", "error"]
     table = summarise(runs, by, means=("share", "round"))
-    deals = runs["share"].notna().groupby([runs[each] for each in by], sort=False, dropna=False).sum()
+    deals = runs["share"].notna().groupby([runs[name] for name in by], sort=False, dropna=False).sum()
     table.insert(len(by) + 2, "deals", deals.to_numpy())
+
     difference = table["share"] - table["theory"]
-    rest = [each for each in table.columns if each not in ("theory", "error")]
+    rest = [name for name in table.columns if name not in ("theory", "error")]
     return table[rest].assign(
         theory=table["theory"],
         difference=difference,

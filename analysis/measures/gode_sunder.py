@@ -115,6 +115,7 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
     )
     table[["efficiency", "efficiency_low", "efficiency_high"]] *= 100  # the paper gives percentages
     table = table.sort_values(["trader", "market"], kind="stable", ignore_index=True)
+
     ended = select_finished_runs(runs)
     points = [ended.merge(table.loc[[row], by]).head(_SIMULATED_AGAIN) for row in table.index]
     theory = [forecast.of(rows.head(1)).iloc[0].efficiency if len(rows) else nan for rows in points]
@@ -123,13 +124,11 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
         _PRINTED.get((market, kind), _UNKNOWN) if _is_open_outcry(rows) else _UNKNOWN
         for market, kind, rows in zip(table["market"], constrained, points, strict=True)
     ]
-    return table.assign(
-        slope=[nan if kind is None else _slope(rows) for kind, rows in zip(constrained, points, strict=True)],
-        efficiency_theory=[100 * each for each in theory],
-        efficiency_paper=[each.efficiency for each in printed],
-        dispersion_paper=[each.dispersion for each in printed],
-        slope_paper=[each.slope for each in printed],
-    )
+    slopes = [nan if kind is None else _slope(rows) for kind, rows in zip(constrained, points, strict=True)]
+    table = table.assign(slope=slopes, efficiency_theory=[100 * efficiency for efficiency in theory])
+    for name in _Printed._fields:
+        table[f"{name}_paper"] = [getattr(values, name) for values in printed]
+    return table
 
 
 def select_paper_markets(runs: DataFrame) -> DataFrame:
@@ -159,10 +158,11 @@ def _is_open_outcry(runs: DataFrame) -> bool:
     """Return whether these runs have the institution of the paper, without interventions and mixed traders."""
     if runs.empty or read_field_values(runs.head(1), "institution")[0] != ContinuousDoubleAuction():
         return False
-    ceiling, floor, tax, mix, own = (
-        read_field_values(runs.head(1), each)[0] for each in ("ceiling", "floor", "tax", "mix", "traders")
+    ceiling, floor, tax, mix, traders = (
+        read_field_values(runs.head(1), name)[0] for name in ("ceiling", "floor", "tax", "mix", "traders")
     )
-    return ceiling is None and floor is None and not tax and str(mix) == str(own) == "{}"
+    has_no_interventions = ceiling is None and floor is None and not tax
+    return has_no_interventions and str(mix) == str(traders) == "{}"
 
 
 def _slope(runs: DataFrame) -> float:
@@ -176,6 +176,7 @@ def _slope(runs: DataFrame) -> float:
             honoured = [deal for deal in model.period(period) if deal.ending != Ending.BREACHED]
             for at, deal in enumerate(honoured, 1):
                 squares.setdefault(at, []).append((deal.outcome - model.equilibrium.price) ** 2)
+
     if len(squares) < 2:
         return nan
     numbers = sorted(squares)

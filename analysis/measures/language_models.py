@@ -55,8 +55,11 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
     """
     runs = spoken(runs)
     by = factors(runs, "speaker", "opponent", "seat", named=("tactic", "rivals", "tactics"))
-    if (offered := _find_offered_shares(runs, offers)).notna().any():
-        runs, by = runs.assign(offered=offered), [*by, "offered"]
+    offered = _find_offered_shares(runs, offers)
+    if offered.notna().any():
+        runs = runs.assign(offered=offered)
+        by = [*by, "offered"]
+
     distances = ("frontier_distance", "nash_distance")
     table = summarise(
         runs,
@@ -66,15 +69,17 @@ def language_models(runs: DataFrame, offers: DataFrame) -> DataFrame:
             "below_reservation": judge_awaited_event(runs, runs["gain"] < -_ROUNDING),
         },
         means={
-            **{each: runs[each] for each in ("gain", "control_gain")},
+            "gain": runs["gain"],
+            "control_gain": runs["control_gain"],
             "advantage": runs["gain"] - runs["control_gain"],
-            **{each: runs[each] for each in distances},
+            **{name: runs[name] for name in distances},
             "texts_agree": _agreeing(runs, offers),
         },
         ranges={"texts_agree": (0.0, 1.0), **dict.fromkeys(distances, (0.0, inf))},
     )
+
     moves = _moves(runs, offers)
-    stops = {each.value: runs.index.isin(moves.index[moves["move"] == each.value]) for each in UNANSWERED}
+    stops = {stop.value: runs.index.isin(moves.index[moves["move"] == stop.value]) for stop in UNANSWERED}
     counts = runs[by].assign(**stops).groupby(by, sort=False, dropna=False).sum()
     for name in stops:
         table.insert(len(by) + 2, name, counts[name].to_numpy(dtype=int))
@@ -104,9 +109,10 @@ def _rest(domain: object, outcome: object) -> float | None:
 
 def _agreeing(runs: DataFrame, offers: DataFrame) -> "Series[float]":
     """Return for each row the share of the model's offers that agree with their texts; NaN if no text states one."""
-    own, domains = _moves(runs, offers).query("move == 'offer'"), list(read_field_values(runs, "domain"))
-    found = [
+    offered = _moves(runs, offers).query("move == 'offer'")
+    domains = list(read_field_values(runs, "domain"))
+    verdicts = [
         agrees(text, outcome, _rest(domains[row], outcome))
-        for row, text, outcome in own[["text", "outcome"]].itertuples()
+        for row, text, outcome in offered[["text", "outcome"]].itertuples()
     ]
-    return Series(found, index=own.index, dtype=float).groupby(level=0).mean().reindex(runs.index)
+    return Series(verdicts, index=offered.index, dtype=float).groupby(level=0).mean().reindex(runs.index)
