@@ -32,6 +32,7 @@ def _digest(table: DataFrame) -> DataFrame:
     )
     names = [name for name in wanted if name in table.columns]
     caught = ("caught",) if "caught" in table.columns else ()
+
     rows = drop_implied_settings(split_into_parameters(lies if len(lies) else table, "valuation"), "trader")
     rows = rows.sort_values(names[0], ascending=False, kind="stable")
     known = rows[names[0]].count() or len(rows)
@@ -79,6 +80,7 @@ def liars(runs: DataFrame) -> DataFrame:
     }
     if "caught_share" in runs.columns:
         known["caught"] = Outcome(runs["caught_share"].astype(float), bounds=(0, 1)).pad_as_fraction()
+
     table = summarise(runs, by, means=known, ranges={"breached": (0, inf)})
     rounding = 1e-6 * table[["honest_gain", "traitor_gain"]].abs().max().max()
     for change in changes:
@@ -86,6 +88,7 @@ def liars(runs: DataFrame) -> DataFrame:
             lambda level: summarise(runs, by, means=changes, confidence=level), change, -rounding, rounding
         )
         table[f"{change}_sure"] = Series(is_sure, dtype="boolean").mask(table[change].isna())
+
     if "caught_by" not in runs.columns:
         return table
     ways = select_finished_runs(runs).groupby(by, sort=False, dropna=False)["caught_by"].agg(_distinct)
@@ -94,15 +97,17 @@ def liars(runs: DataFrame) -> DataFrame:
 
 def _with_changes(runs: DataFrame) -> DataFrame:
     """Add the surplus, the share of caught traitors, and the changes from the control runs."""
-    liars, honest = runs["traitors"], runs["nodes"] - runs["traitors"]
+    liars = runs["traitors"]
+    honest = runs["nodes"] - liars
     if "honest_due" in runs.columns:
         gain, due = (
-            honest * runs[f"honest_{each}"] + (liars * runs[f"traitor_{each}"].astype(float)).fillna(0)
-            for each in ("gain", "due")
+            honest * runs[f"honest_{kind}"] + (liars * runs[f"traitor_{kind}"].astype(float)).fillna(0)
+            for kind in ("gain", "due")
         )
         runs = runs.assign(surplus_share=(gain / due).where(due > 0))
     if "caught" in runs.columns:
         runs = runs.assign(caught_share=(runs["caught"] / liars).where(liars > 0))
+
     gains = ["honest_gain", "traitor_gain"]
     changes = (
         subtract_control_runs(runs, gains) if "control" in runs.columns else runs[gains].astype(float) * nan
@@ -111,4 +116,4 @@ def _with_changes(runs: DataFrame) -> DataFrame:
 
 
 def _distinct(ways: "Series[str]") -> str:
-    return " ".join(sorted({way for each in ways.dropna() for way in str(each).split()}))
+    return " ".join(sorted({way for of_run in ways.dropna() for way in str(of_run).split()}))

@@ -37,9 +37,10 @@ def lie_checks(runs: DataFrame) -> DataFrame:
     """
     runs = with_lies(described(runs))
     by = factors(runs, "defences", "traitors", named=DEFENCES)
-    groups, lies = [runs[each] for each in by], runs["lies"].astype(float)
+    groups = [runs[name] for name in by]
+    lies = runs["lies"].astype(float)
     caught = {"caught": "lies_caught", **{str(check): f"caught_{check}" for check in Check}}
     shares = {
-        name: compute_ratio_terms(runs[each].astype(float), lies, groups) for name, each in caught.items()
+        name: compute_ratio_terms(runs[column].astype(float), lies, groups) for name, column in caught.items()
     }
     return summarise(runs, by, means={"lies": lies, **shares}, ranges=dict.fromkeys(shares, (0.0, 1.0)))

@@ -47,8 +47,8 @@ def locks(runs: DataFrame) -> DataFrame:
     runs = described(runs)
     by = factors(runs, "lock", "threads", "hold")
     turns = runs["turns"].where(runs["turns"] > 0).astype(float)
-    means = {each: each for each in ("mean_wait", "variance_wait", "longest_wait", "starved")}
-    traffic = {each: runs[each].astype(float) / turns for each in ("transfers", "invalidations", "messages")}
+    means = {name: name for name in ("mean_wait", "variance_wait", "longest_wait", "starved")}
+    traffic = {name: runs[name].astype(float) / turns for name in ("transfers", "invalidations", "messages")}
     table = summarise(
         runs, by, shares={"safe": judge_properties(runs, "agreement")}, means={**means, **traffic}
     )

@@ -77,14 +77,16 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
         alpha_last=runs["run"].map(periods["alpha"].last()),
         spread=runs["run"].map(periods["disagreement"].mean()),
     )
+
     by = factors(runs, *_POINT)
-    money = [each for each in (*_LOSSES, "revenue") if each in runs.columns]  # earlier versions lack them
+    money = [name for name in (*_LOSSES, "revenue") if name in runs.columns]  # earlier versions lack them
     table = summarise(runs, by, means=(*_MEANS, *money), ranges=_RANGES)
+
     theory = runs.drop_duplicates(by).copy()
     forecasts = forecast.of(theory)
     if "revenue" in money:
         theory["revenue_theory"] = auction_revenue.of(theory).astype(float)
-    theory["efficiency_theory"] = [each.efficiency for each in forecasts]
-    theory["price_theory"] = [each.price for each in forecasts]
+    theory["efficiency_theory"] = [predicted.efficiency for predicted in forecasts]
+    theory["price_theory"] = [predicted.price for predicted in forecasts]
     known = theory.filter(["revenue_theory", "efficiency_theory", "price_theory"]).columns
     return table.merge(theory[[*by, *known]], on=by)

@@ -24,9 +24,10 @@ _SETTLED = 0.5  # growth counts as polynomial if successive growth exponents dif
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return a row for each protocol, with its cost at the smallest and the largest n, and its growth exponent."""
-    by = [each for each in list_key_columns(table) if each not in ("nodes", "f")]
+    by = [name for name in list_key_columns(table) if name not in ("nodes", "f")]
     if table.duplicated([*by, "nodes"]).any():  # there are several values of f for the same n
         by.append("f")
+
     rows = []
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     for point, part in table.groupby(by, sort=False, dropna=False):
@@ -86,13 +87,14 @@ def message_cost(runs: DataFrame) -> DataFrame:
     runs = runs.assign(
         formula=formula, formula_applies=formula.notna() & is_lockstep(runs, initial="bits(p=1.0)")
     )
+
     by = factors(runs, "protocol", "nodes", "f", pooled=ATTACK_FACTORS)
     exact = runs["messages"] == runs["formula"]
     table = summarise(
         runs,
         by,
         shares={"exact": Outcome(exact.astype(float).mask(waits), True, {"inconclusive": waits}, (0, 1))},
-        means={each: build_duration(runs[each].mask(waits), waits) for each in ("messages", "bytes")},
+        means={name: build_duration(runs[name].mask(waits), waits) for name in ("messages", "bytes")},
     )
     return table.merge(runs[[*by, "formula", "formula_applies"]].drop_duplicates(by), on=by)
 

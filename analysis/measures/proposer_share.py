@@ -51,15 +51,17 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     runs = runs.assign(nodes=count_parties(runs), needed=_count_needed_votes(runs))
-    own, mean = (predicted.of(each).astype(float) for each in (runs, runs.assign(proposer=nan)))
+    of_proposer = predicted.of(runs).astype(float)
+    mean = predicted.of(runs.assign(proposer=nan)).astype(float)
     runs = separate_sizes(runs.assign(theory=mean))
+
     by = factors(runs, *_POINT, "nodes", "needed")
     table = summarise(
         runs,
         by,
         shares={
             "at_once": (runs["round"] == 0).fillna(False),
-            "exact": judge_awaited_event(runs, (runs["proposer_share"] - own).abs() < _ROUNDING),
+            "exact": judge_awaited_event(runs, (runs["proposer_share"] - of_proposer).abs() < _ROUNDING),
         },
         means=("proposer_share", "partner_share", "coalition", "welfare"),
     )

@@ -68,9 +68,11 @@ def protocol_threshold(runs: DataFrame) -> DataFrame:
     by = factors(runs, "protocol", "traitors", "nodes", pooled=ATTACK_FACTORS)
     solved = read_outcome(runs, "solved")
     table = summarise(runs, by, shares={"solved": solved, "unsafe": negate_share(judge_safety(runs))})
+
     points = runs.assign(solved=solved.values).groupby(by, sort=False, dropna=False)
     details = DataFrame([_details(part) for _, part in points]).astype({"first_broken": "Int64"})
     table = table.assign(**details.loc[:, :"least"], **guarantee_counts(runs, by), **details.loc[:, "open":])
+
     others = [name for name in list_key_columns(table) if name != "nodes"]
     return table.assign(
         solved_from=passed_from(table, others, "nodes", 1 - table["solved"]),
@@ -85,7 +87,7 @@ def _details(point: DataFrame) -> dict[str, Any]:
     ended = select_finished_runs(point)
     covered = ended[ended["covered"].astype(bool)]
     broken = covered[is_unsafe(covered) | (covered["termination"] == "violated")]
-    attacks = ended["solved"].groupby([ended[each] for each in ATTACK_FACTORS], sort=False).mean()
+    attacks = ended["solved"].groupby([ended[name] for name in ATTACK_FACTORS], sort=False).mean()
     return {
         "worst": attacks.min(),
         "worst_attack": ", ".join(attacks.sort_values(kind="stable").index[0]) if (attacks < 1).any() else "",

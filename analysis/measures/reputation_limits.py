@@ -12,21 +12,19 @@ __all__ = ["reputation_limits"]
 
 def _select_attacks_in_variants(table: DataFrame) -> DataFrame:
     """Return the most harmful attacks in the markets after the first. `market` says how they differ from it."""
-    points, by = worst(table), settings_of(table)
+    points = worst(table)
+    by = settings_of(table)
     shown = ["market", "rule", "traitors", "gain", "gain_low", "gain_high", "banned_honest"]
     later = points[points.groupby(by, sort=False, dropna=False, observed=True).ngroup() > 0]
     if later.empty:
         return points[shown].reset_index(drop=True)
-    usual, others = (
-        points["market"].iloc[0].split(", "),
-        [each for each in table.columns if each not in by[1:]],
-    )
-    changes = [
-        name_row(
-            table, row, ", ".join(each for each in row["market"].split(", ") if each not in usual), others
-        )
-        for row in later.to_dict("records")
-    ]
+
+    usual = points["market"].iloc[0].split(", ")
+    others = [name for name in table.columns if name not in by[1:]]
+    changes = []
+    for row in later.to_dict("records"):
+        unusual = [setting for setting in row["market"].split(", ") if setting not in usual]
+        changes.append(name_row(table, row, ", ".join(unusual), others))
     return later.assign(market=changes)[shown].reset_index(drop=True)
 
 

@@ -49,9 +49,9 @@ def scaling(runs: DataFrame) -> DataFrame:
     runs = separate_sizes(described(runs))
     by = factors(runs, "ledger", "nodes")
     shares = {name: _share(runs, name) for name in _JUDGED_AS if name in runs.columns}
-    means = (*_MEANS, *(each for each in ("tied_latency", "attack_success") if each in runs.columns))
+    means = (*_MEANS, *(name for name in ("tied_latency", "attack_success") if name in runs.columns))
     theory = predicted.of(runs.drop_duplicates(by)).astype(float).to_numpy()
-    ranges = {each: (0, 1 if each in ("stale", "attack_success") else inf) for each in means}
+    ranges = {name: (0, 1 if name in ("stale", "attack_success") else inf) for name in means}
     return summarise(runs, by, means=means, shares=shares, ranges=ranges).assign(messages_theory=theory)
 
 

@@ -42,9 +42,8 @@ def shards(runs: DataFrame) -> DataFrame:
         ranges = {"unsafe": (0.0, 1.0), "any_unsafe": (0.0, 1.0)}
         return summarise(runs, by, means=_VALUES, ranges=ranges, confidence=confidence)
 
-    theory = DataFrame(
-        predicted.of(runs.drop_duplicates(by)).tolist(), columns=[f"{each}_theory" for each in _VALUES]
-    )
+    columns = [f"{name}_theory" for name in _VALUES]
+    theory = DataFrame(predicted.of(runs.drop_duplicates(by)).tolist(), columns=columns)
     expected = theory["unsafe_theory"]
     table = summary(0.95).assign(**theory)
     return table.assign(within=~mark_significant_rows(summary, "unsafe", expected, expected))

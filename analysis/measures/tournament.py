@@ -48,8 +48,10 @@ def _rank_tactics(met: DataFrame) -> DataFrame:
     sides = ended.pivot_table(index="entry", columns="side", values="utility").reindex(
         index=game.entries, columns=[0, 1]
     )
+
     scores = [DataFrame(game.samples[:, place]).mean(axis=1).dropna() for place in range(len(game.entries))]
-    intervals = np.array([mean_interval(each) for each in scores])
+    intervals = np.array([mean_interval(samples) for samples in scores])
+
     table = DataFrame(
         {
             "entry": game.entries,

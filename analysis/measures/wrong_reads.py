@@ -20,24 +20,26 @@ __all__ = ["wrong_reads"]
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return a row for each protocol and number of servers, with the fewest traitors that caused wrong reads."""
-    by = [each for each in list_key_columns(table) if each not in ("traitors", "conduct")]
+    by = [name for name in list_key_columns(table) if name not in ("traitors", "conduct")]
+
     rows = []
     table = table.assign(protocol=table["protocol"].map(level_labels(table["protocol"])))
     for point, part in table.groupby(by, sort=False, dropna=False):
         wrong = part[part["wrong"] > 0]
-        kept = part[part["covered"] == part["runs"]]
+        covered = part[part["covered"] == part["runs"]]
         worst = part.iloc[int(part["wrong"].fillna(0).argmax())]
-        rows.append(
-            {
-                **dict(zip(by, point, strict=True)),
-                "covered_up_to": kept["traitors"].max(),
-                "wrong_from": wrong["traitors"].min(),
-                "worst": worst["wrong"],
-                "of_these_blank": worst["blank"] if len(wrong) else np.nan,
-                "worst_conduct": worst["conduct"] if len(wrong) else "",
-                "worst_traitors": worst["traitors"] if len(wrong) else np.nan,
-            }
-        )
+        row = {
+            **dict(zip(by, point, strict=True)),
+            "covered_up_to": covered["traitors"].max(),
+            "wrong_from": wrong["traitors"].min(),
+            "worst": worst["wrong"],
+            "of_these_blank": worst["blank"],
+            "worst_conduct": worst["conduct"],
+            "worst_traitors": worst["traitors"],
+        }
+        if not len(wrong):
+            row.update(of_these_blank=np.nan, worst_conduct="", worst_traitors=np.nan)
+        rows.append(row)
     return DataFrame(rows).sort_values("nodes", ascending=False, kind="stable", ignore_index=True)
 
 
@@ -82,26 +84,24 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     """
     runs = separate_sizes(described(runs))
     ended = runs.index.isin(select_finished_runs(runs).index)
-    runs = runs.assign(
-        **{
-            each: runs[each].where(ended, 0).fillna(0)
-            for each in ("answered_reads", "wrong_reads", "blank_reads")
-        },
-    )
+    counts = ["answered_reads", "wrong_reads", "blank_reads"]
+    runs = runs.assign(**{name: runs[name].where(ended, 0).fillna(0) for name in counts})
+
     by = factors(runs, "protocol", "nodes", "traitors", "conduct")
     table = summarise(runs, by, shares={"spoilt": read_outcome(runs, "any_wrong")})
     table = table.rename(columns={"reads": "read_share"})  # `reads` is also the number of answered reads
-    sums = runs.groupby(by, sort=False, dropna=False)[["answered_reads", "wrong_reads", "blank_reads"]].sum()
-    reads, wrong, blank = (sums[each].to_numpy(dtype=int) for each in sums)
-    some = np.where(reads > 0, reads, np.nan)
+
+    sums = runs.groupby(by, sort=False, dropna=False)[counts].sum()
+    reads, wrong, blank = (sums[name].to_numpy(dtype=int) for name in counts)
+    divisor = np.where(reads > 0, reads, np.nan)
     decided = table["runs"] - count_gaps(table, "spoilt", "untested", "inconclusive", "missing")
     observed = decided.where((reads > 0) & table["spoilt_low"].notna(), 0)
-    low, high = share_interval(np.nan_to_num(wrong / some) * observed, observed)
+    low, high = share_interval(np.nan_to_num(wrong / divisor) * observed, observed)
     return table.assign(
         reads=reads,
-        wrong=wrong / some,
+        wrong=wrong / divisor,
         wrong_low=np.where(observed > 0, low, np.nan),
         wrong_high=np.where(observed > 0, high, np.nan),
-        blank=blank / some,
+        blank=blank / divisor,
         **guarantee_counts(runs, by, judge_properties(runs, "consistency", "durability")),
     )

@@ -77,7 +77,7 @@ def is_equilibrium(
     tactics: OwnTactics = _NO_OTHERS,
 ) -> bool:
     """Return True if both parties play the equilibrium of alternating offers."""
-    plays = all(isinstance(each, Equilibrium) for each in (tactic, rivals)) and not tactics.by_name
+    plays = all(isinstance(player, Equilibrium) for player in (tactic, rivals)) and not tactics.by_name
     return plays and isinstance(procedure, AlternatingOffers)
 
 
@@ -104,7 +104,7 @@ def division(domain: Domain, deadline: int | None, break_off: float = 0.0) -> Di
         return None
     if any(one_each("reservation", domain.reservation, 2)):
         return None
-    first, second = (each * (1 - break_off) for each in one_each("discount", domain.discount, 2))
+    first, second = (discount * (1 - break_off) for discount in one_each("discount", domain.discount, 2))
     if first == second == 1 and deadline is None:
         return None
     slack = inf if first == second == 1 else 1 / (1 - first * second)
@@ -133,12 +133,13 @@ def auction_weight(
     """
     if not isinstance(procedure, SealedOffers) or not isinstance(domain, Trade):
         return nan
-    drawn = (*domain.ends, domain.value, domain.cost) == (0, 1, None, None)
-    plays = all(
-        isinstance(each, ChatterjeeSamuelson) and (not each.has_k or each.k == procedure.k)
-        for each in (tactic, rivals)
-    )
-    return procedure.k if drawn and plays and not tactics.by_name else nan
+    is_uniform = (*domain.ends, domain.value, domain.cost) == (0, 1, None, None)
+    plays = _plays_linear_equilibrium(tactic, procedure.k) and _plays_linear_equilibrium(rivals, procedure.k)
+    return procedure.k if is_uniform and plays and not tactics.by_name else nan
+
+
+def _plays_linear_equilibrium(tactic: Tactic, k: float) -> bool:
+    return isinstance(tactic, ChatterjeeSamuelson) and (not tactic.has_k or tactic.k == k)
 
 
 @prediction(Theory.COALITIONS, otherwise=nan)
@@ -176,6 +177,7 @@ def proposer_share(
     plays = (generosity, demand, tremble) == (1, 1, 0)
     if not plays or not isinstance(network, Complete | None) or deadline is not None or needed <= 0:
         return nan
+
     if weights.by_name or probabilities.by_name or discounts.by_name:
         rules = LegislatureScenario.model_construct(
             network=Complete(n=int(nodes)),
@@ -190,5 +192,6 @@ def proposer_share(
         if isinstance(rules, WeightedContinuation):
             kept = rules.equilibrium.kept
             return float(kept @ np.array(rules.game.probabilities) if isna(proposer) else kept[int(proposer)])
+
     shares = _DIVISIONS[recognition](int(nodes), int(needed), discount * (1 - break_off))
     return float(shares[0])

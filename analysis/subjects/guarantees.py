@@ -58,16 +58,15 @@ def guaranteed(runs: DataFrame) -> "Series[Any]":
     """
     kind = find_model_class(runs)
     if kind is not None and "covered" in runs.columns:
-        safety = (each.name for each in kind.properties if each.kind is Kind.SAFETY)
-        names = tuple(each for each in safety if each not in _SESSIONS)
+        safety = (declared.name for declared in kind.properties if declared.kind is Kind.SAFETY)
+        names = tuple(name for name in safety if name not in _SESSIONS)
         if Feature.MESSAGES not in (kind.has or ()):
             names = _LEDGER
         proofs = [names if covered else () for covered in runs["covered"].eq(True).fillna(False)]
         if "imbalance_bound" in runs.columns:
-            limited = runs["imbalance_bound"].notna()
-            proofs = [
-                (*each, "balance") if is_so else each for each, is_so in zip(proofs, limited, strict=True)
-            ]
+            for place, is_limited in enumerate(runs["imbalance_bound"].notna()):
+                if is_limited:
+                    proofs[place] += ("balance",)
     elif kind is not None and Feature.OPINIONS in (kind.has or ()):
         return _resilient.of(runs)
     else:
@@ -80,16 +79,17 @@ def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[st
     """Return the guarantees of W-MSR. The traitors may send different opinions to different neighbours."""
     if not isinstance(rule, WMSR) or network.is_random:
         return ()
+
     built, matrix = build_fixed_network_and_weights(network, weights)
     f = rule.facing(traitors).f or 0
     is_constant = built.changes is None and built.delays is None
-    least, own = (
-        (matrix.other, matrix.own)
-        if isinstance(matrix, EqualWeights)
-        else (matrix.data.min(), matrix.diagonal().min())
-    )
-    if traitors > f or not is_constant or least < 0 or own <= 0:
+    if isinstance(matrix, EqualWeights):
+        least_weight, own_weight = matrix.other, matrix.own
+    else:
+        least_weight, own_weight = matrix.data.min(), matrix.diagonal().min()
+    if traitors > f or not is_constant or least_weight < 0 or own_weight <= 0:
         return ()
+
     try:
         tolerated = tolerated_traitors(built, equivocating=True, time_limit=_SECONDS)
     except (InputError, TimeoutError):  # the network is disconnected, or too large to decide
@@ -137,16 +137,19 @@ def guarantee_counts(
 
     `kept` says whether the guaranteed properties held. By default, these are safety and a guaranteed termination.
     """
-    covered = runs["covered"].eq(True).fillna(False).astype(bool) & runs.index.isin(
-        select_finished_runs(runs).index
-    )
+    is_finished = runs.index.isin(select_finished_runs(runs).index)
+    covered = runs["covered"].eq(True).fillna(False).astype(bool) & is_finished
     if kept is None:
-        kept, broken = judge_safety(runs), is_unsafe(runs) | (runs["termination"] == "violated")
+        kept = judge_safety(runs)
+        broken = is_unsafe(runs) | (runs["termination"] == "violated")
     else:
         broken = kept.values == 0
+
     marks = {"covered": covered, "broken": covered & broken}
     for kind, lacks in kept.gaps.items():
-        if (flags := covered & lacks & ~broken).any():
+        flags = covered & lacks & ~broken
+        if flags.any():
             marks[f"covered_{kind}"] = flags
+
     counts = DataFrame(marks).groupby(number_groups(runs, by)).sum().reset_index(drop=True)
-    return {name: counts[name].astype(int) for name in sorted(marks, key=lambda each: each == "broken")}
+    return {name: counts[name].astype(int) for name in sorted(marks, key=lambda name: name == "broken")}

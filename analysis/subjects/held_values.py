@@ -40,6 +40,7 @@ def held(model: AgreementModel) -> Values | None:
         return None
     if model.has is not None and not model.has:  # agents of a Mesa model are not parties that agree
         return None
+
     recorded = dict(model.party_columns())
     now = recorded.pop("step", np.empty(0)) == model.clock
     recorded.pop("party", None)
@@ -58,11 +59,11 @@ def quantity(model: AgreementModel) -> tuple[str, str]:
         return model.quantity
     if is_society(model):
         return "gains", "1"
-    declared = (item for item in model.party_outcomes.items() if item[0] not in ("step", "party", "label"))
-    name, column = next(
-        (item for item in declared if item[1].dtype.startswith(("bool", "int", "float"))), ("values", None)
-    )
-    return name.replace("_", " "), column.unit if column else "1"
+    for name, column in model.party_outcomes.items():
+        is_numeric = column.dtype.startswith(("bool", "int", "float"))
+        if is_numeric and name not in ("step", "party", "label"):
+            return name.replace("_", " "), column.unit
+    return "values", "1"
 
 
 def kind_of(message: Any) -> str:
@@ -115,7 +116,8 @@ class Trail:
         self.steps: list[int] = []
         self.values: list[Values] = []
         self.counts: list[NDArray[np.int64]] = []
-        self.low, self.width = 0.0, 0.0
+        self.low = 0.0
+        self.width = 0.0
         self.opening: tuple[float, float] | None = None
         self.opening_mean = np.nan
         self.hull: tuple[float, float] | None = None
@@ -130,18 +132,20 @@ class Trail:
         values = held(model)
         if values is None:
             return
+
         if not self.steps:
             honest = np.delete(values, traitors_of(model))
             if len(honest) and np.isfinite(honest).all():
                 self.opening_mean = float(honest.mean())
             ends = hull(honest)
             self.opening = ends if ends and ends[0] < ends[1] else None
+
         shown = shown_opinions(model, values)
         ends = hull(shown)
         if ends:
-            self.hull = (
-                ends if self.hull is None else (min(self.hull[0], ends[0]), max(self.hull[1], ends[1]))
-            )
+            low, high = self.hull or ends
+            self.hull = (min(low, ends[0]), max(high, ends[1]))
+
         self._thin()
         self.steps.append(model.clock)
         if len(values) <= self.FEW:
@@ -157,7 +161,10 @@ class Trail:
 
         first: dict[str, int] = {}
         for _, order, _, sender, what in model.simulation.pending():
-            if sender >= 0 and (kind := kind_of(what)) not in self.kinds:
+            if sender < 0:
+                continue
+            kind = kind_of(what)
+            if kind not in self.kinds:
                 first[kind] = min(order, first.get(kind, order))
         self.kinds += sorted(first, key=lambda kind: first[kind])
 
@@ -169,7 +176,8 @@ class Trail:
         low, high = float(known.min()), float(known.max())
         if not self.width:
             span = high - low or abs(low) or 1.0
-            self.low, self.width = low - 0.02 * span, 1.04 * span / self.BINS
+            self.low = low - 0.02 * span
+            self.width = 1.04 * span / self.BINS
         while low < self.low:
             self.low -= self.BINS * self.width
             self._halve(above=True)
@@ -181,8 +189,8 @@ class Trail:
         """Double the width of the bins. The old range becomes the upper or the lower half of the new range."""
         self.width *= 2
         zeros = np.zeros(self.BINS // 2, dtype=np.int64)
-        pairs = [each.reshape(-1, 2).sum(axis=1) for each in self.counts]
-        self.counts = [np.concatenate([zeros, each] if above else [each, zeros]) for each in pairs]
+        halved = [counts.reshape(-1, 2).sum(axis=1) for counts in self.counts]
+        self.counts = [np.concatenate([zeros, counts] if above else [counts, zeros]) for counts in halved]
 
     def _thin(self) -> None:
         """Keep only steps that are multiples of `every`. Double `every` first if there are too many steps."""

@@ -64,27 +64,26 @@ def spoken(runs: DataFrame) -> DataFrame:
     gains = _gains(runs, models)
     places = {run: place for place, run in enumerate(runs["run"])}
     controls = runs["control"] if "control" in runs.columns else [None] * len(runs)
-    parts = zip(
-        *(read_field_values(runs, each) for each in ("domain", "tactic", "rivals", "tactics")),
-        controls,
-        strict=True,
-    )
+    settings = (read_field_values(runs, name) for name in ("domain", "tactic", "rivals", "tactics"))
+    parts = zip(*settings, controls, strict=True)
+
     rows = []
-    for place, (domain, first, second, own, control) in enumerate(parts):
-        if UNKNOWN in (domain, own):
+    for place, (domain, first, second, tactics, control) in enumerate(parts):
+        if UNKNOWN in (domain, tactics):
             continue
         names = domain.party_names
-        if model := models.get(place):
+        model = models.get(place)
+        if model:
             (pair,) = model.seating.tactics([model.tables[0].nodes[:2]])
-        elif set(own.by_name) <= {"0", "1", *names}:
-            pair = [
-                own.of((str(seat), *names[seat : seat + 1]), each)
-                for seat, each in enumerate((first, second))
-            ]
+        elif set(tactics.by_name) <= {"0", "1", *names}:
+            pair = [tactics.of(("0", *names[:1]), first), tactics.of(("1", *names[1:2]), second)]
         else:  # only the network knows the places of other names
             continue
-        rows += [
-            {
+
+        for seat, speaker in enumerate(pair):
+            if not isinstance(speaker, LanguageModel):
+                continue
+            row = {
                 "place": place,
                 "speaker": str(speaker),
                 "opponent": str(pair[1 - seat]),
@@ -94,15 +93,14 @@ def spoken(runs: DataFrame) -> DataFrame:
                 "gain": gains[place, seat],
                 "control_gain": gains[places[control], seat] if control in places else nan,
             }
-            for seat, speaker in enumerate(pair)
-            if isinstance(speaker, LanguageModel)
-        ]
+            rows.append(row)
+
     if not rows:
         raise InputError(
             "no run has a language model and one other party; use tactic='language-model(model=NAME)' for one party"
         )
-    own_columns = DataFrame(rows)
-    return runs.loc[own_columns.pop("place")].reset_index(drop=True).join(own_columns)
+    of_speakers = DataFrame(rows)
+    return runs.loc[of_speakers.pop("place")].reset_index(drop=True).join(of_speakers)
 
 
 def _with_roles(runs: DataFrame) -> dict[int, Any]:
@@ -114,7 +112,7 @@ def _with_roles(runs: DataFrame) -> dict[int, Any]:
         strict=True,
     )
     # nodes from a file or a list can have the names of roles
-    has_names = [isinstance(each, File | Given) for each in read_field_values(runs, "network")]
+    has_names = [isinstance(network, File | Given) for network in read_field_values(runs, "network")]
     models = {}
     for place, (row, domain, roles) in enumerate(parts):
         if UNKNOWN in (domain, roles):
@@ -128,9 +126,8 @@ def _with_roles(runs: DataFrame) -> dict[int, Any]:
 def _gains(runs: DataFrame, models: dict[int, Any]) -> NDArray[np.float64]:
     """Return the gains of both parties in each run, (runs, 2); NaN if the run did not finish."""
     gains = np.full((len(runs), 2), nan)
-    for place, (row, domain) in enumerate(
-        zip(runs.to_dict("records"), read_field_values(runs, "domain"), strict=True)
-    ):
+    domains = read_field_values(runs, "domain")
+    for place, (row, domain) in enumerate(zip(runs.to_dict("records"), domains, strict=True)):
         if row["status"] != "ok" or domain is UNKNOWN:
             continue
         gains[place] = 0.0
@@ -139,7 +136,7 @@ def _gains(runs: DataFrame, models: dict[int, Any]) -> NDArray[np.float64]:
             rng = Seed(int(row["seed"]), int(row["replicate"])).stream(Purpose.INITIAL)
             bargain = models[place].bargains[0] if place in models else build(domain, rng)
             waited = row["round"] if row["discounting"] == "all" else 0
-            no_deal = [each.reservation * each.discount**waited for each in bargain.profiles[:2]]
+            no_deal = [profile.reservation * profile.discount**waited for profile in bargain.profiles[:2]]
             gains[place] = np.array([row["utility"], row["rival_utility"]]) - no_deal
     return gains
 
@@ -153,9 +150,13 @@ def agrees(text: str, outcome: str, rest: float | None = None) -> float:
     >>> [agrees(text, "price=1200.0") for text in ("I pay $1,200.", "I pay 900, not 1200.", "900 is too low.")]
     [1.0, 0.0, nan]
     """
-    offered = _numbers(re.sub(r"(^|, )[^=,]*=", " ", outcome)) + ([] if rest is None else [rest])
+    offered = _numbers(re.sub(r"(^|, )[^=,]*=", " ", outcome))
+    if rest is not None:
+        offered.append(rest)
+
     clauses = _CLAUSE.split(_OTHER_NUMBERS.sub("", text))
-    said = [number for clause in clauses if not _NO_OFFER.search(clause) for number in _numbers(clause)]
+    proposals = [clause for clause in clauses if not _NO_OFFER.search(clause)]
+    said = [number for clause in proposals for number in _numbers(clause)]
     if not (said and offered):
         return nan
     # a text can round a value to the digits that it shows
@@ -168,5 +169,11 @@ def _rounds_to(value: float, number: float) -> bool:
 
 
 def _numbers(text: str) -> list[float]:
-    found = ((float(digits.replace(",", "")), unit.lower()) for digits, unit in _NUMBER.findall(text))
-    return [number * 1000 if unit else number for number, unit in found if unit in ("", "k")]
+    numbers = []
+    for digits, unit in _NUMBER.findall(text):
+        number = float(digits.replace(",", ""))
+        if not unit:
+            numbers.append(number)
+        elif unit.lower() == "k":
+            numbers.append(number * 1000)
+    return numbers
