@@ -99,24 +99,21 @@ def forecast(
     is_mixed = sellers is not None or _is_mixed(mix, traders)
     if traitors or accidents or is_mixed or network is not None or valuation.is_random:
         return Forecast()
-    schedules, interventions = (
-        valuation.build(),
-        Interventions(ceiling, floor, tax, institution.reserve_price),
-    )
-    markets = [
-        schedules.at(period + 1) for period in range(min(periods, max_steps) if schedules.shocks else 1)
-    ]
-    if any(each.signals for each in markets):
+
+    schedules = valuation.build()
+    interventions = Interventions(ceiling, floor, tax, institution.reserve_price)
+    different_periods = min(periods, max_steps) if schedules.shocks else 1
+    markets = [schedules.at(period + 1) for period in range(different_periods)]
+    if any(market.signals for market in markets):
         return Forecast()
+
     if isinstance(institution, CallAuction) and isinstance(trader, Truthful):
         cleared = _predict_call_auctions(markets, interventions, tick, institution.k)
         return Forecast(cleared.efficiency) if institution.price_rule == "pairs" else cleared
+
     is_random = isinstance(trader, ZeroIntelligence) and not trader.constrained
-    if (
-        isinstance(institution, ContinuousDoubleAuction)
-        and is_random
-        and not (interventions or schedules.shocks)
-    ):
+    is_undisturbed = not (interventions or schedules.shocks)
+    if isinstance(institution, ContinuousDoubleAuction) and is_random and is_undisturbed:
         return Forecast(efficiency=unconstrained_efficiency(schedules))
     return Forecast()
 
@@ -125,14 +122,22 @@ def _predict_call_auctions(
     markets: list[Schedules], interventions: Interventions, tick: float, k: float
 ) -> Forecast:
     """Return the prediction for truthful traders in call auctions with this supply and demand, one in each period."""
-    predicted = [interventions.applied(each, tick) for each in markets]
-    found = [each.equilibrium for each in predicted]
-    greatest, quantity = sum(each.greatest for each in predicted), sum(each.quantity for each in found)
-    is_known = greatest and not any(each.rationed for each in predicted)
-    prices = (each.quantity / quantity * (each.low + k * (each.high - each.low)) for each in found)
-    return Forecast(
-        sum(each.surplus for each in found) / greatest if is_known else nan, sum(prices) if quantity else nan
-    )
+    periods = [interventions.applied(market, tick) for market in markets]
+    equilibria = [period.equilibrium for period in periods]
+
+    efficiency = nan
+    greatest = sum(period.greatest for period in periods)
+    if greatest and not any(period.rationed for period in periods):
+        efficiency = sum(equilibrium.surplus for equilibrium in equilibria) / greatest
+
+    quantity = sum(equilibrium.quantity for equilibrium in equilibria)
+    if not quantity:
+        return Forecast(efficiency)
+    weighted_prices = []
+    for equilibrium in equilibria:
+        price = equilibrium.low + k * (equilibrium.high - equilibrium.low)
+        weighted_prices.append(equilibrium.quantity / quantity * price)
+    return Forecast(efficiency, sum(weighted_prices))
 
 
 @prediction(Theory.MARKET, otherwise=nan)
@@ -168,12 +173,15 @@ def auction_revenue(
     is_disturbed = traitors or accidents or network is not None or Interventions(ceiling, floor, tax)
     if is_disturbed or _is_mixed(mix, traders) or not isinstance(valuation, PrivateValues):
         return nan
-    auction, beliefs = getattr(institution, "format", None), valuation.beliefs
+
+    auction = getattr(institution, "format", None)
+    beliefs = valuation.beliefs
     plays = isinstance(trader, Equilibrium) or (isinstance(trader, Truthful) and auction in _TRUTHFUL)
     if not plays or auction not in beliefs.formats or not isinstance(sellers, Equilibrium | Truthful | None):
         return nan
     if _FEWEST_TICKS * tick > beliefs.high - beliefs.low:
         return nan
+
     beliefs = replace(beliefs, reserve=max(beliefs.reserve, institution.reserve_price or 0.0))
     if beliefs.reserve > beliefs.high:  # the model refuses this
         return nan
@@ -185,7 +193,9 @@ def _revenue(beliefs: Private) -> float:
     """Return the expected revenue of one auction, by scaling the result for values on [0, 1]."""
     from scipy.stats import binom
 
-    n, units, width = beliefs.bidders, beliefs.units, beliefs.high - beliefs.low
+    n = beliefs.bidders
+    units = beliefs.units
+    width = beliefs.high - beliefs.low
     if units == n and beliefs.reserve < beliefs.low:  # no bid loses, so all buyers pay the reserve price
         return n * beliefs.reserve
     reserve = max(beliefs.reserve - beliefs.low, 0) / width
@@ -194,7 +204,9 @@ def _revenue(beliefs: Private) -> float:
 
 
 def _is_mixed(mix: Mix | None, traders: OwnStrategies | None) -> bool:
-    return bool((mix and mix.shares) or (traders and traders.by_name))
+    if mix and mix.shares:
+        return True
+    return bool(traders and traders.by_name)
 
 
 class DealPrices(NamedTuple):
@@ -221,7 +233,7 @@ class DealPrices(NamedTuple):
     @classmethod
     def of(cls, model: AgreementModel) -> "DealPrices":
         """Return the deals of a run that have a price. The run may still be in progress."""
-        deals = [each for each in getattr(model, "deals", ()) if isinstance(each.outcome, float)]
+        deals = [deal for deal in getattr(model, "deals", ()) if isinstance(deal.outcome, float)]
         return cls(
             deals,
             np.array([deal.outcome for deal in deals], dtype=np.float64),
@@ -238,5 +250,5 @@ def is_last(steps: DataFrame) -> "Series[bool]":
 def last_prices(steps: DataFrame) -> DataFrame:
     """Return the mean `price` of the last periods of each run, and whether it has `settled`. The index is the run."""
     prices = steps.loc[is_last(steps), ["run", "price"]].groupby("run")["price"]
-    settled = prices.apply(lambda each: each.value_counts().max() >= _SETTLED)
+    settled = prices.apply(lambda of_run: of_run.value_counts().max() >= _SETTLED)
     return DataFrame({"price": prices.mean(), "settled": settled.astype(bool)})

@@ -30,16 +30,19 @@ def space_of(model: "mesa.Model") -> Any:
 
 def agents_in(model: "mesa.Model") -> "list[tuple[mesa.Agent, Any]]":
     """Return the agents that are in the space of a Mesa model, each with its place."""
-    return [(agent, at) for agent in model.agents if (at := place_of(agent)) is not None]
+    placed = ((agent, place_of(agent)) for agent in model.agents)
+    return [(agent, place) for agent, place in placed if place is not None]
 
 
 def find_ground(model: "mesa.Model") -> set[type]:
     """Return the classes of agents that others stand on, such as grass: they are fixed, or have one in each cell."""
     where = space_of(model)
     cells = len(where.G) if hasattr(where, "G") else getattr(where, "width", 0) * getattr(where, "height", 0)
-    ground, others = set(), set()
+
+    ground = set()
+    others = set()
     for kind, agents in model.agents_by_type.items():
-        places = [place for agent in agents if (place := place_of(agent)) is not None]
+        places = [place for place in map(place_of, agents) if place is not None]
         if len(agents) and not places:
             continue
         is_everywhere = 0 < cells == len(places) == len({*map(str, places)})
@@ -76,17 +79,24 @@ def trait_name(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> str:
 
     The result is empty if the agents have none of these.
     """
+    reporters = _reporters(model)
+    if reporters:
+        return str(next(iter(reporters)))
+
     names = ("state", "type", "gain") if isinstance(model, Society) else ("state", "type")
-    shared = (name for name in names if all(hasattr(agent, name) for agent in agents))
-    return str(next(iter(_reporters(model) or shared), ""))
+    for name in names:
+        if all(hasattr(agent, name) for agent in agents):
+            return name
+    return ""
 
 
 def traits(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> list[Any]:
     """Return the value of `trait_name` for each agent, or else the name of its class."""
-    if reporters := _reporters(model):
+    reporters = _reporters(model)
+    if reporters:
         return [next(iter(reporters.values()))(agent) for agent in agents]
     name = trait_name(model, agents)
-    return [getattr(each, name) if name else type(each).__name__ for each in agents]
+    return [getattr(agent, name) if name else type(agent).__name__ for agent in agents]
 
 
 def _reporters(model: "mesa.Model") -> Any:

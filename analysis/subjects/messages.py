@@ -68,7 +68,8 @@ def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Serie
     >>> passed_from(table, ["protocol"], "nodes", Series([0, 0.1, nan, 0])).tolist()
     [6.0, 6.0, 6.0, 6.0]
     """
-    groups, sizes = number_groups(table, by), table[size].astype(float)
+    groups = number_groups(table, by)
+    sizes = table[size].astype(float)
     last_failure = sizes.where(failures > 0).groupby(groups).transform("max").fillna(-inf)
     return sizes.where((failures == 0) & (sizes > last_failure)).groupby(groups).transform("min")
 
@@ -123,9 +124,10 @@ def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening, trai
     f = traitors if f is None else f
     if str(protocol) != "ben-or" or not isinstance(initial, Bits) or not nodes > 2 * f:
         return Rounds()
+
     n, f = int(nodes), int(f)
     inputs = binom.pmf(np.arange(n + 1), n, initial.p)
     cases = [best_rounds(n), random_rounds(n, f)]
     if n <= LARGEST:
         cases += [worst_rounds(n, f), worst_rounds(n, f, sees_coins=True)]
-    return Rounds(*(float(inputs @ each) for each in cases))
+    return Rounds(*(float(inputs @ by_inputs) for by_inputs in cases))

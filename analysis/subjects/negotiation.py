@@ -81,7 +81,8 @@ class OfferSpace(NamedTuple):
     @classmethod
     def of(cls, table: Table) -> "OfferSpace":
         """Return the offer space of a session."""
-        bargain, theory = table.bargain, solve_bargain(table.bargain)
+        bargain = table.bargain
+        theory = solve_bargain(bargain)
         points = zip(POINTS, theory.points, strict=True)
         return cls(
             outcomes=bargain.utilities[:, :2],
@@ -112,8 +113,8 @@ def session_of(row: Row) -> tuple[Table, tuple[str, str]]:
 
 def bids(table: Table, seat: int) -> Bids:
     """Return the offers of one party of a session. `seat` is the index of the party in the session."""
-    made: list[Any] = [(each.round, each.outcome) for each in table.offers if each.party == seat]
-    return Bids(*np.array(made, dtype=np.intp).reshape(-1, 2).T)
+    offers: list[Any] = [(offer.round, offer.outcome) for offer in table.offers if offer.party == seat]
+    return Bids(*np.array(offers, dtype=np.intp).reshape(-1, 2).T)
 
 
 def examples(result: Result) -> DataFrame:
@@ -150,27 +151,34 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
             f"{asker} needs runs with exactly one seller; use domain=trade, network=star and "
             "roles=\"{0: seller, '*': buyer}\""
         )
-    markets = [runs[each].astype(str) for each in ("network", "domain", "roles")]
+
+    markets = [runs[name].astype(str) for name in ("network", "domain", "roles")]
     buyers = runs["run"].map(sellers.size()).where(is_single)
     is_lacking = ~runs["run"].isin(last["run"])
     buyers = buyers.mask(is_lacking, buyers.groupby(markets).transform("first")).dropna()
     runs = runs.loc[buyers.index]
+
     for name, end in (("least_stable", "stable_low"), ("most_stable", "stable_high")):
         if end in last.columns and last[end].count():
             runs = runs.assign(**{name: runs["run"].map(sellers[end].first())})
     return runs.assign(buyers=buyers.astype(int), seller_gain=runs["run"].map(sellers["gain"].sum()))
 
 
+def _read_cost_and_value(domain: object) -> tuple[Any, Any]:
+    """Return the cost and the value of a trade without discounting; None for both in other domains."""
+    if isinstance(domain, Trade) and domain.discount == 1:
+        return domain.cost, domain.value
+    return None, None
+
+
 def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     """Return the runs with one value and one lower cost, with their number of `sellers`, mean and stable prices."""
-    limits = [
-        (domain.cost, domain.value) if isinstance(domain, Trade) and domain.discount == 1 else (None, None)
-        for domain in read_field_values(runs, "domain")
-    ]
+    limits = [_read_cost_and_value(domain) for domain in read_field_values(runs, "domain")]
     cost, value = DataFrame(limits, runs.index).apply(to_numeric, errors="coerce").T.to_numpy(float)
     runs = runs.assign(cost=cost, surplus=value - cost)[(cost < value) & runs["capacity"].notna()]
     if runs.empty:
         raise InputError(f"{asker} needs roles, a capacity and a domain such as 'trade(value=80, cost=30)'")
+
     require_rows_and_columns(parties, ("side", "gain", "stable_low"), asker)
     last = select_last_steps(parties)
     buys, sells = (last[last["side"] == side] for side in ("buyer", "seller"))
@@ -180,9 +188,11 @@ def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
         "least_stable": (sellers["stable_low"].sum(), buyers["stable_high"].sum()),
         "most_stable": (sellers["stable_high"].sum(), buyers["stable_low"].sum()),
     }
+
     # every deal has the same total gain, so the sellers' share of all gains determines the mean price
     shares = {name: runs["run"].map(sold / (sold + bought)) for name, (sold, bought) in gains.items()}
     runs = runs.assign(**{name: runs["cost"] + runs["surplus"] * share for name, share in shares.items()})
+
     count = runs["run"].map(sellers.size())  # failed runs have no parties
     markets = [runs[name].astype(str) for name in ("network", "roles")]
     return runs.assign(sellers=count.fillna(count.groupby(markets).transform("first")).astype("Int64"))

@@ -111,12 +111,14 @@ def agreement_time(model: Averaging) -> float:
     """
     if len(model.traitors):
         return np.nan
-    found = decay(model)
-    if found is not None:
+    predicted = decay(model)
+    if predicted is not None:
         # the range of opinions is at most sqrt(2) times their disagreement
-        reduction = model.scenario.tolerance / (np.sqrt(2) * found.initial) if found.initial else 1.0
-        return float(steps_to(reduction, found.rate))
-    n, values = model.network.n, set(model.opinions.tolist())
+        reduction = model.scenario.tolerance / (np.sqrt(2) * predicted.initial) if predicted.initial else 1.0
+        return float(steps_to(reduction, predicted.rate))
+
+    n = model.network.n
+    values = set(model.opinions.tolist())
     is_complete = len(model.network.indices) == n * (n - 1)
     is_constant = model.network.changes is None and model.network.delays is None
     if isinstance(model.scenario.rule, Voter) and is_complete and is_constant and len(values) <= 2:
@@ -165,7 +167,8 @@ def shown_opinions(model: "AgreementModel", opinions: Values) -> Values:
     it sends no opinion. The traitor's entry in `opinions` is not used, because it can be the traitor's own opinion,
     which its neighbours do not know. For other models, the result is equal to `opinions`.
     """
-    shown, traitors = np.array(opinions, dtype=np.float64), traitors_of(model)
+    shown = np.array(opinions, dtype=np.float64)
+    traitors = traitors_of(model)
     if hasattr(model, "mean_quotes"):  # much faster if there are many traitors
         shown[traitors] = model.mean_quotes[traitors]
     elif hasattr(model, "quotes"):
@@ -211,7 +214,9 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
             while model.running and model.clock < last:
                 model.step()
                 opinions.append(shown_opinions(model, model.opinions))
-    n, steps = model.network.n, len(opinions)
+
+    n = model.network.n
+    steps = len(opinions)
     roles = np.where(np.isin(np.arange(n), traitors_of(model)), "traitor", "negotiator")
     first = DataFrame(
         {
@@ -255,15 +260,18 @@ def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     widths = (first.max() - first.min()).to_dict()
     last = select_last_steps(honest).groupby("run")["opinion"]
     sizes = {run: _sizes(opinions.to_numpy(), widths[run]) for run, opinions in last}
-    large = {run: np.count_nonzero(each >= _LARGE * each.sum()) for run, each in sizes.items()}
-    theory = [
-        expected_clusters(rule.epsilon, widths[run])
-        if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in widths
-        else np.nan
-        for run, rule in zip(runs["run"], read_field_values(runs, "rule"), strict=True)
-    ]
+    counts = {run: len(of_run) for run, of_run in sizes.items()}
+    large = {run: np.count_nonzero(of_run >= _LARGE * of_run.sum()) for run, of_run in sizes.items()}
+
+    theory = []
+    for run, rule in zip(runs["run"], read_field_values(runs, "rule"), strict=True):
+        if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in widths:
+            theory.append(expected_clusters(rule.epsilon, widths[run]))
+        else:
+            theory.append(np.nan)
+
     return runs.assign(
-        clusters=runs["run"].map({run: len(each) for run, each in sizes.items()}).astype(float),
+        clusters=runs["run"].map(counts).astype(float),
         large=runs["run"].map(large).astype(float),
         theory=np.array(theory, dtype=float),
     )

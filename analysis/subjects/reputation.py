@@ -45,9 +45,8 @@ def reputation_bounds(
     """
     if isna(traitor_names) or isna(mishaps):  # a failed run, or one of an earlier version
         return Bounds()
-    first = valuation.build(np.random.default_rng(0))
-    every = first.stages
-    units = max(len(trader) for each in every for trader in (*each.values, *each.costs))
+    stages = valuation.build(np.random.default_rng(0)).stages
+    units = max(len(trader) for stage in stages for trader in (*stage.values, *stage.costs))
     return bounds(reputation, int(traitor_names), int(mishaps), units)
 
 
@@ -57,9 +56,12 @@ def _rule_name(rule: Any, text: str, escrow: bool) -> str:
     if rule is not UNKNOWN and kind == "accusers":
         limit = ", no limit" if rule.quota is None else f", {plural(rule.quota, 'accusation')} each"
         name = f"Ban by {plural(rule.q, 'accuser')}{limit}"
-        name += "" if rule.record else ", no record"
-        name += "" if rule.forget is None else f", forgotten after {plural(rule.forget, 'period')}"
-        name += f", {rule.deposit_wording}" if rule.deposit else ""
+        if not rule.record:
+            name += ", no record"
+        if rule.forget is not None:
+            name += f", forgotten after {plural(rule.forget, 'period')}"
+        if rule.deposit:
+            name += f", {rule.deposit_wording}"
     return f"{name}, with escrow" if escrow else name
 
 
@@ -82,7 +84,8 @@ def _market(valuation: Any, periods: int, conduct: Any) -> str:
             parts.append("new values in each period" if getattr(valuation, "redraw", False) else changes)
     if conduct is not UNKNOWN:
         for single in conduct.singles:
-            if (wait := getattr(single, "rename", None)) is not None:
+            wait = getattr(single, "rename", None)
+            if wait is not None:
                 parts.append(f"new names after {plural(wait, 'period')}" if wait else "free new names")
     return ", ".join(parts)
 
@@ -95,12 +98,12 @@ def with_rules(runs: DataFrame) -> DataFrame:
     runs = described(runs)
     if "control" in runs.columns:
         is_control = runs["run"] == runs["control"]
-        if ((runs["conduct"] == "honest") | (runs["traitors"] == 0))[is_control].all():
-            before = (
-                runs["honest_gain"].astype(float)
-                - subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
-            )
+        is_without_lies = (runs["conduct"] == "honest") | (runs["traitors"] == 0)
+        if is_without_lies[is_control].all():
+            change = subtract_control_runs(runs, ["honest_gain"])["honest_gain"]
+            before = runs["honest_gain"].astype(float) - change
             runs = runs.assign(honest_due=before)[~is_control]
+
     by = ["valuation", "periods", "conduct"]
     first = runs.drop_duplicates(by)
     markets = map(
@@ -108,7 +111,7 @@ def with_rules(runs: DataFrame) -> DataFrame:
     )
     known = dict(zip(first[by].itertuples(index=False), markets, strict=True))
     return runs.assign(
-        rule=rule_names(runs), market=[known[each] for each in runs[by].itertuples(index=False)]
+        rule=rule_names(runs), market=[known[setting] for setting in runs[by].itertuples(index=False)]
     )
 
 
@@ -124,9 +127,10 @@ def with_profits(runs: DataFrame) -> DataFrame:
 
 def kept_gains(runs: DataFrame, by: Sequence[str], *counts: str) -> DataFrame:
     """Return `gain`, the ratio of the means of `honest_gain` and `honest_due`, some counts, and other gains."""
-    part, whole = runs["honest_gain"].astype(float), runs["honest_due"].astype(float)
-    gain = compute_ratio_terms(part, whole.where(part.notna()), [runs[each] for each in by])
-    means = {"gain": gain, **{each: runs[each].astype(float) for each in counts}}
+    part = runs["honest_gain"].astype(float)
+    whole = runs["honest_due"].astype(float)
+    gain = compute_ratio_terms(part, whole.where(part.notna()), [runs[name] for name in by])
+    means = {"gain": gain, **{name: runs[name].astype(float) for name in counts}}
     means |= {name: runs[name].astype(float) for name in ("traitor_gain", "profit", "peace") if name in runs}
     return summarise(runs, by, means=means, ranges=dict.fromkeys(counts, (0, np.inf)))
 
@@ -141,11 +145,8 @@ def table_of(runs: DataFrame) -> DataFrame:
 
 def settings_of(table: DataFrame) -> list[str]:
     """Return the columns of a table that neither the rule nor the traitors choose."""
-    return [
-        each
-        for each in list_key_columns(table)
-        if each.partition(".")[0] not in ("rule", "traitors", *ATTACK_FACTORS)
-    ]
+    chosen = ("rule", "traitors", *ATTACK_FACTORS)
+    return [name for name in list_key_columns(table) if name.partition(".")[0] not in chosen]
 
 
 def worst(table: DataFrame) -> DataFrame:

@@ -41,7 +41,8 @@ def imbalance_bound(valuation: Valuation, rule: Rule, proofs: bool, traitors: in
 
     The result is NaN if nothing is guaranteed. Random values and costs must have the same numbers of units in all runs.
     """
-    schedules, liars = valuation.build(np.random.default_rng(0)), traitors if conduct.lies else 0
+    schedules = valuation.build(np.random.default_rng(0))
+    liars = traitors if conduct.lies else 0
     if liars and not proofs:
         return nan
     return greatest_imbalance(schedules, liars, ignored(rule.facing(tolerated(schedules.n))))
@@ -79,15 +80,18 @@ class Defences(NamedTuple):
         if self.averaging == "no":
             return self.text
         on = {"trimming": self.averaging == "trimmed", "quorum": self.quorum, "proofs": self.proofs}
-        used, missing = ([name for name in on if on[name] == wanted] for wanted in (True, False))
+        used = [name for name in on if on[name]]
+        missing = [name for name in on if not on[name]]
+        if not missing:
+            return "all defences"
         if len(missing) == 1:
             return f"no {missing[0]}"
-        return {0: "no defences", 1: f"only {used[0] if used else ''}", 3: "all defences"}[len(used)]
+        return f"only {used[0]}" if used else "no defences"
 
 
 BY_NAME = {
-    each.name: each
-    for each in map(Defences._make, product(("no", "trimmed", "plain"), (True, False), (True, False)))
+    defences.name: defences
+    for defences in map(Defences._make, product(("no", "trimmed", "plain"), (True, False), (True, False)))
 }
 """All sets of defences, by their values in the column `defences`."""
 
@@ -121,7 +125,8 @@ def with_lies(runs: DataFrame) -> DataFrame:
     `surplus_before` the gain of all traders, and `trades_before` the number of traded units. They come from the control
     run. Without one, the gains are those that theory predicts, and `trades_before` is missing.
     """
-    liars, honest = runs["traitors"], runs["nodes"] - runs["traitors"]
+    liars = runs["traitors"]
+    honest = runs["nodes"] - liars
     if "control" in runs.columns:
         columns = ["honest_gain", "surplus", "trades"]
         before = runs[columns].astype(float) - subtract_control_runs(runs, columns)

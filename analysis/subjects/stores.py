@@ -89,23 +89,23 @@ def nemeses(runs: DataFrame) -> "Series[str]":
     conduct = runs["conduct"].where(runs["traitors"] > 0, "")
     settings = DataFrame({"conduct": conduct, "channel": runs["channel"]})
     objects = read_field_values(runs, "conduct"), read_field_values(runs, "channel")
-    names = [_name_faults(*each) for each in zip(*objects, conduct, runs["channel"], strict=True)]
+    names = [_name_faults(*faults) for faults in zip(*objects, conduct, runs["channel"], strict=True)]
+
     apart = settings.assign(name=names, protocol=runs["protocol"]).drop_duplicates()
     unclear = set(apart.loc[apart.duplicated(["protocol", "name"]), "name"])
-    labels = level_labels([each for each in (*conduct.unique(), *runs["channel"].unique()) if each])
-    return Series(
-        [
-            f"{name} ({', '.join(labels[each] for each in pair if each)})" if name in unclear else name
-            for name, pair in zip(names, settings.itertuples(index=False, name=None), strict=True)
-        ],
-        index=runs.index,
-        dtype=object,
-    )
+    labels = level_labels([text for text in (*conduct.unique(), *runs["channel"].unique()) if text])
+
+    for place, pair in enumerate(settings.itertuples(index=False, name=None)):
+        if names[place] in unclear:
+            names[place] += f" ({', '.join(labels[text] for text in pair if text)})"
+    return Series(names, index=runs.index, dtype=object)
 
 
 def _name_faults(conduct: Any, channel: Any, conduct_text: str, channel_text: str) -> str:
     """Return a short name for a conduct and a channel. If accord does not know one of them, use its recorded text."""
-    faults = [conduct_text if conduct is UNKNOWN else _conduct_name(conduct)] if conduct_text else []
+    faults = []
+    if conduct_text:
+        faults.append(conduct_text if conduct is UNKNOWN else _conduct_name(conduct))
     if channel is UNKNOWN:
         faults.append(channel_text)
     else:

@@ -44,10 +44,12 @@ _EQUAL = 1e-9  # smaller differences between utilities are rounding errors
 
 def require_two_sides(runs: DataFrame, asker: str) -> None:
     """Raise InputError if some parties had neither `tactic` nor `rivals`. The frame must come from `described`."""
-    own = [each for each in runs["tactics"].unique() if each != "{}"] if "tactics" in runs.columns else []
-    if own:
+    if "tactics" not in runs.columns:
+        return
+    others = [tactics for tactics in runs["tactics"].unique() if tactics != "{}"]
+    if others:
         raise InputError(
-            f"{asker} compares `tactic` with `rivals`, but some parties have other tactics (tactics={own[0]}); "
+            f"{asker} compares `tactic` with `rivals`, but some parties have other tactics (tactics={others[0]}); "
             "select the runs without them, or use the frame of parties"
         )
 
@@ -87,23 +89,22 @@ def _encounters(runs: DataFrame) -> DataFrame:
             "a tournament needs tactics that were used on both sides, but there are no such tactics; sweep `tactic` "
             "and `rivals` over the same tactics"
         )
+
     runs = runs[runs["tactic"].isin(both) & runs["rivals"].isin(both)]
     several = "replicate" in runs.columns and runs["replicate"].nunique() > 1
-    kept = runs[[each for each in ("status",) if each in runs.columns]].assign(
+    status = ["status"] if "status" in runs.columns else []
+    shared = runs[status].assign(
         agreed=read_outcome(runs, "deal_share").values,
         cut=is_cut(runs),
         sample=runs["replicate" if several else "domain"],
     )
-    sides = [("tactic", "rivals", "utility"), ("rivals", "tactic", "rival_utility")]
-    return concat(
-        [
-            kept.assign(
-                entry=runs[entry], opponent=runs[opponent], side=side, utility=runs[utility].astype(float)
-            )
-            for side, (entry, opponent, utility) in enumerate(sides)
-        ],
-        ignore_index=True,
-    )
+
+    columns_by_side = [("tactic", "rivals", "utility"), ("rivals", "tactic", "rival_utility")]
+    sides = []
+    for side, (entry, opponent, utility) in enumerate(columns_by_side):
+        utilities = runs[utility].astype(float)
+        sides.append(shared.assign(entry=runs[entry], opponent=runs[opponent], side=side, utility=utilities))
+    return concat(sides, ignore_index=True)
 
 
 def table_of_games(runs: DataFrame, table: Callable[[DataFrame], DataFrame]) -> DataFrame:
@@ -124,10 +125,11 @@ def table_of_games(runs: DataFrame, table: Callable[[DataFrame], DataFrame]) -> 
     games = [(key, part) for key, part in games if set(part["tactic"]) & set(part["rivals"])]
     if not games:
         return _without_zeros(table(_encounters(runs)))
+
     tables = []
     for key, part in games:
-        found = table(_encounters(part))
-        tables.append(DataFrame([key] * len(found), columns=by).join(found))
+        of_game = table(_encounters(part))
+        tables.append(DataFrame([key] * len(of_game), columns=by).join(of_game))
     return _without_zeros(concat(tables, ignore_index=True))
 
 
@@ -214,12 +216,15 @@ def payoffs(met: DataFrame) -> Payoffs:
     if len(ended) < len(met) and "side" in met.columns:
         sides = met.assign(utility=met["utility"].where(met["status"] == "ok"))
         ended = sides.groupby([*by, "side"], sort=False)["utility"].mean().reset_index()
-        ended = ended[ended.groupby(by)["utility"].transform(lambda each: each.notna().all()).astype(bool)]
+        is_complete = ended.groupby(by)["utility"].transform(lambda column: column.notna().all())
+        ended = ended[is_complete.astype(bool)]
+
     table = ended.groupby(by, sort=False)["utility"].mean().reset_index()
-    entries, samples = (each.unique().tolist() for each in (met["entry"], table["sample"]))
+    entries = met["entry"].unique().tolist()
+    samples = table["sample"].unique().tolist()
     values = np.full((max(len(samples), 1), len(entries), len(entries)), np.nan)
     sample = Index(samples).get_indexer(table["sample"])
-    row, column = (Index(entries).get_indexer(table[each]) for each in ("entry", "opponent"))
+    row, column = (Index(entries).get_indexer(table[name]) for name in ("entry", "opponent"))
     values[sample, row, column] = table["utility"]
     return Payoffs(entries, values)
 
@@ -234,12 +239,14 @@ def have_two_roles(met: DataFrame) -> bool:
     roles = [payoffs(met[met["side"] == side]) for side in (0, 1)]
     if sorted(roles[0].entries) != sorted(roles[1].entries) or len(roles[0].samples) != len(roles[1].samples):
         return False
-    order = [roles[1].entries.index(each) for each in roles[0].entries]
+
+    order = [roles[1].entries.index(entry) for entry in roles[0].entries]
     apart = (roles[0].samples - roles[1].samples[:, order][:, :, order]).reshape(len(roles[0].samples), -1)
     apart = apart[:, ~np.isnan(apart).any(axis=0)]
     count, pairs = apart.shape
     if not pairs:
         return False
+
     mean = np.abs(apart.mean(axis=0))
     noise = apart.std(axis=0, ddof=1) / np.sqrt(count) if count > 1 else np.zeros(pairs)
     least = stdtrit(max(count - 1, 1), 1 - _ERROR / 2 / pairs) * noise
