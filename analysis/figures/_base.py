@@ -212,7 +212,8 @@ class Figure:
         chosen, choice = self._chosen(portable)
         panels = panels_of(chosen, self.rows, self.columns)
         if len(panels) > 1:
-            name = next(each for each in (self.rows, self.columns) if each and len(split(chosen, each)) > 1)
+            factors = filter(None, (self.rows, self.columns))
+            name = next(factor for factor in factors if len(split(chosen, factor)) > 1)
             part = f"the rows of figures[{self._name!r}].cases(result) that have one level of {name}"
             if name in result.factors:
                 part = f"one level, as in result.select({name}={result.runs[name].tolist()[0]!r})"
@@ -220,6 +221,7 @@ class Figure:
                 f"ax is one panel, but figure {self._name} needs {len(panels)}, because {name} varies; leave out "
                 f"ax, or draw {part}"
             )
+
         with _show_names_of(portable):
             self._panel(chosen, ax, choice, options)
         return ax
@@ -238,19 +240,19 @@ class Figure:
         require_rows_and_columns(frame, self.needs, f"figure {self._name}")
         if ax is None:
             ax = axes(width or (PAGE if self._wide else COLUMN), self.aspect)
+
         # `cases` returns settings as categories, which have no smallest value
-        plain = {
-            name: each.cat.categories.dtype
-            for name, each in frame.select_dtypes("category").items()
-            if not each.cat.ordered and each.notna().all()
-        }
+        plain = {}
+        for name, column in frame.select_dtypes("category").items():
+            if not column.cat.ordered and column.notna().all():
+                plain[name] = column.cat.categories.dtype
         frame = frame.reset_index(drop=True).astype(plain)
+
         with style(), explain_missing_columns(frame, f"figure {self._name}"):
             runs = spell_out_objects(merge_object_texts(frame))
             runs, thinned = select_unmixed_runs(runs, self._places(runs), self.combines)
-            self._panel(
-                runs, ax, describe_shown_levels(frame, frame.loc[runs.index], self.combines, thinned), options
-            )
+            choice = describe_shown_levels(frame, frame.loc[runs.index], self.combines, thinned)
+            self._panel(runs, ax, choice, options)
             if width is not None:
                 fit(cast("Page", ax.figure), [ax], self.aspect)
         return ax
@@ -262,7 +264,8 @@ class Figure:
         from ..styles.style import COLUMN, font_size, recolour, style
 
         page = cast("Page", ax.figure)
-        earlier, formulas = page.findobj(), formulas_in(page)
+        earlier = page.findobj()
+        formulas = formulas_in(page)
         with style():
             formulas |= self._painted(frame, ax, options)
             if choice:
@@ -279,19 +282,14 @@ class Figure:
         if self._paint.__module__.startswith(f"{__package__}."):
             keep_in_legend(ax)
             return set()
-        texts = frame.select_dtypes(exclude="number")
-        data = {
-            str(each).casefold()
-            for name in texts
-            for each in texts[name].astype(str).unique()
-            if "$" in str(each)
-        }
-        labels = {str(each) for each in ax.get_legend_handles_labels()[1]}
-        return {
-            text
-            for text in formulas_in(ax.figure) | labels
-            if not any(each in text.casefold() for each in data)
-        }
+
+        data = _find_texts_with_dollars(frame)
+        labels = {str(label) for label in ax.get_legend_handles_labels()[1]}
+        formulas = set()
+        for text in formulas_in(ax.figure) | labels:
+            if not any(value in text.casefold() for value in data):
+                formulas.add(text)
+        return formulas
 
     def cases(self, result: "Result") -> "DataFrame":
         """Return the frame that a page shows for a result.
@@ -319,33 +317,38 @@ class Figure:
         name = f"figure {self._name}"
         require_model_declarations(result, self.features, self.theory, name)
         warn_of_changed_parts(result)
-        every = select_finished_runs(result.runs)
-        require_rows_and_columns(every, (), name)
+        finished = select_finished_runs(result.runs)
+        require_rows_and_columns(finished, (), name)
+
         with explain_missing_columns(result.runs, name):
-            runs = self._cases(result) if self._cases else described(every)
+            runs = self._cases(result) if self._cases else described(finished)
             require_rows_and_columns(runs, (), name)
             runs = spell_out_objects(runs.reset_index(drop=True))
-            panels = [each for each in (self.rows, self.columns) if each in runs.columns]
+            panels = [factor for factor in (self.rows, self.columns) if factor in runs.columns]
             places = runs[panels].join(self._places(runs).drop(columns=panels, errors="ignore"))
             runs, thinned = select_unmixed_runs(runs, places, self.combines)
-            for each in panels:
-                if runs[each].nunique() > _PANELS:
-                    runs = runs[runs[each].isin(runs[each].unique()[:_PANELS])]
+            for factor in panels:
+                if runs[factor].nunique() > _PANELS:
+                    runs = runs[runs[factor].isin(runs[factor].unique()[:_PANELS])]
             frame = runs
             if self._record is not None:
                 frame = self._record(result, runs)
             elif self.frame != "runs":
                 frame = join_run_settings(result, self.frame, runs)
         require_rows_and_columns(frame, self.needs, name)
-        numbers = [*runs["run"], *(runs["control"] if self._compares and "control" in runs.columns else ())]
-        shown = every[every["run"].isin(numbers)]
+
+        numbers = [*runs["run"]]
+        if self._compares and "control" in runs.columns:
+            numbers.extend(runs["control"])
+        shown = finished[finished["run"].isin(numbers)]
         counts = {
             "runs": len(shown),
-            "failed": len(result.runs) - len(every),
-            "cut": is_cut(every)[shown.index].sum(),
+            "failed": len(result.runs) - len(finished),
+            "cut": is_cut(finished)[shown.index].sum(),
         }
+
         with _show_names_of(result):
-            choice = describe_shown_levels(every, shown, self.combines, thinned)
+            choice = describe_shown_levels(finished, shown, self.combines, thinned)
         sentences = (choice, describe_endings(DataFrame([counts])))
         return frame, " ".join(filter(None, sentences))
 
@@ -358,7 +361,7 @@ class Figure:
         names = self.separates
         if names is None:
             names = [*list_settings(find_model_class(frame), self.needs), "nodes"]
-        return frame[[each for each in names if each in frame.columns]]
+        return frame[[name for name in names if name in frame.columns]]
 
     @count_as_one_call
     def page(self, result: "Result", *, width: float | None = None, **options: Any) -> "Page":
@@ -400,6 +403,13 @@ class Figure:
 
     def __repr__(self) -> str:
         return f"<figure {self._name}>"
+
+
+def _find_texts_with_dollars(frame: "DataFrame") -> set[str]:
+    """Return the values of a frame that matplotlib could mistake for formulas, in small letters."""
+    texts = frame.select_dtypes(exclude="number")
+    values = (str(value) for name in texts for value in texts[name].astype(str).unique())
+    return {value.casefold() for value in values if "$" in value}
 
 
 def _show_names_of(result: "Result") -> AbstractContextManager[None]:

@@ -48,7 +48,7 @@ def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _SHOWN.tit
     bar.set_label(f"{title} (share of runs)")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
-    if any(each.get_label() == UNDECIDED_LABEL for ax in drawn for each in ax.patches):
+    if any(patch.get_label() == UNDECIDED_LABEL for ax in drawn for patch in ax.patches):
         label = f"{UNDECIDED_LABEL}: inconclusive (range) or not tested (?)"
         page.legend([Patch(**UNDECIDED_LOOK)], [label], loc="outside lower center")
 
@@ -62,6 +62,7 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
     labels = level_labels(share.index)
     percent = 100 * np.array([share, upper], dtype=float)
     percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent).round()
+
     ax.set_facecolor("#f0f0f0")
     heat_map(
         share.to_numpy(dtype=float),
@@ -77,7 +78,8 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
         ax.fill_between(
             [column, column + 1], row, row + 1, hatch="////", facecolor="none", edgecolor=GREY, linewidth=0
         )
-    counts = [str(each) for each in share.columns]
+
+    counts = [str(count) for count in share.columns]
     stride = 1 + len("".join(counts)) // _LETTERS
     ax.set_xticks(np.arange(len(counts))[::stride] + 0.5, counts[::stride])
     ax.set_yticks(np.arange(len(labels)) + 0.5, list(labels.values()))

@@ -39,15 +39,15 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
         `run`, `step`, `role`, `opinion` and `rule`. Rules without a confidence bound are left out.
     """
     runs = parties.drop_duplicates("run")
-    given = [
-        getattr(rule, "epsilon", None) for rule in read_field_values(runs, "rule")
-    ]  # also one for each party
-    bounds = np.array([each if isinstance(each, float) else np.nan for each in given], dtype=float)
+    epsilons = [getattr(rule, "epsilon", None) for rule in read_field_values(runs, "rule")]
+    # a rule with one bound for each party is left out too
+    bounds = np.array([bound if isinstance(bound, float) else np.nan for bound in epsilons], dtype=float)
     if np.isnan(bounds).all():
         raise InputError(
             "figure clusters needs a rule with a confidence bound; sweep rule=hegselmann-krause or rule=deffuant"
         )
     runs = with_clusters(runs.assign(epsilon=bounds).dropna(subset="epsilon"), parties)
+
     names = runs["rule"].str.partition("(")[0]
     for (colour, marker), (name, label) in zip(_LOOKS, level_labels(names).items(), strict=False):
         means = runs[names == name].groupby("epsilon")["large"].mean()
@@ -55,6 +55,7 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
     expected = runs.dropna(subset="theory").groupby("epsilon")["theory"].mean()
     if len(expected):
         ax.plot(expected.index, expected, "--", color=BLACK, linewidth=0.9, label=_THEORY_LABEL)
+
     ax.yaxis.set_major_locator(MaxNLocator(integer=True))
     ax.set_ylim(bottom=0)
     ax.set_xlabel("Confidence bound ε")

@@ -94,7 +94,8 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
         .pivot_table(index="own", columns="other", values="value", dropna=False)
         for values in (shown, deals, is_open)
     )
-    own, other = (np.asarray(each, dtype=float) for each in (table.index, table.columns))
+    own = np.asarray(table.index, dtype=float)
+    other = np.asarray(table.columns, dtype=float)
 
     ax.pcolormesh(
         np.arange(len(other) + 1) - 0.5,
@@ -129,11 +130,8 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
 
 def _betas(runs: DataFrame) -> DataFrame:
     """Return the beta of each party, as `own` and `other`; NaN for tactics that are not time-dependent."""
-    sides = {
-        side: [
-            each.beta if isinstance(each, TimeDependent) else np.nan
-            for each in read_field_values(runs, field)
-        ]
-        for side, field in (("own", "tactic"), ("other", "rivals"))
-    }
+    sides = {}
+    for side, field in (("own", "tactic"), ("other", "rivals")):
+        tactics = read_field_values(runs, field)
+        sides[side] = [tactic.beta if isinstance(tactic, TimeDependent) else np.nan for tactic in tactics]
     return DataFrame(sides, index=runs.index, dtype=float)

@@ -40,7 +40,9 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
     """
     table, names = session_of(runs.iloc[0].to_dict())
     for seat, (colour, name) in enumerate(zip(_COLOURS, names, strict=True)):
-        profile, own, other = table.profiles[seat], bids(table, seat), bids(table, 1 - seat)
+        profile = table.profiles[seat]
+        own = bids(table, seat)
+        other = bids(table, 1 - seat)
         ax.plot(
             own.rounds + 1, own.worth(profile), "-", color=colour, linewidth=1.2, label=f"{name}'s offers"
         )
@@ -51,6 +53,7 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
         if aspiration is not None:
             ax.plot(*aspiration, "--", color=colour, linewidth=0.8, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.8, label="Aspiration level (theory)")
+
     deal = table.deal
     if deal is not None and deal.outcome is not None:
         for seat, colour in enumerate(_COLOURS):
@@ -63,6 +66,7 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
                 markersize=7,
                 zorder=4,
             )
+
     ax.set_xlabel("Round")
     ax.set_ylabel("Own utility")
 
@@ -73,12 +77,15 @@ def _aspiration(table: Table, seat: int) -> tuple[np.ndarray, np.ndarray] | None
     The result is None for other tactics, and if there is no deadline. A party has no aspiration level in rounds in
     which no outcome is acceptable to it.
     """
-    tactic, profile, deadline = table.tactics[seat], table.profiles[seat], table.deadline
+    tactic = table.tactics[seat]
+    profile = table.profiles[seat]
+    deadline = table.deadline
     if not isinstance(tactic, TimeDependent) or deadline is None:
         return None
+
     rounds = np.linspace(0, deadline, 300)
     curve = polynomial if tactic.form == "polynomial" else exponential
     conceded = curve(rounds, tactic.beta, k=tactic.k, deadline=deadline)
-    floors = np.array([tactic.lowest(table.in_round(profile, each)) for each in rounds.tolist()])
+    floors = np.array([tactic.lowest(table.in_round(profile, time)) for time in rounds.tolist()])
     wanted = profile.best - conceded * (profile.best - floors)
     return rounds + 1, np.where(floors <= profile.best, wanted, np.nan)

@@ -57,12 +57,13 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     runs = described(runs)
     faulty = to_numeric(runs["f"], errors="coerce").fillna(runs["traitors"]).astype(int)
     point = ["protocol", "connectivity"]
-    by = [*point, *(each for each in ADVERSE_FACTORS if each in runs.columns)]
+    by = [*point, *(name for name in ADVERSE_FACTORS if name in runs.columns)]
     attacks = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})
-    points = [attacks[each] for each in point]
+    points = [attacks[name] for name in point]
     if "solved_upper" in attacks.columns:  # another attack can be the worst if its inconclusive runs succeed
         attacks["solved_upper"] = attacks["solved_upper"].groupby(points).transform("min")
     worst = attacks.loc[attacks["solved"].fillna(np.inf).groupby(points, sort=False).idxmin()]
+
     labels = level_labels(runs["protocol"])
     for place, (protocol, label) in enumerate(labels.items()):
         colour, marker = _MARKS[place % len(_MARKS)]
@@ -74,11 +75,13 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
         mark_undecided(ax, x, solved, False, marker, colour)
         mark_range(ax, x, part, "solved", colour)
         ax.errorbar(x, solved, interval, color=colour, elinewidth=0.7, linestyle="none", alpha=0.6, zorder=2)
+
     left, right = runs["connectivity"].min() - 0.5, runs["connectivity"].max() + 0.5
     for needed in sorted(set(needed_connectivity.of(runs.assign(faulty=faulty)).astype(int))):
         ax.axvspan(min(needed - 0.5, right), right, color=GREY, alpha=0.13, linewidth=0, zorder=0)
         ax.axvline(needed - 0.5, color=BLACK, linestyle="--", linewidth=0.9, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Proven bound")
+
     ax.set_xlim(left, right)
     ax.set_ylim(-0.04, 1.04)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))

@@ -55,6 +55,7 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
         expected = predicted.of(part.drop_duplicates("rounds"))
         shade = _SHADES[place % len(_SHADES)]
         at = points["rounds"].astype(float) * 1.06 ** (place - (len(copies) - 1) / 2)
+
         for column, (name, (colour, label)) in enumerate(_QUANTITIES.items()):
             look: dict[str, Any] = {"color": colour, "alpha": shade}
             ax.vlines(at, points[f"{name}_low"], points[f"{name}_high"], linewidth=1.4, **look)
@@ -62,7 +63,8 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
             label = label if len(copies) == 1 else f"{label}, r = {number}"
             marker = _MARKERS[place % len(_MARKERS)]
             ax.plot(at, points[name], marker, markersize=3.5, label=label, **look)
-            ax.plot(at, [each[column] for each in expected], "--", linewidth=0.9, zorder=1, **look)
+            ax.plot(at, [attack[column] for attack in expected], "--", linewidth=0.9, zorder=1, **look)
+
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     log_axis(ax, runs["rounds"])
     ax.set_ylim(-0.03, 1.03)

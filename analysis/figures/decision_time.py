@@ -28,7 +28,7 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
 
     The column `waits` marks the runs in which some honest party had not decided. They have no `last_decision`.
     """
-    runs = runs.assign(stable=[each.since for each in find_stability.of(runs)])
+    runs = runs.assign(stable=[stability.since for stability in find_stability.of(runs)])
     waits = runs["termination"] != "held" if "termination" in runs.columns else runs["last_decision"].isna()
     runs = runs.assign(waits=waits, last_decision=runs["last_decision"].astype(float).mask(waits))
     runs = runs[np.isfinite(runs["stable"]) & (runs["last_decision"].notna() | runs["waits"])]
@@ -42,8 +42,8 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
 
 def _places(runs: DataFrame) -> DataFrame:
     """Return the stabilisation time, which is the position on the horizontal axis, and the settings of the marks."""
-    kinds = [each for each in ("traitors", "conduct") if each in runs.columns]
-    return runs[kinds].assign(stable=[each.since for each in find_stability.of(runs)])
+    kinds = [name for name in ("traitors", "conduct") if name in runs.columns]
+    return runs[kinds].assign(stable=[stability.since for stability in find_stability.of(runs)])
 
 
 @figure(
@@ -80,6 +80,7 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
     ]
     runs = runs.assign(case=cases)
     cases = list(dict.fromkeys(runs.sort_values("traitors", kind="stable")["case"]))
+
     for place, case in enumerate(cases):
         colour = colour_of(place)
         for at, part in runs[runs["case"] == case].groupby("stable"):
@@ -91,6 +92,7 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
             ax.plot(x, mean["after"], marker_of(place), color=colour, markersize=3.5, zorder=3)
             mark_undecided(ax, [x], [mean["after"]], [part["waits"].any()], marker_of(place), colour)
         ax.plot([], [], marker_of(place), color=colour, markersize=3.5, label=case)
+
     ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
     expected = _predict_faultless_time(runs)
     if expected is not None:
@@ -102,8 +104,10 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
             zorder=0,
             label="Without faults, at the delay bound",
         )
-    if count := int(runs["waits"].sum()):
+    count = int(runs["waits"].sum())
+    if count:
         note(ax, f"Some party had not decided in {count:,} of {plural(len(runs), 'run')}.")
+
     ax.set_xticks(times)
     ax.set_xlabel("Stabilisation time (rounds)")
     ax.set_ylabel("Last decision after stabilisation (rounds)")
@@ -121,14 +125,11 @@ def _predict_faultless_time(runs: DataFrame) -> float | None:
     if not {"nodes", "f"} <= set(runs.columns):
         return None
     settings = runs.drop_duplicates(["protocol", "nodes", "f", "traitors", "channel"])
-    points = zip(
-        *(settings[each] for each in ("protocol", "nodes", "f", "traitors")),
-        find_stability.of(settings),
-        strict=True,
-    )
-    known = [
-        (delays(protocol, int(n), int(traitors if isna(f) else f)), kept.bound)
-        for protocol, n, f, traitors, kept in points
-    ]
-    longest = max((count * bound for count, bound in known if count is not None), default=None)
+    points = settings[["protocol", "nodes", "f", "traitors"]].itertuples(index=False)
+    times = []
+    for (protocol, n, f, traitors), stability in zip(points, find_stability.of(settings), strict=True):
+        count = delays(protocol, int(n), int(traitors if isna(f) else f))
+        if count is not None:
+            times.append(count * stability.bound)
+    longest = max(times, default=None)
     return None if longest == float("inf") else longest

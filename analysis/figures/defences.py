@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from typing import Any
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -30,35 +31,43 @@ _MISSING = {(True, False): GREEN, (False, True): ORANGE, (False, False): PURPLE}
 _RANDOM, _CHOSEN = "Liars have random places", "Liars choose their places"
 
 
+def _count_differences(first: Sequence[object], second: Sequence[object]) -> int:
+    return sum(one != other for one, other in zip(first, second, strict=True))
+
+
 def _cases(result: Result) -> DataFrame:
     """Return the runs of each panel. The columns `part` and `whole` have the terms of the ratio that it shows."""
     needs = ("honest_gain", "surplus", "price_bias", "stolen", "trades")
     runs = with_lies(spell_out_objects(require_finished_runs(result, needs, "figure defences")))
     if (runs["faulty_servers"] == 0).any():
         runs = runs[runs["faulty_servers"] == 0]
+
     sets = [BY_NAME[name] for name in runs["defences"].unique()]
     if len(sets) > _LINES:
-        near = [each.name for each in sets if sum(a != b for a, b in zip(each, sets[0], strict=True)) <= 1]
+        near = [used.name for used in sets if _count_differences(used, sets[0]) <= 1]
         runs = runs[runs["defences"].isin(near)]
+
     part, whole = harms(runs)["gain"]
     runs = runs.assign(part=part, whole=whole, market=_markets(runs))
     places = (runs["placement"] == "random").map({True: _RANDOM, False: _CHOSEN})
     lied = runs["traitors"] > 0
     # the runs without liars are the start of the lines in both panels
-    panels = [runs[~lied | (places == each)].assign(places=each) for each in places[lied].unique()]
+    panels = [runs[~lied | (places == title)].assign(places=title) for title in places[lied].unique()]
     cases: DataFrame = concat(panels or [runs.assign(places="")], ignore_index=True)
     return cases
 
 
 def _markets(runs: DataFrame) -> "Series[str]":
     """Return the title of the market of each run, with its network if this varies."""
-    titles, first = level_labels(runs["valuation"]), runs.drop_duplicates("valuation")
+    titles = level_labels(runs["valuation"])
+    first = runs.drop_duplicates("valuation")
     for level, valuation in zip(first["valuation"], read_field_values(first, "valuation"), strict=True):
         if valuation is not UNKNOWN:
             with suppress(InputError):  # the file of a market can be lost
                 market = valuation.build(np.random.default_rng(0))
                 sides = f"{plural(market.buyers, 'buyer')}, {plural(market.sellers, 'seller')}"
                 titles[level] = f"{sides} ({titles[level]})"
+
     markets: Series[str] = runs["valuation"].map(titles).astype(str)
     networks = runs["network"].map(str).where(runs["network"].notna(), "everybody")
     return markets + "\n" + networks.map(level_labels(networks)) if networks.nunique() > 1 else markets
@@ -117,29 +126,28 @@ def defences(runs: DataFrame, *, ax: Axes) -> None:
         ratio of the columns `part` and `whole` if the frame has them.
     """
     ax.set_ylabel("Gains that honest\ntraders keep" if "part" in runs.columns else "Efficiency")
-    by = ["traitors", *(each for each in ("conduct", "placement") if each in runs.columns)]
+    by = ["traitors", *(column for column in ("conduct", "placement") if column in runs.columns)]
     names = named_defences(runs)
-    for name in (each for each in BY_NAME if each in set(names)):
-        part, used = runs[names == name], BY_NAME[name]
+    for name, used in BY_NAME.items():
+        if name not in set(names):
+            continue
+        part = runs[names == name]
         marks = _summarise_ratio(part, by).dropna(subset="ratio")
         marks = marks.sort_values(["traitors", "ratio"], kind="stable").drop_duplicates("traitors")
+
         colour, marker, width = _AVERAGING[used.averaging]
         colour = _MISSING.get((used.quorum, used.proofs), colour)
-        is_whole = used.quorum and used.proofs
-        ax.plot(
-            marks["traitors"],
-            marks["ratio"],
-            color=colour,
-            marker=marker,
-            linewidth=width if is_whole else 1.3,
-            markersize=2 + 1.5 * width if is_whole else 4,
-            markerfacecolor=colour if is_whole else "white",
-            label=used.text.capitalize(),
-        )
+        look: dict[str, Any] = {"linewidth": 1.3, "markersize": 4, "markerfacecolor": "white"}
+        if used.quorum and used.proofs:
+            look = {"linewidth": width, "markersize": 2 + 1.5 * width, "markerfacecolor": colour}
+        label = used.text.capitalize()
+        ax.plot(marks["traitors"], marks["ratio"], color=colour, marker=marker, label=label, **look)
+
         # with few replicates, intervals can be very long, so they do not extend the axis
         limits = min(0.0, marks["ratio"].min()), max(1.0, marks["ratio"].max())
-        low, high = (marks[each].clip(*limits) for each in ("ratio_low", "ratio_high"))
+        low, high = (marks[end].clip(*limits) for end in ("ratio_low", "ratio_high"))
         ax.vlines(marks["traitors"], low, high, color=colour, linewidth=0.8, alpha=0.7)
+
     ax.update_datalim([(0, 0), (0, 1)])
     ax.autoscale_view()
     ax.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))

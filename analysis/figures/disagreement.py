@@ -41,9 +41,9 @@ def _steps(result: Result, runs: DataFrame) -> DataFrame:
     if "disagreement" not in steps.columns:
         return join_run_settings(result, "steps", runs)  # the error then lists all columns
     rows = settings.index.get_indexer(Index(steps["run"]))
-    added = [each for each in settings.columns if each not in steps.columns]
+    added = [name for name in settings.columns if name not in steps.columns]
     # with missing values, categories would turn integers into floats
-    settings = settings[added].astype({each: "category" for each in added if not settings[each].hasnans})
+    settings = settings[added].astype({name: "category" for name in added if not settings[name].hasnans})
     return concat([steps, settings.reset_index(drop=True).take(rows).set_axis(steps.index)], axis=1)
 
 
@@ -85,6 +85,7 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
     ax.autoscale_view()
     ax.set_yscale("log")
     ax.set_xlim(0, max(end, 1))
+
     limits = ax.get_ylim()
     for place, (_, part) in enumerate(cases):
         lines = _theory(part)
@@ -96,6 +97,7 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label=label)
             limits = limits[0], max(limits[1], 2 * slowest[0])
     ax.set_ylim(limits)
+
     ax.set_xlabel("Step")
     kind = find_model_class(steps)
     column = None if kind is None else kind.step_outcomes.get("disagreement")
@@ -108,8 +110,8 @@ def _by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:
         return [(None, steps)]
     counts = sorted(steps["traitors"].dropna().unique())
     return [
-        (each, select_marked_rows(steps, (steps["traitors"] == each).to_numpy(dtype=bool, na_value=False)))
-        for each in counts
+        (count, select_marked_rows(steps, (steps["traitors"] == count).to_numpy(dtype=bool, na_value=False)))
+        for count in counts
     ]
 
 
@@ -132,8 +134,8 @@ def _theory(steps: DataFrame) -> list[Decay]:
     The list is empty if the theory does not apply, or if the frame lacks columns that are needed to repeat the runs.
     """
     kind = find_model_class(steps)
-    made = {"seed", "replicate"} <= set(steps.columns)
-    if kind is None or Theory.SPECTRUM not in kind.theory or not made:
+    can_be_repeated = {"seed", "replicate"} <= set(steps.columns)
+    if kind is None or Theory.SPECTRUM not in kind.theory or not can_be_repeated:
         return []
     lines = map(decay, generate_starts(steps.drop_duplicates("run")))
     return [line for line in lines if line is not None]

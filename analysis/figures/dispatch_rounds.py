@@ -36,23 +36,30 @@ def _cases(result: Result) -> DataFrame:
     """
     runs = require_finished_runs(result, ("excess_cost", "replicate"), "figure dispatch-rounds")
     runs, _ = select_unmixed_runs(runs, runs[["traitors", "rule", "network"]], ATTACK_FACTORS)
-    honest, attacked = runs[runs["traitors"] == 0], runs[runs["traitors"] > 0]
-    prices = attacked[[not isinstance(each, Misreport) for each in read_field_values(attacked, "conduct")]]
-    attacked = attacked if prices.empty else prices
+    honest = runs[runs["traitors"] == 0]
+    attacked = runs[runs["traitors"] > 0]
+    conducts = read_field_values(attacked, "conduct")
+    with_false_prices = attacked[[not isinstance(conduct, Misreport) for conduct in conducts]]
+    if not with_false_prices.empty:
+        attacked = with_false_prices
+
     picked = [honest.head(1)]
     if len(attacked):
-        rules, networks = list(dict.fromkeys(attacked["rule"])), list(dict.fromkeys(attacked["network"]))
+        rules = list(dict.fromkeys(attacked["rule"]))
+        networks = list(dict.fromkeys(attacked["network"]))
         pairs = dict.fromkeys([(networks[0], rules[0]), (networks[0], rules[-1]), (networks[-1], rules[-1])])
-        picked += [
-            attacked[(attacked["network"] == one) & (attacked["rule"] == rule)].head(1) for one, rule in pairs
-        ]
-    some: DataFrame = concat(picked)
-    rule, network = level_labels(some["rule"]), level_labels(some["network"])
-    some["setting"] = [
-        f"{plural(row['traitors'], 'traitor')},\n{rule[row['rule']]}, {network[row['network']].lower()}"
-        for row in some.to_dict("records")
-    ]
-    return concat([some.assign(shown=each) for each in _QUANTITIES], ignore_index=True)
+        for network, rule in pairs:
+            picked.append(attacked[(attacked["network"] == network) & (attacked["rule"] == rule)].head(1))
+
+    examples: DataFrame = concat(picked)
+    rule_labels = level_labels(examples["rule"])
+    network_labels = level_labels(examples["network"])
+    titles = []
+    for row in examples.to_dict("records"):
+        traitors = plural(row["traitors"], "traitor")
+        titles.append(f"{traitors},\n{rule_labels[row['rule']]}, {network_labels[row['network']].lower()}")
+    examples["setting"] = titles
+    return concat([examples.assign(shown=quantity) for quantity in _QUANTITIES], ignore_index=True)
 
 
 @figure(
@@ -82,18 +89,21 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
         model.run()
     values = np.array(model.prices if shown == "price" else model.powers)
     # the optimum of each situation, as a line of steps
-    starts = [*(each.start for each in model.course), model.clock]
+    starts = [*(situation.start for situation in model.course), model.clock]
     best = np.array(
         [getattr(model.optima[start], "price" if shown == "price" else "powers") for start in starts]
     )
+
     dashed: dict[str, Any] = {"linestyle": "--", "drawstyle": "steps-post"}
     order = np.argsort(np.argsort(model.best.powers, kind="stable"))
     colours = colormaps[VALUES](0.95 * order / max(len(order) - 1, 1))
     for node in range(model.network.n):
-        lies = node in model.traitors
-        colour = VERMILION if lies else colours[node]
-        label = "Traitor" if lies else None
-        ax.plot(values[:, node], color=colour, linewidth=1.4 if lies else 1.0, zorder=2 + lies, label=label)
+        if node in model.traitors:
+            colour = VERMILION
+            ax.plot(values[:, node], color=colour, linewidth=1.4, zorder=3, label="Traitor")
+        else:
+            colour = colours[node]
+            ax.plot(values[:, node], color=colour, linewidth=1.0, zorder=2)
         if shown == "power":
             ax.plot(starts, best[:, node], color=colour, linewidth=0.7, zorder=1, **dashed)
     ax.plot(
@@ -106,6 +116,7 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
     if shown == "price":
         ax.plot(starts, best, color=BLACK, linewidth=0.8, zorder=4, **dashed)
     ax.plot([], [], "--", color=BLACK, linewidth=0.8, label="Least cost")
+
     moving = np.abs(values - values[-1]).max(axis=1) > _SETTLED * max(float(np.ptp(values)), 1e-12)
     ax.set_xlim(0, min(len(values) - 1, 10 + 1.15 * float(np.flatnonzero(moving).max(initial=0))))
     ax.set_xlabel("Round")

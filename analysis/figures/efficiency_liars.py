@@ -30,25 +30,28 @@ def _cases(result: Result) -> DataFrame:
     runs = spell_out_objects(
         require_finished_runs(result, (*_GAINS, "nodes", "traitors", "conduct"), "figure efficiency-liars")
     )
-    field = next((each for each in _INSTITUTIONS if each in runs.columns), None)
+    field = next((name for name in _INSTITUTIONS if name in runs.columns), None)
     runs = runs[runs["honest_due"].notna()].assign(institution=runs[field] if field else "")
-    liars, honest = runs["traitors"], runs["nodes"] - runs["traitors"]
+
+    liars = runs["traitors"]
+    honest = runs["nodes"] - liars
     parts = []
     for who, (with_honest, with_liars) in zip(_WHO, ((1, 1), (1, 0), (0, 1)), strict=True):
         gain, due = (
-            with_honest * honest * runs[f"honest_{each}"]
-            + (with_liars * liars * runs[f"traitor_{each}"]).fillna(0)
-            for each in ("gain", "due")
+            with_honest * honest * runs[f"honest_{kind}"]
+            + (with_liars * liars * runs[f"traitor_{kind}"]).fillna(0)
+            for kind in ("gain", "due")
         )
         parts.append(runs.assign(who=who, gain=gain, due=due))
-    every = concat(parts, ignore_index=True)
-    every = every[every["due"] > 0]
-    if every.empty:
+
+    cases = concat(parts, ignore_index=True)
+    cases = cases[cases["due"] > 0]
+    if cases.empty:
         raise InputError(
             "figure efficiency-liars needs a theoretical benchmark of the gains, and these runs have none; "
             "use the measure liars"
         )
-    return every
+    return cases
 
 
 @figure(
@@ -80,23 +83,27 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
     """
     gainers = ""
     if "due" not in runs.columns:
-        runs, gainers = runs.assign(gain=runs["honest_gain"], due=runs["honest_due"]), " of honest parties"
+        runs = runs.assign(gain=runs["honest_gain"], due=runs["honest_due"])
+        gainers = " of honest parties"
     runs = runs.assign(share=runs["traitors"] / runs["nodes"])
+
     conducts = level_labels(runs["conduct"])
     width = runs["share"].max() or 1.0
     furthest = 0.0
     for place, (conduct, label) in enumerate(conducts.items()):
-        colour, marker = _COLOURS[place % len(_COLOURS)], _MARKERS[place % len(_MARKERS)]
+        colour = _COLOURS[place % len(_COLOURS)]
+        marker = _MARKERS[place % len(_MARKERS)]
         if conduct == "honest":
             colour, marker, label = BLACK, "x", "Control: the same parties without lies"
         shift = 0.012 * width * (place - (len(conducts) - 1) / 2)
         part = runs[runs["conduct"] == conduct].sort_values("share", kind="stable")
         terms = compute_ratio_terms(part["gain"], part["due"], [part["share"]])
         marks = summarise(part, ["share"], means={"gain": terms})
-        at = marks["share"] + shift * (marks["share"] > 0)
+        at = marks["share"].mask(marks["share"] > 0, marks["share"] + shift)
         ax.vlines(at, marks["gain_low"], marks["gain_high"], color=colour, linewidth=1.2)
         ax.plot(at, marks["gain"], marker=marker, color=colour, markersize=3, linewidth=0.9, label=label)
         furthest = max(furthest, marks["gain"].abs().max())
+
     if furthest > _FAR:
         ax.set_yscale("symlog", linthresh=1, linscale=2)
         ax.yaxis.set_major_locator(FixedLocator([-10, -3, -1, -0.5, 0, 0.5, 1, 3, 10]))

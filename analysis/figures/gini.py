@@ -45,14 +45,17 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
         the other settings of the runs.
     """
     for place, (label, part) in enumerate(economies(steps)):
-        runs, colour = tabulate_steps(part, "gini"), colour_of(place)
+        runs = tabulate_steps(part, "gini")
+        colour = colour_of(place)
         draw_curve(ax, runs.index, runs.mean(axis=1), place, label)
         low, high = runs.quantile([0.1, 0.9], axis=1).to_numpy()
         ax.fill_between(runs.index, low, high, color=colour, alpha=0.2, linewidth=0)
-        theory = float(np.mean([each.gini for each in wealth.of(part.drop_duplicates("run"))]))
+
+        theory = float(np.mean([predicted.gini for predicted in wealth.of(part.drop_duplicates("run"))]))
         if not np.isnan(theory):
             ax.plot([0, runs.index[-1]], [theory, theory], "--", color=colour, linewidth=0.9)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory, long run")
+
     ax.set_xscale("symlog", linthresh=1, linscale=0.3)
     ax.margins(x=0)
     ax.update_datalim([(0, 0)])

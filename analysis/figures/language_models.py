@@ -54,23 +54,27 @@ def language_models(runs: DataFrame, *, ax: Axes) -> None:
         The columns `speaker`, `opponent`, `scripted`, `gain` and `control_gain` of
         `accord.analysis.subjects.language.spoken`.
     """
-    opponents, speakers = level_labels(runs["opponent"].unique()), runs["speaker"].unique().tolist()
-    opponents |= {each: _short(each).replace(", ", ",\n") for each in opponents if each.startswith(_MODEL)}
+    opponents = level_labels(runs["opponent"].unique())
+    opponents |= {name: _short(name).replace(", ", ",\n") for name in opponents if name.startswith(_MODEL)}
+    speakers = runs["speaker"].unique().tolist()
+
     series: list[tuple[DataFrame, str, dict[str, Any]]] = []
     for order, speaker in enumerate(speakers):
-        own = runs[runs["speaker"] == speaker]
-        place = int(own["look"].iloc[0]) if "look" in own.columns else order
-        label = _short(speaker) + (" (a script, not a language model)" if own["scripted"].any() else "")
-        series.append((own, "gain", {"label": label, "color": colour_of(place), "marker": marker_of(place)}))
+        part = runs[runs["speaker"] == speaker]
+        place = int(part["look"].iloc[0]) if "look" in part.columns else order
+        label = _short(speaker) + (" (a script, not a language model)" if part["scripted"].any() else "")
+        series.append((part, "gain", {"label": label, "color": colour_of(place), "marker": marker_of(place)}))
     if runs["control_gain"].notna().any():
         series.append(
             (runs, "control_gain", {"label": "Control", "color": GREY, "marker": "s", "mfc": "white"})
         )
-    for place, (own, column, look) in enumerate(series):
-        table = summarise(own, ["opponent"], means={"mean": column})
+
+    for place, (part, column, look) in enumerate(series):
+        table = summarise(part, ["opponent"], means={"mean": column})
         x = table["opponent"].map(list(opponents).index) + 0.5 * ((place + 0.5) / len(series) - 0.5)
         errors = np.abs(table[["mean_low", "mean_high"]].to_numpy().T - table["mean"].to_numpy())
         ax.errorbar(x, table["mean"], errors, linestyle="none", **look)
+
     ax.axhline(0, color=GREY, linewidth=0.6, linestyle=":")
     ax.set_xticks(range(len(opponents)), list(opponents.values()), rotation=20, ha="right")
     ax.set_xlim(-0.5, len(opponents) - 0.5)

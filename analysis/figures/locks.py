@@ -14,14 +14,15 @@ from . import Overview, figure
 
 __all__ = ["locks"]
 
-_VARIANCE, _TRAFFIC = "variance_of_waiting_time", "transfers_or_messages_per_turn"
+_VARIANCE = "variance_of_waiting_time"
+_TRAFFIC = "transfers_or_messages_per_turn"
 _APART = 1.07  # locks with equal results would otherwise hide each other
 
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs twice, once for each quantity."""
     runs = require_finished_runs(result)
-    return concat([runs.assign(shown=each) for each in (_VARIANCE, _TRAFFIC)], ignore_index=True)
+    return concat([runs.assign(shown=quantity) for quantity in (_VARIANCE, _TRAFFIC)], ignore_index=True)
 
 
 @figure(
@@ -49,6 +50,7 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
     table = measured(runs)
     table = table.assign(traffic=table["transfers"] + table["messages"])
     column = "variance_wait" if shown == _VARIANCE else "traffic"
+
     labels = level_labels(table["lock"])
     for place, (lock, label) in enumerate(labels.items()):
         part = table[table["lock"] == lock].sort_values("threads")
@@ -58,6 +60,7 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
         ax.plot(at, part[column], marker + line, color=colour, linewidth=0.6, markersize=3.4, label=label)
         if shown == _VARIANCE:
             ax.plot(at, part["variance_theory"], "--", color=colour, linewidth=0.9, zorder=1)
+
     log_axis(ax, table["threads"])
     ax.set_yscale("symlog", linthresh=1)  # fair locks have the variance 0
     ax.yaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
