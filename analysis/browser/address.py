@@ -79,13 +79,17 @@ class Address:
             raise InputError(
                 f"the address is longer than {_LONGEST} characters; open the model and change its settings there"
             )
+
         settings: dict[str, str] = {}
         pairs = parse_qsl(text.partition("?")[2], keep_blank_values=True)
         moves = tuple(value for key, value in pairs if key == "move")
-        for key, value in (each for each in pairs if each[0] != "move"):
+        for key, value in pairs:
+            if key == "move":
+                continue
             if key in settings:
                 raise InputError(f"the address sets {key} twice; remove one of the two")
             settings[key] = value
+
         seed, replicate = (_number(key, settings.pop(key, "0")) for key in ("seed", "replicate"))
         step = _number("step", settings.pop("step")) if "step" in settings else None
         return cls(settings.pop("model", ""), settings, seed, replicate, step, moves)
@@ -98,10 +102,10 @@ class Address:
         InputError
             If a setting is invalid.
         """
-        scenario = add_open_parameters(model, self.settings).Scenario
-        made = scenario(**{key: text_to_value(text) for key, text in self.settings.items()})
-        made.log_notes()
-        return made
+        scenario_class = add_open_parameters(model, self.settings).Scenario
+        scenario = scenario_class(**{key: text_to_value(text) for key, text in self.settings.items()})
+        scenario.log_notes()
+        return scenario
 
     def at(self, step: int | None) -> "Address":
         """Return the address of another step of the same run."""
@@ -128,25 +132,23 @@ class Address:
         return longer
 
     def __str__(self) -> str:
-        numbers = {"seed": self.seed, "replicate": self.replicate}
-        parts = {
-            "model": self.model,
-            **self.settings,
-            **{key: str(each) for key, each in numbers.items() if each},
-            **({} if self.step is None else {"step": str(self.step)}),
-        }
-        pairs = [*parts.items(), *(("move", each) for each in self.moves)]
+        parts = {"model": self.model, **self.settings}
+        if self.seed:
+            parts["seed"] = str(self.seed)
+        if self.replicate:
+            parts["replicate"] = str(self.replicate)
+        if self.step is not None:
+            parts["step"] = str(self.step)
+        pairs = [*parts.items(), *(("move", move) for move in self.moves)]
         return "/?" + "&".join(f"{quote(key)}={quote(text, safe='(),=[]:/')}" for key, text in pairs)
 
 
 def _format_setting(scenario: Scenario, key: str) -> str:
     """Return the text of a setting. The user's code gets its tuples back as tuples."""
     value = getattr(scenario, key)
-    return (
-        format_parameter(scenario, key)
-        if has_own_code(value) or not isinstance(value, Parameters)
-        else str(value)
-    )
+    if has_own_code(value) or not isinstance(value, Parameters):
+        return format_parameter(scenario, key)
+    return str(value)
 
 
 def _number(key: str, text: str) -> int:

@@ -63,7 +63,7 @@ class Allowance:
 
         Raises InputError if the run needs a language model, and is not allowed.
         """
-        if not any(each.needs_server for each in find_language_model_parts(scenario)):
+        if not any(speaker.needs_server for speaker in find_language_model_parts(scenario)):
             return nullcontext
         if Address.of(address.model, scenario, address.seed, address.replicate) == self.named:
             return self._asking

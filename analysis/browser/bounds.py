@@ -27,15 +27,16 @@ def require_watchable(parameters: Parameters) -> None:
     """
     if isinstance(parameters, LargeSize):
         raise InputError(f"{parameters.refusal}, {_FIX}")
+
     size = getattr(parameters, "size", None)
     nodes, edges = size if isinstance(size, tuple) else (0, 0)
-    counts = {field: getattr(parameters, field) for field in type(parameters).model_fields}
-    counts = {field: each for field, each in counts.items() if type(each) is int and field not in _FREE}
-    for name, count, limit in (
-        ("nodes", nodes, PARTIES.in_browser),
-        ("edges", edges, LINKS.in_browser),
-        *((field, each, _COUNT) for field, each in counts.items()),
-    ):
+    limited = [("nodes", nodes, PARTIES.in_browser), ("edges", edges, LINKS.in_browser)]
+    for field in type(parameters).model_fields:
+        value = getattr(parameters, field)
+        if type(value) is int and field not in _FREE:
+            limited.append((field, value, _COUNT))
+
+    for name, count, limit in limited:
         if count > limit:
             part = str(parameters) if size else get_name_for_errors(type(parameters))
             raise InputError(

@@ -43,6 +43,7 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
     cases = list(select_last_steps(parties).groupby(["exchange", "endowment"], sort=False))
     exchanges, endowments = (level_labels([case[place] for case, _ in cases]) for place in (0, 1))
     debt = float(parties["debt"].max()) if "debt" in parties.columns else 0.0
+
     ax.plot([0, 1], [0, 1], color=GREY, linewidth=0.5, label="Equal wealth")
     for place, ((exchange, endowment), part) in enumerate(cases):
         words = []
@@ -50,17 +51,20 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
             words.append(exchanges[exchange])
         if len(endowments) > 1:
             words.append(endowments[endowment])
+
         colour = colour_of(place)
         held = [run["wealth"].to_numpy(dtype=float) for _, run in part.groupby("run", sort=False)]
-        curves = [np.interp(_SHARES, np.linspace(0, 1, len(each) + 1), curve_of(each)) for each in held]
+        curves = [np.interp(_SHARES, np.linspace(0, 1, len(wealth) + 1), curve_of(wealth)) for wealth in held]
         ax.plot(_SHARES, np.mean(curves, axis=0), color=colour, label=", ".join(words) or "Runs")
+
         probability = pays.of(part.nlargest(1, "traitors")).iloc[0]
         if probability is not None:
-            liars = float(part["traitors"].mean()) / float(np.mean([len(each) for each in held]))
+            liars = float(part["traitors"].mean()) / float(np.mean([len(wealth) for wealth in held]))
             mean = float(part["wealth"].mean())
             theory = geometric_lorenz(mean + debt, _SHARES, defaulters=liars, pays=probability)
             theory += debt / mean * (theory - _SHARES)  # subtract the debt limit from each party's wealth
             ax.plot(_SHARES, theory, "--", color=colour, linewidth=0.9)
+
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     ax.set_xlim(0, 1)
     if not debt:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from math import log
+from operator import itemgetter
 from typing import Any
 
 import numpy as np
@@ -75,6 +76,7 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
             markersize=3.2,
             alpha=0.9,
         )
+
         known: Any = [
             messages(protocol, int(n), int(f)) for n, f in zip(part["nodes"], part["f"], strict=True)
         ]
@@ -82,6 +84,7 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
             ax.plot(part["nodes"], known, "--", color=colour, linewidth=0.9, zorder=1)
         last = part.iloc[-1]
         ends.append((float(last["nodes"]), float(last["messages"]), labels[protocol], colour))
+
     ax.set_xscale("log")
     ax.set_yscale("log")
     ns = sorted(set(runs["nodes"].astype(int)))
@@ -108,8 +111,9 @@ def _label(ax: Axes, ends: list[tuple[float, float, str, Any]]) -> None:
     low, high = np.log(ax.get_ylim())
     furthest = max(n for n, *_ in ends)
     for end in {n for n, *_ in ends}:
-        group = sorted((each for each in ends if each[0] == end), key=lambda each: each[1])
-        wanted = [(np.log(each[1]) - low) / (high - low) for each in group]
+        of_end = [line_end for line_end in ends if line_end[0] == end]
+        group = sorted(of_end, key=itemgetter(1))
+        wanted = [(np.log(count) - low) / (high - low) for _, count, _, _ in group]
         for (n, count, label, colour), height in zip(group, spread_apart(wanted, _APART), strict=True):
             text: dict[str, Any] = {"fontsize": 6.5}
             if n == furthest:

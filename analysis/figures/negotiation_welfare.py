@@ -34,9 +34,9 @@ def _cases(result: Result) -> DataFrame:
 def _places(runs: DataFrame) -> DataFrame:
     """Return the number of issues and the opposition of each run's random domain, or the text of another domain."""
     domains = zip(read_field_values(runs, "domain"), runs["domain"], strict=True)
-    points = [
-        (each.issues, each.opposition) if isinstance(each, Random) else (0, text) for each, text in domains
-    ]
+    points = []
+    for domain, text in domains:
+        points.append((domain.issues, domain.opposition) if isinstance(domain, Random) else (0, text))
     return DataFrame(points, columns=["issues", "opposition"], index=runs.index)
 
 
@@ -90,6 +90,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
             linewidth=0.9,
             label=label,
         )
+
     ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
     ax.set_xlabel("Opposition")
     ax.set_ylabel("Efficiency of deals")

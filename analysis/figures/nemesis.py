@@ -29,7 +29,7 @@ _QUANTITIES = {
 def _cases(result: Result) -> DataFrame:
     """Return the runs three times, once for each panel."""
     runs = require_finished_runs(result, ("channel", *_QUANTITIES), "figure nemesis")
-    return concat([runs.assign(quantity=each) for each in _QUANTITIES], ignore_index=True)
+    return concat([runs.assign(quantity=name) for name in _QUANTITIES], ignore_index=True)
 
 
 @figure(
@@ -60,23 +60,28 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
     """
     quantity = str(runs["quantity"].iloc[0]) if "quantity" in runs.columns else "latency"
     runs = runs.assign(nemesis=nemeses(runs), unsafe=is_unsafe(runs))
-    names, labels = list(dict.fromkeys(runs["nemesis"])), level_labels(runs["protocol"])
+    names = list(dict.fromkeys(runs["nemesis"]))
+    labels = level_labels(runs["protocol"])
     apart = 0.8 / len(labels)
+
     for place, (protocol, label) in enumerate(labels.items()):
-        colour, marker = _COLOURS[place % len(_COLOURS)], _MARKERS[place % len(_MARKERS)]
+        colour = _COLOURS[place % len(_COLOURS)]
+        marker = _MARKERS[place % len(_MARKERS)]
         for row, name in enumerate(names):
-            some = runs[(runs["protocol"] == protocol) & (runs["nemesis"] == name) & runs[quantity].notna()]
+            shown = runs[(runs["protocol"] == protocol) & (runs["nemesis"] == name) & runs[quantity].notna()]
             y = row + apart * (place - (len(labels) - 1) / 2)
-            for unsafe, part in some.groupby("unsafe"):
-                dots, line = part[quantity].to_numpy(dtype=float), np.full(len(part), y)
+            for unsafe, part in shown.groupby("unsafe"):
+                dots = part[quantity].to_numpy(dtype=float)
+                line = np.full(len(part), y)
                 if unsafe:
                     ax.plot(dots, line, "x", color=BLACK, markersize=3.5, markeredgewidth=0.8, zorder=4)
                 else:
                     ax.plot(dots, line, ".", color=colour, markersize=3, alpha=0.3, zorder=1)
-            if len(some):
-                mean = summarise(some, ["nemesis"], means={"mean": quantity}).iloc[0]
+
+            if len(shown):
+                mean = summarise(shown, ["nemesis"], means={"mean": quantity}).iloc[0]
                 ax.plot(mean[["mean_low", "mean_high"]], [y, y], color=colour, linewidth=1.6, zorder=2)
-                filled = (some["answered"] == some["asked"]).all()
+                filled = (shown["answered"] == shown["asked"]).all()
                 ax.plot(
                     mean["mean"],
                     y,
@@ -87,7 +92,9 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
                     zorder=3,
                 )
         ax.plot([], [], marker, color=colour, markersize=4, label=label)
-    if count := int((runs["answered"] < runs["asked"]).sum()):
+
+    count = int((runs["answered"] < runs["asked"]).sum())
+    if count:
         if quantity == "latency":
             note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
         ax.plot(
@@ -95,6 +102,7 @@ def nemesis(runs: DataFrame, *, ax: Axes) -> None:
         )
     if runs["unsafe"].any():
         ax.plot([], [], "x", color=BLACK, markersize=3.5, markeredgewidth=0.8, label="Safety violated")
+
     for row in range(1, len(names)):
         ax.axhline(row - 0.5, color=GREY, linewidth=0.3, zorder=0)
     ax.set_yticks(range(len(names)), names)

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.colors import Normalize
 from matplotlib.figure import Figure as Page
@@ -18,14 +19,16 @@ __all__ = ["network_gains"]
 
 def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of gains and a legend of the traitors' mark."""
-    dots = next(each for ax in drawn for each in ax.collections if each.get_label() == "gain")
+    collections = [collection for ax in drawn for collection in ax.collections]
+    dots = next(collection for collection in collections if collection.get_label() == "gain")
     rows = {ax.get_position().y0 for ax in drawn}
     bar = page.colorbar(dots, ax=list(drawn), shrink=max(0.8 / len(rows), 0.25), aspect=25, pad=0.02)
     bar.set_label("Inside: gain; ring: theory (grey: none)")
     bar.outline.set_visible(False)
-    mark = next((each for ax in drawn for each in ax.collections if each.get_label() == "traitor"), None)
-    if mark is not None:
-        page.legend([mark], ["Traitor"], loc="outside lower center")
+
+    traitors = [collection for collection in collections if collection.get_label() == "traitor"]
+    if traitors:
+        page.legend(traitors[:1], ["Traitor"], loc="outside lower center")
 
 
 @figure(
@@ -57,12 +60,14 @@ def network_gains(parties: DataFrame, *, ax: Axes, network: Network | None = Non
         The network of the run. By default it is built from the run's `seed`, `replicate` and settings.
     """
     network, _, last = ends_of_run(parties, network, "figure network-gains")
-    where, size = draw_links(network, ax), node_size(network)
+    where = draw_links(network, ax)
+    size = node_size(network)
     gains, dues = (last[name].to_numpy(dtype=float) for name in ("gain", "due"))
     scale = Normalize(
         0, 1.0 if network.edge_weights is None else float(network.edge_weights.max(initial=1.0))
     )
-    known = dues == dues
+
+    known = ~np.isnan(dues)
     x, y = where.T
     ax.scatter(x[~known], y[~known], c=GREY, s=2.8 * size, linewidths=0, zorder=2)
     ax.scatter(
@@ -72,6 +77,7 @@ def network_gains(parties: DataFrame, *, ax: Axes, network: Network | None = Non
         x, y, c=gains, cmap=VALUES, norm=scale, s=1.1 * size, edgecolors="white", linewidths=0.7, zorder=3,
         label="gain",
     )  # fmt: skip
+
     liars = last["traitor"].to_numpy(dtype=bool)
     if liars.any():
         ax.scatter(

@@ -26,7 +26,7 @@ def _cases(result: Result) -> DataFrame:
         raise InputError(
             "figure offered-load: no run has a rate; use runs with open-loop clients, such as rate=2"
         )
-    return concat([runs.assign(measured=each) for each in _QUANTITIES.values()], ignore_index=True)
+    return concat([runs.assign(measured=title) for title in _QUANTITIES.values()], ignore_index=True)
 
 
 @figure(
@@ -55,12 +55,14 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
     loads = sorted(set(runs["rate"].astype(float)))
     if quantity == "throughput":
         ax.plot(loads, loads, "--", color=GREY, linewidth=0.8, zorder=1)
+
     for place, (protocol, label) in enumerate(level_labels(runs["protocol"]).items()):
-        colour, marker = colour_of(place), marker_of(place)
-        some = runs[(runs["protocol"] == protocol) & runs[quantity].notna()]
-        if not len(some):
+        colour = colour_of(place)
+        marker = marker_of(place)
+        part = runs[(runs["protocol"] == protocol) & runs[quantity].notna()]
+        if not len(part):
             continue
-        means = summarise(some, ["rate"], means={"mean": quantity}).sort_values("rate")
+        means = summarise(part, ["rate"], means={"mean": quantity}).sort_values("rate")
         ax.plot(
             means["rate"],
             means["mean"],
@@ -70,7 +72,8 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
             markersize=4,
             label=label,
         )
-        complete = (some["answered"] == some["asked"]).groupby(some["rate"]).all()
+
+        complete = (part["answered"] == part["asked"]).groupby(part["rate"]).all()
         missing = means[~means["rate"].map(complete)]
         ax.plot(
             missing["rate"],
@@ -81,12 +84,15 @@ def offered_load(runs: DataFrame, *, ax: Axes) -> None:
             markersize=4,
             zorder=3,
         )
-    if count := int((runs["answered"] < runs["asked"]).sum()):
+
+    count = int((runs["answered"] < runs["asked"]).sum())
+    if count:
         if quantity == "latency":
             note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
         ax.plot(
             [], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered"
         )
+
     ax.set_xscale("log")
     ax.set_yscale("log")
     for axis in (ax.xaxis, ax.yaxis):

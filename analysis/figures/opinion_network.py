@@ -32,15 +32,17 @@ def _parties(result: Result, runs: DataFrame) -> DataFrame:
 
 def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     """Add a colour bar of opinions and a legend of the traitors' mark."""
-    dots = next(each for ax in drawn for each in ax.collections if each.get_label() == "honest")
+    collections = [collection for ax in drawn for collection in ax.collections]
+    dots = next(collection for collection in collections if collection.get_label() == "honest")
     bar = page.colorbar(dots, ax=list(drawn), extend="both", shrink=0.6, aspect=25, pad=0.02)
     bar.set_label("Opinion (purple: outside initial range)")
     bar.outline.set_visible(False)
-    mark = next((each for ax in drawn for each in ax.collections if each.get_label() == "traitor"), None)
-    if mark is not None and len(drawn) == 1:
-        drawn[0].legend([mark], ["Traitor"], loc="lower center")
-    elif mark is not None:
-        page.legend([mark], ["Traitor"], loc="outside lower center")
+
+    traitors = [collection for collection in collections if collection.get_label() == "traitor"]
+    if traitors and len(drawn) == 1:
+        drawn[0].legend(traitors[:1], ["Traitor"], loc="lower center")
+    elif traitors:
+        page.legend(traitors[:1], ["Traitor"], loc="outside lower center")
 
 
 @figure(
@@ -70,11 +72,16 @@ def opinion_network(parties: DataFrame, *, ax: Axes, network: Network | None = N
     """
     network, first, last = ends_of_run(parties, network, "figure opinion-network")
     honest = (last["role"] != "traitor").to_numpy()
-    where, size = draw_links(network, ax), node_size(network)
+    where = draw_links(network, ax)
+    x, y = where.T
+    size = node_size(network)
+
     colours = colormaps[VALUES].with_extremes(under=PURPLE, over=PURPLE)
     low, high = hull(first.loc[first["role"] != "traitor", "opinion"].to_numpy()) or (0.0, 1.0)
-    slack, (x, y) = rounding(low, high), where.T
-    opinions, scale = last["opinion"].to_numpy()[honest], Normalize(low - slack, high + slack)
+    slack = rounding(low, high)
+    scale = Normalize(low - slack, high + slack)
+
+    opinions = last["opinion"].to_numpy()[honest]
     look: dict[str, Any] = {"edgecolors": "white", "linewidths": 0.5, "zorder": 2, "label": "honest"}
     ax.scatter(x[honest], y[honest], c=opinions, cmap=colours, norm=scale, s=size, **look)
     if not honest.all():

@@ -33,7 +33,7 @@ def period_prices(steps: DataFrame, *, ax: Axes) -> None:
     """
     lines = period_bands(steps, "price", ax)
     theories = [part.groupby("step")["equilibrium_price"].mean() for _, part in lines]
-    is_shared = all(each.equals(theories[0]) for each in theories)
+    is_shared = all(theory.equals(theories[0]) for theory in theories)
     for (colour, _), theory in zip(lines[:1] if is_shared else lines, theories, strict=False):
         edges = np.add.outer(theory.index.to_numpy(), [-0.5, 0.5]).ravel()
         ax.plot(edges, theory.repeat(2), "--", color=GREY if is_shared else colour, linewidth=0.9, zorder=1)

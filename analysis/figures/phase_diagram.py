@@ -47,11 +47,12 @@ def _explain(page: Page, drawn: Sequence[Axes]) -> None:
     bar.set_label("Solved runs, worst conduct and placement")
     bar.ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     bar.outline.set_visible(False)
+
     marks: dict[str, Artist] = {
         "Proven bound": Line2D([], [], **_BOUND),
         "Safety violated": Line2D([], [], **_UNSAFE, path_effects=_OUTLINE),
     }
-    shown = {each.get_label() for ax in drawn for each in ax.patches}
+    shown = {patch.get_label() for ax in drawn for patch in ax.patches}
     marks |= {
         label: Patch(**look)
         for label, look in {**_EMPTY, UNDECIDED_LABEL: UNDECIDED_LOOK}.items()
@@ -94,12 +95,13 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     ns = np.arange(runs["nodes"].min(), runs["nodes"].max() + 1)
     fs = np.arange(runs["traitors"].min(), runs["traitors"].max() + 1)
     cell = ["traitors", "nodes"]
-    attacks = runs.groupby([*cell, *(each for each in ATTACK_FACTORS if each in runs.columns)])
+    attacks = runs.groupby([*cell, *(name for name in ATTACK_FACTORS if name in runs.columns)])
     cells = attacks[["solved", "at_best", "unsafe"]].mean().groupby(cell)
     solved, at_best, unsafe = (
-        each.unstack("nodes").reindex(index=fs, columns=ns)
-        for each in (cells["solved"].min(), cells["at_best"].min(), cells["unsafe"].max())
+        shares.unstack("nodes").reindex(index=fs, columns=ns)
+        for shares in (cells["solved"].min(), cells["at_best"].min(), cells["unsafe"].max())
     )
+
     ax.pcolormesh(
         ns, fs, np.ma.masked_invalid(solved.to_numpy(dtype=float)), vmin=0, vmax=1, cmap=_COLOURS,
         shading="nearest", edgecolors="white", linewidth=0.5,
@@ -112,6 +114,7 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     f, n = np.nonzero(unsafe.gt(0).to_numpy())
     ax.plot(ns[n], fs[f], **_UNSAFE, path_effects=_OUTLINE)
     _draw_bound(ax, runs.head(1), fs)
+
     ax.set_xlim(ns[0] - 0.5 - _EDGE, ns[-1] + 0.5 + _EDGE)
     ax.set_ylim(fs[0] - 0.5, fs[-1] + 0.5)
     ax.tick_params(length=0)
@@ -119,8 +122,9 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
         axis.set_major_locator(MaxNLocator(integer=True))
     ax.set_xlabel("Parties n")
     ax.set_ylabel("Traitors f")
-    if counts := ", ".join(f"{marks.sum():,} {gap}" for gap, marks in outcome.gaps.items() if marks.any()):
-        note(ax, f"{len(runs):,} runs: {counts}")
+    counts = [f"{marks.sum():,} {gap}" for gap, marks in outcome.gaps.items() if marks.any()]
+    if counts:
+        note(ax, f"{len(runs):,} runs: {', '.join(counts)}")
 
 
 def _draw_bound(ax: Axes, run: DataFrame, fs: NDArray[np.int64]) -> None:

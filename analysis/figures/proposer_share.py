@@ -53,7 +53,8 @@ def _places(runs: DataFrame) -> DataFrame:
 def _axis(runs: DataFrame) -> str:
     """Return the column for the horizontal axis: of those that have too many levels for panels, the one with most."""
     many = {"needed": _has_many_quotas(runs), "discount": _has_many_discounts(runs)}
-    return max((each for each in many if many[each]), key=lambda each: runs[each].nunique(), default="nodes")
+    candidates = [column for column in many if many[column]]
+    return max(candidates, key=lambda column: runs[column].nunique(), default="nodes")
 
 
 @figure(
@@ -79,31 +80,40 @@ def proposer_share(runs: DataFrame, *, ax: Axes) -> None:
         lines only if the members play the equilibrium.
     """
     runs = _with_discounts(runs)
-    axis, rules = _axis(runs), level_labels(runs["recognition"])
+    axis = _axis(runs)
+    rules = level_labels(runs["recognition"])
     by_members = axis == "nodes"
-    others = [each for each in _places(runs).columns.drop(["recognition", axis]) if runs[each].nunique() > 1]
+    others = [name for name in _places(runs).columns.drop(["recognition", axis]) if runs[name].nunique() > 1]
     cases = [
         part
         for rule in rules
         for _, part in runs[runs["recognition"] == rule].groupby(["recognition", *others], observed=True)
     ]
+
     for place, part in enumerate(cases):
-        colour, marker, first = colour_of(place), marker_of(place), part.iloc[0]
+        colour = colour_of(place)
+        marker = marker_of(place)
+        first = part.iloc[0]
         # long labels of many lines would cover the marks
         rule = [f"{rules[first['recognition']]} proposer"] if len(rules) > 1 or len(cases) <= _PANELS else []
-        label = ", ".join([*rule, *(f"{_SYMBOLS[each]} = {number(first[each])}" for each in others)])
+        label = ", ".join([*rule, *(f"{_SYMBOLS[name]} = {number(first[name])}" for name in others)])
+
         shift = _APART ** (place - (len(cases) - 1) / 2) if by_members else 1
-        kept = summarise(part, [axis], means=["proposer_share"])
-        at, width = kept[axis].to_numpy(dtype=float) * shift, 1.6 if by_members else 0.6
-        ax.vlines(at, kept["proposer_share_low"], kept["proposer_share_high"], color=colour, linewidth=width)
+        means = summarise(part, [axis], means=["proposer_share"])
+        at = means[axis].to_numpy(dtype=float) * shift
+        width = 1.6 if by_members else 0.6
+        low, high = means["proposer_share_low"], means["proposer_share_high"]
+        ax.vlines(at, low, high, color=colour, linewidth=width)
         ax.plot(
-            at, kept["proposer_share"], marker, color=colour, markersize=3 if by_members else 2, label=label
+            at, means["proposer_share"], marker, color=colour, markersize=3 if by_members else 2, label=label
         )
+
         points = part.drop_duplicates(axis).sort_values(axis)
         theory = predicted.of(points.assign(proposer=nan)).astype(float)
         ax.plot(
             points[axis].to_numpy(dtype=float) * shift, theory, "--", color=colour, linewidth=0.9, zorder=1
         )
+
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Equilibrium")
     ax.set_ylim(0, 1.05)
     ax.set_ylabel("Proposer's share")

@@ -46,23 +46,29 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
     levels = level_labels(runs["recovery"])
     for place, (name, label) in enumerate(levels.items()):
         part = runs[runs["recovery"] == name].sort_values("processes")
-        colour, marker = colour_of(place), marker_of(place)
+        colour = colour_of(place)
+        marker = marker_of(place)
         points = summarise(part, ["processes"], means=["recovery_time"])
         at = points["processes"].astype(float) * _APART ** (place - (len(levels) - 1) / 2)
         if points["recovery_time"].isna().all():
             label += " (not within the limit)" if is_cut(part).any() else " (never)"
-        elif failures := _find_greatest_failure_share(part):
-            label += f": fails in up to {100 * failures:.3g} %"
+        else:
+            failures = _find_greatest_failure_share(part)
+            if failures:
+                label += f": fails in up to {100 * failures:.3g} %"
+
         draw_means(ax, at, points, "recovery_time", place, label)
         is_open = (count_gaps(points, "recovery_time", "unfinished") > 0) & points["recovery_time"].notna()
         mark_undecided(ax, at[is_open], points["recovery_time"][is_open], True, marker, colour)
-        expected = np.array([each.rounds for each in predicted.of(part.drop_duplicates("processes"))])
+        expected = np.array([end.rounds for end in predicted.of(part.drop_duplicates("processes"))])
         ax.plot(
             at, np.where(np.isfinite(expected), expected, np.nan), "--", linewidth=0.9, zorder=1, color=colour
         )
+
     log_axis(ax, runs["processes"])
     ax.set_ylim(0, 2 * ax.get_ylim()[1])  # the upper half has room for the legend
     ax.set_xlabel("Processes")
     ax.set_ylabel("Rounds until recovery")
-    if count := int(runs["recovery_time"].isna().sum()):
+    count = int(runs["recovery_time"].isna().sum())
+    if count:
         note(ax, f"The deadlock did not end in {count:,} of {plural(len(runs), 'run')}.")

@@ -41,7 +41,8 @@ def _title(points: DataFrame) -> str:
     last = points[points["traitors"] == points["traitors"].max()]
     best = last.sort_values("gain").iloc[-1]
     rule = f"\nBest rule tried: {best['rule']}" if len(last) > 1 else ""
-    traitors, gain = plural(best["traitors"], "traitor"), _format_gain(best["gain"])
+    traitors = plural(best["traitors"], "traitor")
+    gain = _format_gain(best["gain"])
     return f"Against {traitors}, honest traders keep at most {gain} of their gains{rule}"
 
 
@@ -69,11 +70,14 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     runs
         `reputation`, `escrow`, `traitors`, `honest_gain` and `honest_due`.
     """
-    by = ["rule", "traitors", *(each for each in ATTACK_FACTORS if each in runs.columns)]
+    by = ["rule", "traitors", *(name for name in ATTACK_FACTORS if name in runs.columns)]
     points = worst(kept_gains(runs.assign(rule=rule_names(runs)), by))
     gains = [0, 1, *points["gain"]]
-    bottom, top = max(min(gains) - 0.04, min(_LOWEST, points["gain"].max() - 0.04)), max(gains) + 0.04
-    colours, ends = cycle((GREEN, VERMILION, PURPLE, ORANGE, _INDIGO)), []
+    bottom = max(min(gains) - 0.04, min(_LOWEST, points["gain"].max() - 0.04))
+    top = max(gains) + 0.04
+
+    colours = cycle((GREEN, VERMILION, PURPLE, ORANGE, _INDIGO))
+    ends = []
     for rule, rows in points.sort_values("traitors", kind="stable").groupby("rule", sort=False):
         colour = _BASELINES.get(str(rule)) or next(colours)
         width = 2.6 if colour == GREEN else 1.3
@@ -83,6 +87,7 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
         bars = rows[rows["runs"] > 2]  # the interval of two runs would cover the panel
         ax.vlines(bars["traitors"], bars["gain_low"], bars["gain_high"], color=colour, linewidth=0.8)
         ends.append((rows["gain"].iloc[-1], str(rule), colour))
+
     ends.sort()
     heights = spread_apart([max(gain, bottom) for gain, _, _ in ends], _GAP * (top - bottom))
     for (gain, rule, colour), height in zip(ends, heights, strict=True):
@@ -91,15 +96,14 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
             transform=ax.get_yaxis_transform(), va="center", fontweight="bold", fontsize=font_size(7.5),
             color=tuple(0.72 * part for part in to_rgb(colour)),  # darker than the line, so that it is legible
         )  # fmt: skip
+
     if ends:
         ax.set_title(_title(points), loc="left", fontweight="bold", fontsize=font_size(9.5))
     ax.plot([], [], linestyle="none", label="Each point is an upper bound: a more harmful attack can exist")
     ax.axhline(0, color=GREY, linewidth=0.5, zorder=0)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True, min_n_ticks=1))
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    among = (
-        f" among {runs['nodes'].iloc[0]:g} traders"
-        if "nodes" in runs and runs["nodes"].nunique() == 1
-        else ""
-    )
+    among = ""
+    if "nodes" in runs and runs["nodes"].nunique() == 1:
+        among = f" among {runs['nodes'].iloc[0]:g} traders"
     ax.set(xlabel=f"Traitors{among}", ylabel="Gains that honest traders keep", ylim=(bottom, top))

@@ -38,7 +38,7 @@ _LOGARITHMIC = ("throughput", "latency", "messages")
 def _cases(result: Result) -> DataFrame:
     """Return the runs once for each quantity."""
     runs = require_finished_runs(result)
-    return concat([runs.assign(quality=each) for each in _SHOWN], ignore_index=True)
+    return concat([runs.assign(quality=name) for name in _SHOWN], ignore_index=True)
 
 
 @figure(
@@ -64,13 +64,15 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
         another quantity.
     """
     shown = str(runs["quality"].iloc[0]) if "quality" in runs.columns else next(iter(_SHOWN))
-    table, column = measured(runs), _SHOWN[shown]
+    column = _SHOWN[shown]
+    table = measured(runs)
     for name, label in level_labels(table["ledger"]).items():
         part = table[table["ledger"] == name].sort_values("nodes")
         colour, marker = _LOOKS[name]
         look: dict[str, Any] = {"color": colour, "marker": marker, "markersize": 3.4, "linewidth": 0.9}
         ax.plot(part["nodes"], part[column], label=label, **look)
         mark_range(ax, part["nodes"], part, column, colour)
+
     ax.set_xscale("log")
     ax.xaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
     if column in _LOGARITHMIC:

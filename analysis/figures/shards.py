@@ -12,14 +12,15 @@ from . import Overview, figure
 
 __all__ = ["shards"]
 
-_NUMBER, _RISK = "by_number_of_shards", "by_risk"
+_NUMBER = "by_number_of_shards"
+_RISK = "by_risk"
 _LEAST = 1e-6  # smallest probability that the logarithmic axis shows
 
 
 def _cases(result: Result) -> DataFrame:
     """Return the runs twice, once for each panel."""
     runs = require_finished_runs(result)
-    return concat([runs.assign(against=each) for each in (_NUMBER, _RISK)], ignore_index=True)
+    return concat([runs.assign(against=axis) for axis in (_NUMBER, _RISK)], ignore_index=True)
 
 
 @figure(
@@ -48,11 +49,13 @@ def shards(runs: DataFrame, *, ax: Axes) -> None:
     for place, liars in enumerate(sorted(set(table["traitors"]))):
         part = table[table["traitors"] == liars].sort_values("shards")
         at = part["any_unsafe_theory"].clip(lower=_LEAST) if risk else part["shards"]
-        colour, marker = colour_of(place), marker_of(place)
+        colour = colour_of(place)
+        marker = marker_of(place)
         ax.plot(
             at, part["throughput"], marker, markersize=3.5, label=plural(int(liars), "liar"), color=colour
         )
         ax.plot(at, part["throughput_theory"], "--", linewidth=0.9, zorder=1, color=colour)
+
     ax.set_xscale("log")
     ax.set_yscale("log")
     ax.set_xlabel("Probability of an unsafe shard" if risk else "Shards")

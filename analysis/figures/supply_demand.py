@@ -58,11 +58,13 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
         model.run()
     _, prices, kept, closes = DealPrices.of(model)
     ends = [0, *(closes or ())]
+
     schedules = model.schedules
     markets = [(1, schedules), *((at, schedules.at(at)) for at, _ in schedules.shocks if at <= model.clock)]
-    for period, each in markets:
-        curves(ax, each, model.scenario.tax, later=period > 1)
-    units = max(len(side) for _, each in markets for side in (each.demand, each.supply))
+    for period, market in markets:
+        curves(ax, market, model.scenario.tax, later=period > 1)
+    units = max(len(side) for _, market in markets for side in (market.demand, market.supply))
+
     stretch = _WIDE * units / max(ends[-1], 1)  # the right part has the same width for any number of deals
     start = units * (1 + _GAP)
     at = start + stretch * (np.arange(ends[-1]) + 0.5)
@@ -73,6 +75,7 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot([], [], ".-", color=BLACK, linewidth=0.7, markersize=3, label="Price of a deal")
     if not kept.all():
         ax.plot(at[~kept], prices[~kept], "x", color=VERMILION, markersize=4, label="Broken deal")
+
     changes = range(1, model.clock + 1) if schedules.redrawn else [period for period, _ in markets]
     # the first band also crosses the curves
     edges = [
@@ -83,10 +86,12 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
     for period, (left, right) in zip(changes, pairwise(edges), strict=True):
         band(ax, schedules, model.predictions[period - 1].equilibrium, left, right)
     controls(ax, model.scenario.interventions)
+
     low, high = ax.get_ylim()
     ax.set_ylim(low, high + 0.08 * (high - low))  # room for the numbers of the periods
+    stride = -(-(len(ends) - 1) // _NAMED)
     for number, (first, last) in enumerate(pairwise(ends), 1):
-        if (number - 1) % -(-(len(ends) - 1) // _NAMED) == 0:
+        if (number - 1) % stride == 0:
             middle = start + stretch * (first + last) / 2
             ax.annotate(
                 str(number),
@@ -96,8 +101,9 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
                 ha="center",
                 bbox={"facecolor": "white", "edgecolor": "none", "pad": 0.6},
             )
+
     quantities = MaxNLocator(4, integer=True).tick_values(0, units)
-    ax.set_xticks([each for each in quantities if 0 <= each <= units])
+    ax.set_xticks([tick for tick in quantities if 0 <= tick <= units])
     ax.set_xlim(0, start + _WIDE * units)
     ax.set_xlabel("Units, then deals by period")
     ax.set_ylabel("Price")

@@ -32,9 +32,8 @@ def _cases(result: Result) -> DataFrame:
     run = described(select_finished_runs(result.runs).head(1))
     last = int(run["steps"].iloc[0])
     periods = np.linspace(1, last, min(last, _MOST)).round().astype(int)
-    return run.merge(
-        DataFrame({"period": periods, "panel": [f"Period {each}" for each in periods]}), how="cross"
-    )
+    titles = [f"Period {period}" for period in periods]
+    return run.merge(DataFrame({"period": periods, "panel": titles}), how="cross")
 
 
 @figure(
@@ -67,10 +66,14 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
             model.step()
         if not 1 <= period <= model.clock:
             raise InputError(f"the run has no period {period}; use a period from 1 to {model.run().clock}")
-    schedules, made = model.schedules.at(period), DealPrices.of(model)
-    first = len(made.deals) - len(model.period(period))
-    prices, kept = made.prices[first:], made.kept[first:]
+
+    schedules = model.schedules.at(period)
+    so_far = DealPrices.of(model)
+    first = len(so_far.deals) - len(model.period(period))
+    prices = so_far.prices[first:]
+    kept = so_far.kept[first:]
     at = np.arange(len(prices)) + 0.5
+
     curves(ax, schedules, model.scenario.tax)
     ax.plot(at[kept], prices[kept], ".-", color=BLACK, linewidth=0.7, markersize=4, label="Price of a deal")
     if not kept.all():

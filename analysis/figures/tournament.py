@@ -61,12 +61,16 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
     game = payoffs(encounters(runs))
     means = DataFrame(game.mean).mean(axis=1).to_numpy()
     order = np.argsort(-means, kind="stable")
-    names, labels = [game.entries[each] for each in order], level_labels(game.entries)
+    names = [game.entries[place] for place in order]
+    labels = level_labels(game.entries)
     count = len(order)
+
     table = np.column_stack([means[order], game.mean[np.ix_(order, order)]])
     heat_map(table, ax, numbers=table if count <= _ROOM else None, form=".2f")
     ax.axvline(1, color="white", linewidth=5, zorder=1.5)  # separates the means over all opponents
-    best, equilibria = (each[np.ix_(order, order)] for each in (game.best, game.equilibria))
+
+    best = game.best[np.ix_(order, order)]
+    equilibria = game.equilibria[np.ix_(order, order)]
     for row, column in np.argwhere(best).tolist():
         colour, width = (VERMILION, 1.8) if equilibria[row, column] else (BLACK, 0.9)
         ax.add_patch(
@@ -81,6 +85,7 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
                 path_effects=[withStroke(linewidth=width + 1.4, foreground="white")],  # visible on dark cells
             )
         )
+
     ranks = [str(rank) for rank in range(1, count + 1)]
     ax.set_xticks(np.r_[0.5, np.arange(count) + 1.5], ["All", *ranks])
     ax.set_yticks(

@@ -39,21 +39,24 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
         Theory also uses the other settings of the runs.
     """
     for place, (label, part) in enumerate(economies(select_last_steps(parties))):
-        held, colour = np.sort((part["wealth"] + part["debt"]).to_numpy(dtype=float)), colour_of(place)
+        colour = colour_of(place)
+        held = np.sort((part["wealth"] + part["debt"]).to_numpy(dtype=float))
         levels = np.unique(held[held >= _POOREST * held.mean()])
         if len(levels) > _LEVELS:
             wanted = np.geomspace(levels[0], levels[-1], _LEVELS)
             levels = levels[np.unique(np.searchsorted(levels, wanted).clip(max=len(levels) - 1))]
         shares = 1 - np.searchsorted(held, levels) / len(held)
         draw_curve(ax, levels, shares, place, label, marks_all=len(levels) == 1)
+
         sizes = part.groupby("run")["wealth"].agg(nodes="size", mean_wealth="mean")
         runs = part.drop_duplicates("run").drop(columns=[*sizes], errors="ignore").join(sizes, on="run")
-        known = tail.of(runs).tolist()
-        if all(known):
-            theory = np.mean([each(levels) for each in known], axis=0)
+        tails = tail.of(runs).tolist()
+        if all(tails):
+            theory = np.mean([share_above(levels) for share_above in tails], axis=0)
             shown = theory >= 0.5 / len(held)  # the runs cannot show smaller shares
             ax.plot(levels[shown], theory[shown], "--", color=colour, linewidth=0.9)
             ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory, long run")
+
     ax.set_xscale("log")
     ax.set_yscale("log")
     ax.set_xlabel("Wealth + debt limit" if parties["debt"].any() else "Wealth")
