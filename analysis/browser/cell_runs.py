@@ -49,7 +49,7 @@ def listed(
 ) -> list[Listed]:
     """Return one page of the list of the given runs. Pages are counted from 0."""
     shown = runs.iloc[page * MOST : (page + 1) * MOST]
-    settings = [each for each in ("run", *result.factors, "replicate", "status") if _varies(result, each)]
+    settings = [name for name in ("run", *result.factors, "replicate", "status") if _varies(result, name)]
     names = [*find_headlines(result).names, *list_properties(result), "steps"]
     if "value" in runs.columns:
         names.append("value")
@@ -57,9 +57,10 @@ def listed(
         find_result_title(name, runs): _texts(result, shown, name) for name in names if name not in settings
     }
     levels = {name: name_levels(result, name, shown[name]) for name in settings}
+
     rows = []
     for place, row in enumerate(shown.assign(**levels).to_dict("records")):
-        cells = {heading(each): number(row[each]) for each in settings}
+        cells = {heading(name): number(row[name]) for name in settings}
         cells |= {title: column[place] for title, column in texts.items()}
         error = row["error"] if isinstance(row["error"], str) else ""
         try:
@@ -73,14 +74,13 @@ def table(rows: Sequence[Listed]) -> str:
     """Return the list as HTML. If a run failed or cannot be opened, the rows below it show the reason."""
     if not rows:
         return "<p>No runs match this selection.</p>"
-    head = "".join(f"<th>{escape(each)}</th>" for each in rows[0].cells)
+
+    head = "".join(f"<th>{escape(title)}</th>" for title in rows[0].cells)
     body = []
     for row in rows:
         number, *cells = map(escape, row.cells.values())
         opening = f'<a href="{escape(row.address.link)}">{number}</a>' if row.address else number
-        entries = "".join(
-            f'<td class="{each}">{each}</td>' if each in _WORDS else f"<td>{each}</td>" for each in cells
-        )
+        entries = "".join(map(_format_cell, cells))
         body.append(f"<tr><td>{opening}</td>{entries}</tr>")
         body += [
             f'<tr><td></td><td class="note" colspan="{len(cells)}">{escape(note)}</td></tr>'
@@ -90,12 +90,16 @@ def table(rows: Sequence[Listed]) -> str:
     return f'<table class="accord-table"><thead><tr>{head}</tr></thead><tbody>{"".join(body)}</tbody></table>'
 
 
+def _format_cell(text: str) -> str:
+    return f'<td class="{text}">{text}</td>' if text in _WORDS else f"<td>{text}</td>"
+
+
 def _texts(result: Result, runs: pd.DataFrame, name: str) -> list[str]:
     """Return a result of some runs as texts."""
     try:
         return run_texts(result.runs, name, runs.index)
     except InputError:  # a column of the user's model can have texts
-        return [number(each) for each in runs[name]]
+        return [number(value) for value in runs[name]]
 
 
 def _varies(result: Result, column: str) -> bool:

@@ -47,43 +47,38 @@ def ControlPanel(
     edits, set_edits = use_state_of(playback, dict[str, str]())
     wrong, set_wrong = use_state_of(playback, ("", ""))
     address = playback.address
-    # the parameters of a domain can contain the rivals' preferences
-    offered = controls(playback.scenario) if is_open else []
-    every = [each for each in offered if not (playback.is_secret and each.owner == "domain")]
-    before = {} if other is None else {each.path: each.value for each in controls(other.scenario)}
-    first = [control for path in telling for control in every if control.path == path]
-    first = first or [control for field in _FIRST for control in every if _field(control) == field]
-    own_fields = _list_own_fields(playback)
-    own = [control for field in own_fields for control in every if _field(control) == field]
-    first = own + [control for control in first if control not in own]
-    rest = [each for each in every if each not in first]
+    offered = _list_offered_controls(playback) if is_open else []
+    before = {} if other is None else {control.path: control.value for control in controls(other.scenario)}
+    first = _choose_first_controls(playback, offered, telling)
+    rest = [control for control in offered if control not in first]
 
     def edit(path: str, text: str) -> None:
         latest = get_latest() if get_latest else playback
         pending = {**edits, path: text}
         try:
             seed = Address.read(f"?seed={pending['seed']}").seed if "seed" in pending else latest.address.seed
-            settings = {key: each for key, each in pending.items() if key != "seed"}
+            settings = {key: value for key, value in pending.items() if key != "seed"}
             scenario, needed = with_needs(latest.scenario, settings)
             new = Address.of(address.model, scenario, seed, latest.address.replicate)
-            made = Playback(playback.kind, new)  # some errors appear only when the network is built
+            changed = Playback(playback.kind, new)  # some errors appear only when the network is built
         except Exception as error:  # invalid input, or a bug in the model
             message = message_of(error)
             set_edits(pending)
-            set_wrong((_find_control_in_error(message, every) or path, message))
+            set_wrong((_find_control_in_error(message, offered) or path, message))
         else:
-            _NEEDED[made] = " and ".join(f"{name}={_readable(to) or 'none'}" for name, to in needed.items())
-            show(made)
+            notes = (f"{name}={_readable(text) or 'none'}" for name, text in needed.items())
+            _NEEDED[changed] = " and ".join(notes)
+            show(changed)
             discard()  # no new run opens if the user has restored the present value
 
     def discard() -> None:
         set_edits({})
         set_wrong(("", ""))
 
-    def typed(given: Sequence[Control]) -> None:
-        for each in given:
-            old = before.get(each.path, each.value)
-            Typed(each, edits, wrong, edit, "" if old == each.value else old).key(each.path)
+    def typed(group: Sequence[Control]) -> None:
+        for control in group:
+            old = before.get(control.path, control.value)
+            Typed(control, edits, wrong, edit, "" if old == control.value else old).key(control.path)
 
     with solara.Div():
         if edits and is_open:
@@ -118,6 +113,36 @@ def ControlPanel(
                 typed(rest)
 
 
+def _list_offered_controls(playback: Playback) -> list[Control]:
+    """Return the controls of a run. Those of a domain can contain the rivals' preferences, which can be secret."""
+    offered = controls(playback.scenario)
+    if playback.is_secret:
+        return [control for control in offered if control.owner != "domain"]
+    return offered
+
+
+def _choose_first_controls(
+    playback: Playback, offered: Sequence[Control], telling: Sequence[str]
+) -> list[Control]:
+    """Return the controls above "More": those of the user's classes, and then the telling or the usual ones."""
+    first: list[Control] = []
+    for path in telling:
+        first += [control for control in offered if control.path == path]
+    if not first:
+        first = _select_controls(offered, _FIRST)
+
+    of_user = _select_controls(offered, _list_own_fields(playback))
+    return of_user + [control for control in first if control not in of_user]
+
+
+def _select_controls(offered: Sequence[Control], fields: Sequence[str]) -> list[Control]:
+    """Return the controls of some fields and of their parts, in the order of the fields."""
+    selected: list[Control] = []
+    for field in fields:
+        selected += [control for control in offered if _field(control) == field]
+    return selected
+
+
 def _list_own_fields(playback: Playback) -> list[str]:
     """Return the fields that contain a class of the user, and then those that the user's model declares."""
     scenario = playback.scenario
@@ -129,7 +154,8 @@ def _list_own_fields(playback: Playback) -> list[str]:
         inherited = {field for base in bases for field in getattr(base, "model_fields", ())}
 
     parts = [field for field in fields if has_own_code(vars(scenario)[field])]
-    return parts + [field for field in fields if field not in inherited and field not in parts]
+    declared = [field for field in fields if field not in inherited]
+    return parts + [field for field in declared if field not in parts]
 
 
 def _field(control: Control) -> str:
@@ -142,14 +168,15 @@ def _readable(text: str) -> str:
     >>> _readable("None"), _readable("turn(by=6.283185307179586, until=None)")
     ('', 'turn(by=6.28319, until=none)')
     """
-    short = re.sub(r"(?<![\w./])\d+\.\d{10,}(?![\w.])", lambda found: f"{float(found[0]):.6g}", text)
+    short = re.sub(r"(?<![\w./])\d+\.\d{10,}(?![\w.])", lambda match: f"{float(match[0]):.6g}", text)
     return "" if text == "None" else re.sub(r"(?<==)None\b", "none", short)
 
 
-def _find_control_in_error(message: str, every: Sequence[Control]) -> str:
+def _find_control_in_error(message: str, offered: Sequence[Control]) -> str:
     """Return the control that an error message names first, such as "traitors=9"; empty if there is none."""
-    found = re.search(r"(?:^|: )([\w.]+)=", message)
-    return found[1] if found and any(control.path == found[1] for control in every) else ""
+    match = re.search(r"(?:^|: )([\w.]+)=", message)
+    paths = {control.path for control in offered}
+    return match[1] if match and match[1] in paths else ""
 
 
 @solara.component
@@ -175,7 +202,7 @@ def Typed(
     if before:
         classes.append("accord-changed")
 
-    other = before and f"Other run: {_readable(before) or _UNSET}"
+    other = f"Other run: {_readable(before) or _UNSET}" if before else ""
     look: dict[str, Any] = {
         "label": control.label,
         "hint": ". ".join(filter(None, [control.help, control.about, other])),
@@ -192,10 +219,9 @@ def Typed(
             v_model=value, on_v_model=on_value, items=list(control.choices), placeholder=_UNSET, **look
         )
     elif control.kind == "choice":
-        with solara.Div(
-            classes=["v-input", "accord-chosen", *["error--text"] * len(errors), *look["class_"].split()]
-        ):
-            choices = [*control.choices, *([] if value else [_UNSET])]
+        error_classes = ["error--text"] if errors else []
+        with solara.Div(classes=["v-input", "accord-chosen", *error_classes, *classes]):
+            choices = [*control.choices] if value else [*control.choices, _UNSET]
             Choice(control.label, value or _UNSET, choices, on_value, look["hint"], control.path)
             solara.HTML(tag="small", unsafe_innerHTML=escape(" ".join([*errors, look["hint"]])))
     else:
@@ -222,6 +248,8 @@ def _Slider(control: Control, value: str, on_value: Callable[[Any], None]) -> No
         class_="accord-slider",
         attributes={"aria-label": f"{control.label}, slider"},
     )
-    use_input(
-        slider, int(now) if is_whole else now, lambda new: on_value(int(new) if is_whole else round(new, 6))
-    )
+
+    def on_slide(new: float) -> None:
+        on_value(int(new) if is_whole else round(new, 6))
+
+    use_input(slider, int(now) if is_whole else now, on_slide)

@@ -85,8 +85,8 @@ def controls(scenario: Scenario) -> list[Control]:
     ['network', 'network.n', 'rule']
     """
     refused = {f"conduct.{name}" for name in _list_refused_parameters(scenario)}
-    offered = (each for each in _controls(scenario, "") if each.path not in refused)
-    return sorted(offered, key=lambda each: each.path in Scenario.model_fields)
+    offered = (control for control in _controls(scenario, "") if control.path not in refused)
+    return sorted(offered, key=lambda control: control.path in Scenario.model_fields)
 
 
 def _list_refused_parameters(scenario: Scenario) -> list[str]:
@@ -125,17 +125,18 @@ def _apply_edits(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
     unknown = next((path for path in edits if path.partition(".")[0] not in fields), None)
     if unknown is not None:
         raise UnknownNameError(f"{get_name_for_errors(type(scenario))} parameter", unknown, fields)
-    given = scenario.as_given_for(edits)
+
+    arguments = scenario.as_given_for(edits)
     for path, text in edits.items():
         part, _, parameter = path.partition(".")
-        value = given.get(part, getattr(scenario, part))
+        value = arguments.get(part, getattr(scenario, part))
         if parameter and part not in edits and isinstance(value, Parameters):
-            given[part] = value.but(**{parameter: text_to_value(text)})
+            arguments[part] = value.but(**{parameter: text_to_value(text)})
         elif path in fields and _kind(fields[path])[0] == "choice" and text in _kind(fields[path])[1]:
-            given[path] = text  # the word "none" can be a choice, and then does not mean None
+            arguments[path] = text  # the word "none" can be a choice, and then does not mean None
         else:
-            given[path] = text_to_value(text)
-    return type(scenario)(**given)
+            arguments[path] = text_to_value(text)
+    return type(scenario)(**arguments)
 
 
 def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, dict[str, str]]:
@@ -148,6 +149,7 @@ def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, 
             return _apply_edits(scenario, {**others, **edits}), others
         except InputError as error:
             errors.append(error)
+
         for path, text in _fixes(scenario, str(errors[-1]), edits):
             is_free = not any(
                 path in edits or edit in path.split(".") or path in edit.split(".") for edit in edits
@@ -159,10 +161,12 @@ def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, 
 
 def _fixes(scenario: Scenario, message: str, edits: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     """Yield the settings that a refusal advises, as in "...; use n >= 4". Then yield values for the parts in it."""
-    fields, advice = type(scenario).model_fields, message.partition("; ")[2]
+    fields = type(scenario).model_fields
+    advice = message.partition("; ")[2]
     for name, *value in _FIX.findall(advice):
         part = "network" if name == "n" else [*edits][-1].partition(".")[0]
         yield name if name in fields else f"{part}.{name}", "".join(value)
+
     for field in fields:
         is_named = re.search(rf"\b{field}\b", message) or (field == "placement" and "node" in message)
         if is_named and isinstance(getattr(scenario, field), Parameters):
@@ -180,6 +184,7 @@ def _controls(owner: Parameters, prefix: str) -> Iterator[Control]:
                 kind = "switch"
         if isinstance(value, PerParty):  # a list of choices or a field for numbers cannot show it
             kind, choices = "text", ()
+
         is_open = kind == "part" and isinstance(value, Parameters) and value.joined == (value,) and not prefix
         text = get_public_name(type(value)) if is_open else written(value)
         about = " ".join((type(value).__doc__ or "").partition("\n\n")[0].split()) if is_open else ""
@@ -191,8 +196,12 @@ def _controls(owner: Parameters, prefix: str) -> Iterator[Control]:
 
 def _ends(owner: Parameters, field: str, info: FieldInfo) -> tuple[float, float] | None:
     """Return the ends of a slider for a number, or None. If the nodes are known, at least two of them are honest."""
-    limits = {name: getattr(rule, name) for rule in info.metadata for name in BOUNDS if hasattr(rule, name)}
-    least, most = limits.get("ge", limits.get("gt")), limits.get("le", limits.get("lt"))
+    limits: dict[str, Any] = {}
+    for rule in info.metadata:
+        limits |= {name: getattr(rule, name) for name in BOUNDS if hasattr(rule, name)}
+    least = limits.get("ge", limits.get("gt"))
+    most = limits.get("le", limits.get("lt"))
+
     size = getattr(getattr(owner, "network", None), "size", None)
     if field == "traitors" and size:
         most = size[0] - 2
@@ -206,8 +215,8 @@ def _kind(info: FieldInfo) -> tuple[str, tuple[str, ...]]:
     if list_entry_names(info):
         return "part", list_entry_names(info)
     annotation: Any = info.annotation
-    words = {annotation} if get_origin(annotation) is Literal else {*get_args(annotation)} - {NoneType}
-    if words and all(get_origin(each) is Literal for each in words):
+    members = {annotation} if get_origin(annotation) is Literal else {*get_args(annotation)} - {NoneType}
+    if members and all(get_origin(member) is Literal for member in members):
         return "choice", tuple(form(annotation).split(" | "))
     return _KINDS.get(annotation, "text"), ()
 

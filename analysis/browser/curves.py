@@ -96,7 +96,8 @@ def upto(least: float) -> int:
     >>> [upto(steps) for steps in (0, 10, 11, 21, 101)]
     [10, 10, 20, 50, 200]
     """
-    size, factors = 10, cycle((2, 2.5, 2))
+    size = 10
+    factors = cycle((2, 2.5, 2))
     while size < least:
         size = round(size * next(factors))
     return size
@@ -138,12 +139,13 @@ def span(values: Sequence[float], *, whole: bool = False) -> dict[str, Any]:
     >>> [(each["min"], each["max"]) for each in (span([3, 12]), span([8.9, 9.2]), span([-80, 55]))]
     [(0.0, 20.0), (8.9, 9.2), (-80.0, 80.0)]
     """
-    known = [float(value) for value in values if isfinite(value)] or [0.0]
-    low, high = min(known), max(known)
+    known = [float(value) for value in values if isfinite(value)]
+    low, high = min(known, default=0.0), max(known, default=0.0)
     # the axis contains zero, unless the values are far from zero and differ from each other
     near = max(low, -high)
     if near > 0 and (near < max(high, -low) / 2 or high - low < 1e-6 * near):
         low, high = min(low, 0.0), max(high, 0.0)
+
     ends = _nice(max(high - low, 5.0 if whole else 0.0) or abs(high) or 1.0)
     tick = ends / 5
     first, last = floor(low / tick + 1e-9), ceil(high / tick - 1e-9)
@@ -161,7 +163,7 @@ def span(values: Sequence[float], *, whole: bool = False) -> dict[str, Any]:
 def _nice(size: float) -> float:
     """Return the smallest of 1, 2 or 5 times a power of ten that is at least this size."""
     power = 10.0 ** floor(log10(size) + 1e-9)
-    return next(each * power for each in (1, 2, 5, 10) if each * power >= size * (1 - 1e-9))
+    return next(factor * power for factor in (1, 2, 5, 10) if factor * power >= size * (1 - 1e-9))
 
 
 def _clean(value: float) -> float:
@@ -228,46 +230,58 @@ def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step"
         columns = 2
     else:
         columns = 3
-    rows = ceil(len(panels) / columns)
-    tall, wide = (height - _LEGEND - _FOOT) / rows, 100 / columns
-    legend = [each["name"] for panel in panels if len(panel.series) > 1 for each in panel.series]
-    places = [divmod(place, columns) for place in range(len(panels))]
+
+    legend = []
+    series = []
+    for place, panel in enumerate(panels):
+        if len(panel.series) > 1:
+            legend += [line["name"] for line in panel.series]
+        lines = (*panel.series, *_footing(panel.vertical))
+        series += [{**line, "xAxisIndex": place, "yAxisIndex": place} for line in lines]
+
+    horizontal = [
+        {
+            "type": "value",
+            "gridIndex": place,
+            "min": 0,
+            "max": upto(last),
+            **named_axis("" if place + columns < len(panels) else along, 22),
+            "minInterval": 1,
+            "axisPointer": {"label": {"formatter": f"{along} {{value}}", "precision": 0}},
+        }
+        for place in range(len(panels))
+    ]
+    vertical = [
+        {**upright(panel.name, columns), **panel.vertical, "gridIndex": place}
+        for place, panel in enumerate(panels)
+    ]
     return {
         "animation": False,
         "tooltip": {"trigger": "axis", **TOOLTIP},
         "axisPointer": {"link": [{"xAxisIndex": "all"}]},
         "legend": {"type": "scroll", "top": 0, "left": 44, "data": [*dict.fromkeys(legend)]},
-        "grid": [
-            {
-                "left": f"{column * wide + _ROOM:g}%" if column else _LEFT,
-                "right": f"{100 - (column + 1) * wide:g}%" if column < columns - 1 else 16,
-                "top": round(_LEGEND + row * tall + _NAME),
-                "height": round(tall - _NAME - _FOOT),
-            }
-            for row, column in places
-        ],
-        "xAxis": [
-            {
-                "type": "value",
-                "gridIndex": place,
-                "min": 0,
-                "max": upto(last),
-                **named_axis("" if place + columns < len(panels) else along, 22),
-                "minInterval": 1,
-                "axisPointer": {"label": {"formatter": f"{along} {{value}}", "precision": 0}},
-            }
-            for place in range(len(panels))
-        ],
-        "yAxis": [
-            {**upright(panel.name, columns), **panel.vertical, "gridIndex": place}
-            for place, panel in enumerate(panels)
-        ],
-        "series": [
-            {**each, "xAxisIndex": place, "yAxisIndex": place}
-            for place, panel in enumerate(panels)
-            for each in (*panel.series, *_footing(panel.vertical))
-        ],
+        "grid": _place_panels(len(panels), columns, height),
+        "xAxis": horizontal,
+        "yAxis": vertical,
+        "series": series,
     }
+
+
+def _place_panels(count: int, columns: int, height: int) -> list[dict[str, Any]]:
+    """Return the margins and the height of each panel. The panels fill a chart of this height row by row."""
+    tall = (height - _LEGEND - _FOOT) / ceil(count / columns)
+    wide = 100 / columns
+    grids = []
+    for place in range(count):
+        row, column = divmod(place, columns)
+        grid = {
+            "left": f"{column * wide + _ROOM:g}%" if column else _LEFT,
+            "right": f"{100 - (column + 1) * wide:g}%" if column < columns - 1 else 16,
+            "top": round(_LEGEND + row * tall + _NAME),
+            "height": round(tall - _NAME - _FOOT),
+        }
+        grids.append(grid)
+    return grids
 
 
 def _footing(vertical: dict[str, Any]) -> list[dict[str, Any]]:

@@ -63,8 +63,10 @@ def frames_of(playback: Playback) -> bytes:
         frames |= record.frames
         if has_deals(model) and not is_society(model):
             frames["deals"] = _deals(model, frames.get("deals", {}))
+
     tables = frames.pop(Detail.TABLES, {"table": (), "columns": ()})
     named = [*frames.items(), *zip(tables["table"], map(json.loads, tables["columns"]), strict=True)]
+
     whole = BytesIO()
     with ZipFile(whole, "w", ZIP_DEFLATED) as archive:
         for name, columns in named:
@@ -84,19 +86,17 @@ def frames_of(playback: Playback) -> bytes:
 
 def _new_file(archive: ZipFile, name: str) -> str:
     """Return the name for a further table. A user's model chooses the names of its frames."""
-    return f"{file_name(name, [each.removesuffix('.csv') for each in archive.namelist()])}.csv"
+    return f"{file_name(name, [file.removesuffix('.csv') for file in archive.namelist()])}.csv"
 
 
 def _deals(model: "DealingModel", frame: Any) -> Any:
     """Return the frame of the deals. If it has the rows of `model.deals`, it also gets their numbers and rounds."""
     deals = model.deals
-    listed = {
-        "deal": list(range(1, len(deals) + 1)),
-        "parties": [model.format_party_names(each.parties) for each in deals],
-        "outcome": [str(each.outcome) for each in deals],
-        "round": [each.round for each in deals],
-        "ending": [each.ending.value for each in deals],
-    }
+    listed: dict[str, list[Any]] = {"deal": list(range(1, len(deals) + 1))}
+    listed["parties"] = [model.format_party_names(deal.parties) for deal in deals]
+    listed["outcome"] = [str(deal.outcome) for deal in deals]
+    listed["round"] = [deal.round for deal in deals]
+    listed["ending"] = [deal.ending.value for deal in deals]
     return frame if frame and list(frame["parties"]) != listed["parties"] else {**listed, **frame}
 
 
@@ -117,7 +117,7 @@ def _tables(model: "AgreementModel") -> dict[str, _Reader]:
 
 def _read_decisions(model: Generals) -> Any:
     """Return the decision of each general, or NaN for an undecided one, whose opinion is only its input."""
-    has_decided = [bool(made) for made in model.simulation.decisions]
+    has_decided = [bool(of_general) for of_general in model.simulation.decisions]
     return np.where(has_decided, model.opinions, np.nan)
 
 
@@ -144,7 +144,8 @@ def _write_values(archive: ZipFile, name: str, values_of: _Reader, playback: Pla
         text.write(format_csv(pd.DataFrame(columns=[*keys, *map(run.model.label, parties)])))
         while values is not None:
             for coordinate, row in enumerate(np.atleast_2d(values.T).tolist()):
-                write([*(run.step, coordinate)[: len(keys)], *("" if each != each else each for each in row)])
+                cells = ["" if value != value else value for value in row]  # only NaN differs from itself
+                write([*(run.step, coordinate)[: len(keys)], *cells])
             if run.step >= last:
                 break
             run.go(run.step + 1)

@@ -41,9 +41,10 @@ def Drawing(
     """
     # The page gets texts, because Solara and Vue would visit each number of a chart several times in each step.
     links = ""
-    if any("crowd" in each for each in option.get("series", ())):
+    if any("crowd" in series for series in option.get("series", ())):
         first, *others = option["series"]  # Solara sends the links only if they have changed
-        links, option = _text(first), {**option, "series": others}
+        links = _text(first)
+        option = {**option, "series": others}
     return _Chart(
         option=_text(option),
         links=links,

@@ -28,6 +28,7 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
             return now
         joined = [_join_axes(*pair) for pair in zip(mine, theirs, strict=True)]
         axes[name] = joined if isinstance(now[name], list) else joined[0]
+
     sources = {}
     if "dataset" in earlier:
         sources = {"dataset": [now["dataset"], earlier["dataset"]]}
@@ -57,20 +58,17 @@ def _join_axes(mine: dict[str, Any], theirs: dict[str, Any]) -> dict[str, Any]:
 
 def _grey(series: list[dict[str, Any]], *, has_source: bool) -> Iterator[dict[str, Any]]:
     """Yield the measured lines of an earlier run in grey. Theoretical lines are silent, and are left out."""
-    for each in series:
-        if (
-            each["type"] in ("line", "scatter")
-            and not each.get("silent")
-            and ("encode" in each or each["data"])
-        ):
+    for line in series:
+        is_measured = line["type"] in ("line", "scatter") and not line.get("silent")
+        if is_measured and ("encode" in line or line["data"]):
             yield {
-                **each,
+                **line,
                 **({"datasetIndex": 1} if has_source else {}),
                 "name": _NAME,
                 "color": GREY,
                 "lineStyle": {"width": 1.2, "opacity": 0.45, "color": GREY},
                 "itemStyle": {"color": GREY, "opacity": 0.45},
-                "showSymbol": each["type"] == "scatter",
+                "showSymbol": line["type"] == "scatter",
                 "endLabel": {"show": False},
                 "silent": True,
                 "tooltip": {"show": False},

@@ -35,19 +35,20 @@ def film(playback: Playback) -> bytes:
     run.go(maxsize, within=_COMPUTING)
     palette = run.trail.palette  # all frames have the colours of the whole run
     steps = thinned(run.step + 1, _FRAMES)
-    told = side_of(playback.canonical)
-    views = views_in(told[0] if told else None, run.model)
+
+    scene_and_side = side_of(playback.canonical)
+    views = views_in(scene_and_side[0] if scene_and_side else None, run.model)
     frames: list[dict[str, Any]] = []
     options: list[list[Any]] = [[] for _ in views]
     for step in steps:
         run.go(step)
         run.trail.palette = palette
-        story = happened(
-            run.model, build_tiles(run.model, repeat_without_lies(run.model) if step == steps[-1] else None)
-        )
+        without_lies = repeat_without_lies(run.model) if step == steps[-1] else None
+        story = happened(run.model, build_tiles(run.model, without_lies))
         frames.append({"step": step, "story": story, "offers": len(said(run))})
         for view, drawn in zip(views, options, strict=True):
             drawn.append(view(run))
+
     shown = [
         {
             "title": view.heading(run.model),
@@ -57,20 +58,27 @@ def film(playback: Playback) -> bytes:
         }
         for view, drawn in zip(views, options, strict=True)
     ]
-    offers = [str(each) for each in said(run)]
+    offers = [str(offer) for offer in said(run)]
     packed = gzip.compress(json.dumps({"frames": frames, "views": shown, "offers": offers}).encode(), mtime=0)
+
     echarts = cdn_helper.get_path(settings.assets.proxy_cache_dir, "echarts@5.4.0/dist/echarts.min.js")
     theme = re.search(
         r"const accordTheme = .*?\n}\);\n", (_HERE / "chart.vue").read_text(encoding="utf-8"), re.DOTALL
     )
-    answer = ""
-    if told:
-        scene, side = told
+
+    if scene_and_side:
+        scene, side = scene_and_side
+        title = side.title
+        about = side.question
         answer = side.happens if side is scene.counterpart else f"{side.happens} {scene.explains}"
+    else:
+        title = heading(playback.address.model)
+        about = purpose(playback.kind)
+        answer = ""
     parts = {
         "answer": escape(answer),
-        "title": escape(told[1].title if told else heading(playback.address.model)),
-        "about": escape(told[1].question if told else purpose(playback.kind)),
+        "title": escape(title),
+        "about": escape(about),
         "source": escape(f"Made with accord {__version__}: {playback.canonical.link}"),
         "echarts": echarts.read_text(encoding="utf-8").replace("</script", r"<\/script"),
         "theme": theme[0] if theme else "",

@@ -41,7 +41,8 @@ class Script:
     """
 
     def __init__(self, moves: Sequence[str]) -> None:
-        self._moves, self.made = moves, 0
+        self._moves = moves
+        self.made = 0
 
     def __call__(self, turn: Turn) -> str:
         """Return the answer to a turn."""
@@ -76,9 +77,8 @@ def next_game(address: Address, scenario: "Scenario") -> Address:
     """Return the address of a new game: with the next opponent, or else with other random numbers."""
     assert _has_rivals(scenario)
     fields = [field for field in ("rivals", "tactic") if not getattr(scenario, field).speaks]
-    if len(fields) != 1 or (
-        scenario.capacity is not None and not scenario.roles
-    ):  # no field has the opponent's tactic
+    lacks_roles = scenario.capacity is not None and not scenario.roles
+    if len(fields) != 1 or lacks_roles:  # no field has the opponent's tactic
         return Address(address.model, address.settings, address.seed + 1)
     beta = _NEXT_BETA.get(getattr(getattr(scenario, fields[0]), "beta", 0), 0.2)
     return Address(address.model, {**address.settings, fields[0]: f"time-dependent(beta={beta})"})
@@ -94,7 +94,9 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
     is_duel = len(model.tables) == 1 and sorted(table.speaks) == [False, True] and find_persons(table)
     if not is_duel or type(model.scenario.procedure) is not AlternatingOffers:
         return []
-    seat, rounds = find_persons(table)[0], min(table.deadline or _LONGEST, _LONGEST)
+
+    seat = find_persons(table)[0]
+    rounds = min(table.deadline or _LONGEST, _LONGEST)
     offers = frontier(table.bargain.profiles[seat], table.profiles[1 - seat]).tolist()
     plays = [table]
 
@@ -105,8 +107,10 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
             if not turn or (move is Answer.ACCEPT and turn.offer is None):
                 break
             turn = again.move(move)
-        plays.extend(again.tables[:1] if again.tables[0].agreed is not None else ())
-        return plays[-1] is again.tables[0]
+        if again.tables[0].agreed is None:
+            return False
+        plays.append(again.tables[0])
+        return True
 
     try:
         with guard_repeat(type(model), model.scenario):
@@ -116,12 +120,14 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
                 bisect_left(offers, True, key=partial(closes, turns))
     except SideEffectError:
         return []
-    best, rival = max(plays, key=lambda play: play.gains()[seat]), table.tactics[1 - seat]
+
+    best = max(plays, key=lambda play: play.gains()[seat])
+    rival = table.tactics[1 - seat]
     is_exact = rival.keeps_to_plan and not getattr(rival, "trade_off", 0) and rounds == table.deadline
     won = format_points(max(best.gains()[seat], 0))
     if best is table or best.gains()[seat] <= 0:
-        found = "No play wins" if is_exact else "accord found no play that wins"
-        return [f"{found} more than {won} against this opponent."]
+        opening = "No play wins" if is_exact else "accord found no play that wins"
+        return [f"{opening} more than {won} against this opponent."]
     assert best.deal is not None
     assert best.agreed is not None
     how = f"hold out until round {best.deal.round + 1}, and close at {format_terms(table.space, best.agreed)}"
@@ -130,4 +136,4 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
 
 def has_person(scenario: object) -> bool:
     """Return whether a person is a party of a scenario."""
-    return any(not each.needs_server for each in find_language_model_parts(scenario))
+    return any(not speaker.needs_server for speaker in find_language_model_parts(scenario))

@@ -55,10 +55,11 @@ def Home() -> None:
             with solara.Link(str(Selection()), classes=["accord-card"]):
                 solara.HTML(tag="b", unsafe_innerHTML="Results of a sweep")
                 solara.HTML(tag="span", unsafe_innerHTML=escape(f"Runs in {SITE.results}"))
-        known = {name for names in TOPICS.values() for name in names if SITE.models[name] is models[name]}
-        own = tuple(
-            name for name in SITE.models if name not in known
-        )  # it can have the name of a built-in one
+
+        listed = [name for names in TOPICS.values() for name in names]
+        # a user's model can have the name of a built-in one
+        known = {name for name in listed if SITE.models[name] is models[name]}
+        own = tuple(name for name in SITE.models if name not in known)
         topics = {topic: tuple(filter(known.__contains__, names)) for topic, names in TOPICS.items()}
         for topic, names in {"Your model": own, **topics}.items():
             if names:
@@ -110,25 +111,25 @@ def picture_of(scene: str) -> Mapping[str, Any]:
     address = shown.side.address
     playback = Playback(SITE.model(address.model), address.at(shown.step))
     chart = views_in(shown, playback.model)[0](playback)
-    hidden = {"show": False}
+
     grids = chart["grid"] if isinstance(chart.get("grid"), list) else [{}]
-    series = chart["series"]
     share = 100 // len(grids)
     panels = [
         {"left": f"{at * share + 4}%", "width": f"{share - 8}%", "top": 10, "bottom": 10}
         for at in range(len(grids))
     ]
-    return {
-        **{key: each for key, each in chart.items() if key != "media"},
-        "legend": hidden,
-        "title": hidden,
-        "tooltip": hidden,
-        "grid": panels,
-        **{key: _hidden(chart[key]) for key in ("xAxis", "yAxis", "visualMap") if key in chart},
-        "series": [
-            {**each, "label": hidden, "endLabel": hidden, "silent": True, **_data(each)} for each in series
-        ],
-    }
+
+    hidden = {"show": False}
+    picture = {**chart, "legend": hidden, "title": hidden, "tooltip": hidden, "grid": panels}
+    picture.pop("media", None)
+    for key in ("xAxis", "yAxis", "visualMap"):
+        if key in chart:
+            picture[key] = _hidden(chart[key])
+    picture["series"] = [
+        {**series, "label": hidden, "endLabel": hidden, "silent": True, **_data(series)}
+        for series in chart["series"]
+    ]
+    return picture
 
 
 def _hidden(part: Any) -> Any:
@@ -143,4 +144,6 @@ def _data(series: Mapping[str, Any]) -> dict[str, Any]:
 
 def _bare(item: Any) -> Any:
     """Return a data item without its label."""
-    return {key: each for key, each in item.items() if key != "label"} if isinstance(item, dict) else item
+    if not isinstance(item, dict):
+        return item
+    return {key: value for key, value in item.items() if key != "label"}

@@ -44,13 +44,15 @@ def ManyRuns(
     proposed = solara.use_memo(lambda: _recall_levels(sweep, playback), [sweep, playback])
     if not solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback]):
         sweep = None
-    every = {each.path: each for each in controls(playback.scenario) if each.path != "max_steps"}
-    first = solara.use_memo(lambda: _first(every, playback.scenario), [[*every]])
+    offered = {
+        control.path: control for control in controls(playback.scenario) if control.path != "max_steps"
+    }
+    first = solara.use_memo(lambda: _first(offered, playback.scenario), [[*offered]])
     columns, set_columns = solara.use_state(first)
     rows, set_rows = solara.use_state(_NONE)
     # another mechanism or network has other parameters
-    columns = columns if columns in every else first
-    rows = rows if rows in every and rows != columns else _NONE
+    columns = columns if columns in offered else first
+    rows = rows if rows in offered and rows != columns else _NONE
     levels, set_levels = solara.use_state({})
     number, set_number = solara.use_state("10")
     judged, set_judged = solara.use_state("")  # empty for the first result
@@ -63,7 +65,9 @@ def ManyRuns(
     def text_of(path: str) -> str:
         only_names = varies_parameter_of(path, (columns, rows))
         if (path, only_names) not in proposed:
-            proposed[path, only_names] = suggest_levels(every[path], playback.scenario, only_names=only_names)
+            proposed[path, only_names] = suggest_levels(
+                offered[path], playback.scenario, only_names=only_names
+            )
         return str(levels.get(path, proposed[path, only_names]))
 
     def typed(path: str, text: str) -> None:
@@ -99,7 +103,7 @@ def ManyRuns(
     results = solara.use_memo(lambda: sweep.results if sweep else [], [sweep, finished])
     warnings = solara.use_memo(lambda: sweep.warnings if sweep else [], [sweep, finished, failure])
     solara.use_thread(fill, dependencies=[sweep], intrusive_cancel=False)
-    if not (every and results_of(playback.kind)):
+    if not (offered and results_of(playback.kind)):
         return
 
     # a typed conduct can name its own traitors
@@ -110,7 +114,7 @@ def ManyRuns(
         with solara.Div(classes=["accord-choices"]):
             for name, path, choose in (("columns", columns, set_columns), ("rows", rows, set_rows)):
                 taken = columns if name == "rows" else rows
-                others = [setting for setting in every if setting != taken]
+                others = [setting for setting in offered if setting != taken]
                 if name == "rows":
                     others.insert(0, _NONE)
                 Choice(name, path, others, choose)
@@ -143,12 +147,12 @@ def _recall_levels(sweep: SmallSweep | None, playback: Playback) -> dict[tuple[s
     return {(path, varies_parameter_of(path, levels)): text for path, text in levels.items()}
 
 
-def _first(every: Mapping[str, Control], scenario: Scenario) -> str:
+def _first(offered: Mapping[str, Control], scenario: Scenario) -> str:
     """Return the setting of the columns at the start: the traitors, or else the first number with several levels."""
-    ordered = sorted(every.values(), key=lambda each: (each.path != "traitors", bool(each.choices)))
-    return next(
-        (each.path for each in ordered if suggest_levels(each, scenario) != each.value), next(iter(every), "")
-    )
+    for path in sorted(offered, key=lambda path: (path != "traitors", bool(offered[path].choices))):
+        if suggest_levels(offered[path], scenario) != offered[path].value:
+            return path
+    return next(iter(offered), "")
 
 
 @solara.component
