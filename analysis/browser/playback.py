@@ -101,7 +101,8 @@ class Playback:
         scenario: Scenario | None = None,
     ) -> None:
         self._frames = frames
-        self.kind, self.address = kind, address
+        self.kind = kind
+        self.address = address
         self.code_version = SITE.code.version
         self._call_id = identify_call()  # going back must give the same network
         with enter_call(self._call_id):
@@ -113,18 +114,20 @@ class Playback:
                 "the address has moves, but no party is a person; remove them, or set tactic=person"
             )
         self._records = SITE.allowance.records(self.scenario, address)
+
         self.lock = RLock()
         self.seen = 0
         self.last: int | None = None
         self.is_between = False
         self.trail = Trail()
+
         self._open()
         if self.is_secret:
             self._check_moves()
-        # a game opens at the visitor's turn
-        self.go(
-            maxsize if address.step is None and has_person(self.scenario) else address.step or 0, _OPENING
-        )
+        if address.step is None and has_person(self.scenario):
+            self.go(maxsize, _OPENING)  # a game opens at the visitor's turn
+        else:
+            self.go(address.step or 0, _OPENING)
 
     @property
     def step(self) -> int:
@@ -289,6 +292,7 @@ class Playback:
         # no view shows the many bids and asks of a market
         offers = () if Detail.ACCUSATIONS in self.kind.frame_outcomes else (Detail.OFFERS,)
         more = (*offers, *self._frames)
+
         seed: int | Seed = self.address.seed
         if self._get_schedule() is not None:
             seed = Seed.of(seed, self.address.replicate)  # a model with a `Seed` issues no warnings
@@ -300,6 +304,7 @@ class Playback:
                 record=(Detail.STEPS, Detail.PARTIES, Detail.OPERATIONS, Detail.LEADERS, *more),
                 **traced,
             )
+
         self._start_generals()
         self.trail = Trail()
         self.trail.note(self.model)
@@ -321,24 +326,24 @@ class Together:
     @property
     def step(self) -> int:
         """The present step: the largest one, if some runs have ended."""
-        return max(each.step for each in self._runs)
+        return max(run.step for run in self._runs)
 
     @property
     def seen(self) -> int:
         """The largest step that any run has reached so far."""
-        return max(each.seen for each in self._runs)
+        return max(run.seen for run in self._runs)
 
     @property
     def running(self) -> bool:
         """Whether any run has a next step."""
-        return any(each.running for each in self._runs)
+        return any(run.running for run in self._runs)
 
     def go(self, step: int, within: float = inf) -> bool:
         """Go to a step in all runs. `Playback.go` explains the parameters and the result."""
-        arrived = [each.go(step, within) for each in self._runs]
+        arrived = [run.go(step, within) for run in self._runs]
         return all(arrived)
 
     def deliver(self) -> bool:
         """Deliver one message in each run. Return False if no run has a message left in its next step."""
-        delivered = [each.deliver() for each in self._runs]
+        delivered = [run.deliver() for run in self._runs]
         return any(delivered)

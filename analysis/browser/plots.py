@@ -1,6 +1,6 @@
 """Plots in the browser. Two panels stand side by side, or one above the other on a narrow screen."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from math import floor, log10
 from textwrap import fill
 from typing import Any
@@ -32,67 +32,85 @@ _KEYS = {  # the symbols of lines in the legend
     "dotted": "path://M0 0h3v3h-3zM8 0h3v3h-3zM17 0h3v3h-3z",
 }
 _LONG_KEY = 180  # letters
-_NARROW, _ROWS = 480, 8  # pixels; most named rows that fit a panel of the usual height on a phone
+_NARROW = 480  # pixels
+_ROWS = 8  # most named rows that fit a panel of the usual height on a phone
 
 
 def plots_to_chart(plots: Sequence[Plot]) -> dict[str, Any]:
     """Return the chart of one or two plots."""
-    drawn = [(at, mark) for at, each in enumerate(plots) for mark in each.marks if len(mark.xy)]
+    marks = [(at, mark) for at, plot in enumerate(plots) for mark in plot.marks]
+    drawn = [(at, mark) for at, mark in marks if len(mark.xy)]
     key = {mark.name: mark.kind for _, mark in drawn if mark.name}
     letters = sum(len(name) + 6 for name in key)
     if plots[0].fills_view:  # its key changes during a run, but the nodes must not move
         letters = _LONG_KEY
+
     wide = _layout(plots, 1 + letters // 95, is_narrow=False)
+    narrow = _layout(plots, 1 + letters // 50, is_narrow=True)
+    series = [{**_series(mark), "xAxisIndex": at, "yAxisIndex": at} for at, mark in drawn]
     chart = {
         "animation": False,
         "tooltip": {"formatter": "{b}", **TOOLTIP},
-        "legend": {
-            "bottom": 0,
-            "itemWidth": 16,
-            "itemHeight": 11,
-            "itemGap": 7,
-            "textStyle": {"fontSize": 11},
-            "data": [
-                {"name": name, **({"icon": _KEYS[kind]} if kind in _KEYS else {})}
-                for name, kind in key.items()
-            ],
-        },
+        "legend": _build_legend(key),
         **wide,
-        "xAxis": [_axis(each.x, at, is_upright=False) for at, each in enumerate(plots)],
-        "yAxis": [_axis(each.y, at, is_upright=True) for at, each in enumerate(plots)],
-        "series": [{**_series(mark), "xAxisIndex": at, "yAxisIndex": at} for at, mark in drawn],
-        "media": [
-            {"query": {"maxWidth": _NARROW}, "option": _layout(plots, 1 + letters // 50, is_narrow=True)},
-            {"option": wide},
-        ],
+        "xAxis": [_axis(plot.x, at, is_upright=False) for at, plot in enumerate(plots)],
+        "yAxis": [_axis(plot.y, at, is_upright=True) for at, plot in enumerate(plots)],
+        "series": series,
+        "media": [{"query": {"maxWidth": _NARROW}, "option": narrow}, {"option": wide}],
     }
-    if (rows := max(sum(map(bool, plot.y.names)) for plot in plots)) > _ROWS:
-        chart["phoneHeight"] = len(plots) * (16 * rows + 100)
+
+    named_rows = max(sum(map(bool, plot.y.names)) for plot in plots)
+    if named_rows > _ROWS:
+        chart["phoneHeight"] = len(plots) * (16 * named_rows + 100)
     if plots[0].nodes is not None:
         chart["nodes"] = [[rounded(x), rounded(y)] for x, y in plots[0].nodes.tolist()]
     labels, links = plots[0].labels(7)
     return add_labels(chart, labels, links) if labels else chart
 
 
+def _build_legend(key: Mapping[str, str]) -> dict[str, Any]:
+    """Return the legend, given the kind of mark for each name."""
+    entries = []
+    for name, kind in key.items():
+        entries.append({"name": name, "icon": _KEYS[kind]} if kind in _KEYS else {"name": name})
+    return {
+        "bottom": 0,
+        "itemWidth": 16,
+        "itemHeight": 11,
+        "itemGap": 7,
+        "textStyle": {"fontSize": 11},
+        "data": entries,
+    }
+
+
 def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, Any]:
     """Return the places of the titles and the panels, above a legend with some lines."""
-    titles, grids, foot = [], [], 18 * lines + 24
+    is_stacked = is_narrow and len(plots) > 1
+    share = 100 if is_narrow else 100 // len(plots)
+    middle = 50 - 2 * lines
+    foot = 18 * lines + 24
+
+    titles = []
+    grids = []
     for at, plot in enumerate(plots):
-        is_stacked = is_narrow and len(plots) > 1
-        share = 100 if is_narrow else 100 // len(plots)
-        left, middle = 0 if is_narrow else at * share, 50 - 2 * lines
+        left = 0 if is_narrow else at * share
+        is_upper = is_stacked and at == 0
+        is_lower = is_stacked and at > 0
+
         if is_narrow:
             letters = 44
         elif share < 100:
             letters = 36
         else:
             letters = 76
-        text = "\n".join(fill(line, letters + 6 * ("\n" in plot.title)) for line in plot.title.split("\n"))
-        is_bare = not (plot.x.name or plot.y.name or plot.y.names)
+        if "\n" in plot.title:
+            letters += 6
+        text = "\n".join(fill(line, letters) for line in plot.title.split("\n"))
         style = {"fontSize": 12, "lineHeight": 14}
-        is_lower = is_stacked and at > 0
-        titles.append({"text": text, "left": f"{left}%", "top": f"{middle * is_lower}%", "textStyle": style})
+        title_top = middle if is_lower else 0
+        titles.append({"text": text, "left": f"{left}%", "top": f"{title_top}%", "textStyle": style})
 
+        is_bare = not (plot.x.name or plot.y.name or plot.y.names)
         if is_bare:
             margin = 1
         elif is_narrow:
@@ -100,12 +118,13 @@ def _layout(plots: Sequence[Plot], lines: int, *, is_narrow: bool) -> dict[str, 
         else:
             margin = 4
         top = 24 if plot.fills_view else 42
+        bottom = foot - 18 if is_bare else foot
         grids.append(
             {
                 "left": f"{left + margin}%",
                 "right": f"{102 - left - share}%",
                 "top": f"{middle + 9}%" if is_lower else top,
-                "bottom": f"{104 - middle}%" if is_stacked and not at else foot - 18 * is_bare,
+                "bottom": f"{104 - middle}%" if is_upper else bottom,
                 "containLabel": not is_bare,
             }
         )
@@ -128,6 +147,7 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
         ticks = {"axisTick": {"show": False}, "axisLine": {"show": False}, "axisLabel": labels}
         place = {"inverse": True} if is_upright else {"position": "top"}
         return {**shared, "type": "category", **place, "data": [*axis.names], **ticks}
+
     # an axis of steps grows in large jumps, so that the picture stands still; a window of the latest ones does not grow
     is_growing = axis.counts and not is_upright and axis.low <= 1 and axis.high > 100
     high = upto(axis.high) if is_growing else axis.high
@@ -153,7 +173,8 @@ def _axis(axis: Axis, panel: int, *, is_upright: bool) -> dict[str, Any]:
 
 
 def _series(mark: Mark) -> dict[str, Any]:
-    kind, points = mark.kind, [[rounded(x), rounded(y)] for x, y in mark.xy.tolist()]
+    kind = mark.kind
+    points = [[rounded(x), rounded(y)] for x, y in mark.xy.tolist()]
     series: dict[str, Any] = {"name": mark.name, "color": mark.colour or "transparent"}
     if kind in _KEYS:
         line = {"width": 2 * mark.size, "type": "solid" if kind == "line" else kind}
@@ -169,10 +190,12 @@ def _series(mark: Mark) -> dict[str, Any]:
         corners = [[{"coord": points[at]}, {"coord": points[at + 1]}] for at in range(0, len(points), 2)]
         area = {"silent": True, "z": 1, "itemStyle": look, "data": corners}
         return {**series, "type": "scatter", "symbol": "rect", "markArea": area, "data": []}
+
     if mark.side == "tooltip" and not mark.texts:
         series |= {"silent": True, "data": points}
     else:
-        texts = mark.texts or [f"{mark.name}: {x if kind in ('bar', 'diamond') else y}" for x, y in points]
+        coordinate = 0 if kind in ("bar", "diamond") else 1
+        texts = mark.texts or [f"{mark.name}: {point[coordinate]}" for point in points]
         series["data"] = [{"value": point, "name": text} for point, text in zip(points, texts, strict=True)]
     for item, step in zip(series["data"], mark.steps, strict=False):
         item["step"] = step
@@ -182,6 +205,7 @@ def _series(mark: Mark) -> dict[str, Any]:
         angles = np.degrees(np.arctan2(*mark.velocities.T[::-1])).round() - 90  # the symbol points up
         for at in np.flatnonzero(mark.velocities.any(axis=1)).tolist():
             series["data"][at] |= {"symbol": "arrow", "symbolRotate": int(angles[at])}
+
     symbol, size = _SYMBOLS[kind]
     edges = {
         "ring": {"color": "transparent", "borderColor": mark.colour, "borderWidth": 2.5 * min(mark.size, 1)},
@@ -193,7 +217,8 @@ def _series(mark: Mark) -> dict[str, Any]:
     label |= {"distance": 6, "textBorderWidth": 4}
     if kind == "label":
         label |= {"distance": 0, "textBorderWidth": 0, "fontSize": round(11 * mark.size, 1)}
-        label |= {"color": mark.colour} if mark.colour else {}
+        if mark.colour:
+            label["color"] = mark.colour
     series |= {
         "type": "scatter",
         "symbol": symbol,
@@ -211,7 +236,8 @@ def _arrows(points: list[Any], radius: float, line: dict[str, Any]) -> dict[str,
     """Return arrows whose tips touch circles with a radius in pixels. A curve separates the two directions."""
     # ECharts centres the head at the end of a line, so the head is drawn off the centre of a larger, empty square
     long = 4 + 2 * line["width"] + (3 if radius else 0)
-    half, wide = round(radius + long, 1), round(0.45 * long, 1)
+    half = round(radius + long, 1)
+    wide = round(0.45 * long, 1)
     head = f"path://M{-half},{-half}M{half},{half}M0,{radius:.1f}L{wide},{half}L{-wide},{half}Z"
     return {
         "type": "lines",

@@ -60,17 +60,20 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
             if field is not None:  # a factor such as `protocol.k` cannot change a text with joined parts
                 settings[part] = build_part(field, settings[part])
         scenario = kind.Scenario(**get_original_defaults(result.manifest), **settings)
-        StoredNetworks(result.folder, result.manifest, result._layout, lambda _: scenario).require_same(
-            int(run)
-        )
+
+        networks = StoredNetworks(result.folder, result.manifest, result._layout, lambda _: scenario)
+        networks.require_same(int(run))
         changed = _difference(result, contents, kind, scenario, files)
         warn_of_changed_builders(result.manifest, find_builders(scenario))
+
         seed = int(result._layout.design.derive_point_seeds(point, result._layout.seed))
-        if listed_seeds := result.manifest["plan"].get("listed_seeds"):
+        listed_seeds = result.manifest["plan"].get("listed_seeds")
+        if listed_seeds:
             seed = listed_seeds[replicate]
             replicate = 0
             scenario = scenario.but(model_seed=seed)
         address = Address.of(name, scenario, seed, replicate)
+
         if not changed and str(Address.read(str(address)).scenario(kind)) != str(scenario):
             changed = "an address cannot express all of its settings"
         if not changed and has_person(scenario):
@@ -97,11 +100,11 @@ def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, A
     labels = {}
     for factor, (place,) in design.find_level_indices([point]).items():
         label = loader.restore_level(factor, place)
-        for given in select_classes(loader.classes, factor, place):
-            name = loader.import_by_address(given)
+        for own_class in select_classes(loader.classes, factor, place):
+            name = loader.import_by_address(own_class)
             text = level_to_label(label) if isinstance(label, Mapping) else label
-            label = rename_label(text, contents[factor], given, name)
-            contents[factor] = rename_content(contents[factor], {given.label: name})
+            label = rename_label(text, contents[factor], own_class, name)
+            contents[factor] = rename_content(contents[factor], {own_class.label: name})
         labels[factor] = label
     return labels, contents
 
@@ -111,12 +114,12 @@ def _may_hide_own_class(manifest: Mapping[str, Any], contents: Mapping[str, Any]
     code = manifest["identity"]["code"]
     if "classes" in manifest or not code["model"]:
         return False
-    own = {key.removeprefix(LOADED).rpartition(".")[2] for key in code if key.startswith(LOADED)}
-    if not own:  # the earliest versions recorded no names
+    names = {key.removeprefix(LOADED).rpartition(".")[2] for key in code if key.startswith(LOADED)}
+    if not names:  # the earliest versions recorded no names
         return "parts" not in manifest
-    own -= {name.rpartition(":")[2] for name in manifest.get("parts", {})}
+    names -= {name.rpartition(":")[2] for name in manifest.get("parts", {})}
     used = re.findall(r'"name": "(\w+)"', json.dumps(contents).replace("-", ""))
-    return any(name.lower() in used for name in own if name[0].isupper())
+    return any(name.lower() in used for name in names if name[0].isupper())
 
 
 def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
@@ -137,25 +140,22 @@ def kind_of(result: Result, models: Mapping[str, type[AgreementModel]]) -> str:
             is_namesake = kind.__qualname__ == model.rpartition(":")[2] and not is_of_accord(kind)
             if is_namesake and ".py:" not in model:
                 return name
-    for given in read_given_classes(result.manifest, result.folder):
-        if given.form == "model":
-            model = f"FILE.py:{given.name}" if given.obstacle else given.address
-    raise InputError(
-        f"the runs are of the model {model}, which this site does not have"
-        + (
-            "; if you trust its code, restart the server with: "
-            + format_shell_command("accord", "watch", model, "--results", result.folder)
-            if ":" in model
-            else ""
-        )
-    )
+
+    for own_class in read_given_classes(result.manifest, result.folder):
+        if own_class.form == "model":
+            model = f"FILE.py:{own_class.name}" if own_class.obstacle else own_class.address
+    message = f"the runs are of the model {model}, which this site does not have"
+    if ":" in model:
+        command = format_shell_command("accord", "watch", model, "--results", result.folder)
+        message += f"; if you trust its code, restart the server with: {command}"
+    raise InputError(message)
 
 
 def changed_since(result: Result) -> str:
     """Return a text with the versions that computed the runs and the versions in use now; empty if they are equal."""
     here = {"versions": read_package_versions(), "code": {"accord": fingerprint_accord_code()}}
     *recorded, now = describe_differing_versions([*result.sessions, here])
-    others = dict.fromkeys(each for each in recorded if each != now)
+    others = dict.fromkeys(versions for versions in recorded if versions != now)
     return f"{'; '.join(others)}, but this page uses {now}" if others else ""
 
 
@@ -174,16 +174,20 @@ def _difference(
     identity = result.manifest["identity"]
     if is_of_accord(kind) and _may_hide_own_class(result.manifest, contents):
         return "its scenario may contain an object of your own class; run your script again to add its code"
+
     parts = [getattr(scenario, factor.partition(".")[0], None) for factor in contents]
     origins = [identity, {"code": ReadValues(kind, parts).code}]
-    if edited := list_edited_user_code_names(origins):
+    edited = list_edited_user_code_names(origins)
+    if edited:
         return f"the code of the model has changed ({edited[0]})"
-    if values := list_changed_names(origins, VALUE):
+    values = list_changed_names(origins, VALUE)
+    if values:
         return f"{values[0]} had another value, and your code reads it"
+
     for factor, level in contents.items():
         part = getattr(scenario, factor, None)
         # a factor such as `network.n` changes the network, which then differs from the recorded level
-        refined = any(each.startswith(f"{factor}.") for each in result.factors)
+        refined = any(name.startswith(f"{factor}.") for name in result.factors)
         if isinstance(part, Parameters) and isinstance(level, Mapping) and not refined:
             now = files.restore_original_paths(json.loads(json.dumps(part.canonical())))
             changed = difference(common(level, now), common(now, level), factor)

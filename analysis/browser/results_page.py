@@ -122,8 +122,10 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
         )
 
     def keep(factor: str, levels: list[str]) -> None:
-        others = {each: kept for each, kept in chosen.kept.items() if each != factor}
-        ordered = tuple(each for each in varied[factor] if each in levels) or tuple(varied[factor])
+        others = {name: kept for name, kept in chosen.kept.items() if name != factor}
+        ordered = tuple(level for level in varied[factor] if level in levels)
+        if not ordered:
+            ordered = tuple(varied[factor])
         # without a filter, the map shows all levels of its own factors, but only one level of the others
         needless = factor in fitted.axes and len(ordered) == len(varied[factor])
         go_to(chosen.but(kept=others if needless else {**others, factor: ordered}))
@@ -166,7 +168,8 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
     with solara.Div(classes=["accord-view"]):
         solara.HTML(tag="h3", unsafe_innerHTML=escape(cells.title))
         solara.HTML(tag="p", unsafe_innerHTML=escape(f"{_write_map_caption(result, fitted)} {cells.note}"))
-        if endings := cells.endings:
+        endings = cells.endings
+        if endings:
             solara.HTML(tag="p", unsafe_innerHTML=escape(endings))
         Drawing(option=option, name=cells.title, height=cells.height, event_go=go)
 
@@ -201,7 +204,7 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
     """Offer the figures that fit the runs that the user keeps, first those of the study. Draw the selected figure."""
     kept = solara.use_memo(lambda: result.only(chosen.runs(result)["run"]), [id(result), str(chosen.kept)])
     fitting = solara.use_thread(lambda: offered(kept), dependencies=[id(kept)], intrusive_cancel=False)
-    own, others = fitting.value or ([], [])
+    of_study, others = fitting.value or ([], [])
     name = figures.listed_name(fitted.figure)
 
     def draw() -> bytes | str:
@@ -216,23 +219,27 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
 
     drawn = solara.use_thread(draw, dependencies=[id(kept), name], intrusive_cancel=False)
 
+    def toggle(figure: str) -> None:
+        go_to(chosen.but(figure="" if figure == name else figure))
+
+    def choose(figure: str) -> None:
+        go_to(chosen.but(figure="" if figure == _NO_FIGURE else figure))
+
     with solara.Div(classes=["accord-view"]):
         solara.HTML(
             tag="h3",
             unsafe_innerHTML="Figures of the filtered runs" if chosen.kept else "Figures of all runs",
         )
         with solara.Row(gap="8px", style="align-items: center; flex-wrap: wrap"):
-            for each in own:
+            for figure in of_study:
                 solara.Button(
-                    heading(each), on_click=lambda each=each: go_to(chosen.but(figure="" if each == name else each)),
-                    outlined=True, small=True, color="primary" if each == name else None,
-                ).key(each)  # fmt: skip
-            Choice(
-                "choose a figure",
-                name if name in others else _NO_FIGURE,
-                [_NO_FIGURE, *others],
-                lambda each: go_to(chosen.but(figure="" if each == _NO_FIGURE else each)),
-            )
+                    heading(figure),
+                    on_click=lambda figure=figure: toggle(figure),
+                    outlined=True,
+                    small=True,
+                    color="primary" if figure == name else None,
+                ).key(figure)
+            Choice("choose a figure", name if name in others else _NO_FIGURE, [_NO_FIGURE, *others], choose)
         if fitting.value is None:
             solara.Text("Looking for the figures that fit these runs ...")
         if drawn.state in (solara.ResultState.STARTING, solara.ResultState.RUNNING) and name:
@@ -259,12 +266,13 @@ def _open_results(folder: Path | None) -> Result | str:
 
 def _write_map_caption(result: Result, fitted: Selection) -> str:
     """Return the text below the title of the map. It names the factors that are held fixed or vary within the cells."""
-    held = [
-        f"{factor} {level_texts(result, factor)[levels[0]]}"
-        for factor, levels in fitted.kept.items()
-        if len(levels) == 1 < len(result.factors[factor]) and factor not in fitted.axes
-    ]
-    pooled, harm = mixed(result, fitted), worst(result, fitted)
+    held = []
+    for factor, levels in fitted.kept.items():
+        is_held = len(levels) == 1 and len(result.factors[factor]) > 1
+        if is_held and factor not in fitted.axes:
+            held.append(f"{factor} {level_texts(result, factor)[levels[0]]}")
+    pooled = mixed(result, fitted)
+    harm = worst(result, fitted)
 
     sentences = []
     if held:

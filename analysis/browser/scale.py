@@ -16,7 +16,7 @@ __all__ = ["KINDS", "build_colour_scale", "categories", "gradient"]
 
 KINDS = (BLUE, ORANGE, GREEN, "#56B4E9", "#F0E442", PURPLE, BLACK)
 """The colours of categories. Vermilion is reserved for traitors."""
-_SHADES = [to_hex(colormaps[VALUES](each)) for each in np.linspace(0, 1, 9)]
+_SHADES = [to_hex(colormaps[VALUES](share)) for share in np.linspace(0, 1, 9)]
 
 
 def gradient(
@@ -52,6 +52,10 @@ def categories(colours: Mapping[str, str], *, dimension: int) -> dict[str, Any]:
     }
 
 
+def _round_if_finite(value: Any) -> float | None:
+    return round(float(value), 6) if value is not None and isfinite(value) else None
+
+
 def build_colour_scale(
     values: Sequence[Any], *, dimension: int, palette: Palette | None = None, ground: str | None = None
 ) -> tuple[list[Any], dict[str, Any]]:
@@ -61,9 +65,7 @@ def build_colour_scale(
     """
     palette = (palette or Palette()).add_values(values)
     if palette.is_numeric:
-        numbers = [
-            round(float(value), 6) if value is not None and isfinite(value) else None for value in values
-        ]
+        numbers = [_round_if_finite(value) for value in values]
         low, high = (round(end, 6) for end in palette.ends or (0.0, 0.0))
         return numbers, gradient(low, high, dimension=dimension, ends=(f"{low:.4g}", f"{high:.4g}"))
 

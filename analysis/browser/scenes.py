@@ -134,32 +134,32 @@ class Scene:
 @cache
 def scenes() -> Mapping[str, Scene]:
     """Return all scenes by name."""
-    given = tomllib.loads(Path(__file__).with_name("scenes.toml").read_text(encoding="utf-8"))
-    return {name: _scene(name, each) for name, each in given.items()}
+    tables = tomllib.loads(Path(__file__).with_name("scenes.toml").read_text(encoding="utf-8"))
+    return {name: _scene(name, table) for name, table in tables.items()}
 
 
-def _scene(name: str, given: Mapping[str, Any]) -> Scene:
-    model, settings, seed, compare = (given[key] for key in ("model", "parameters", "seed", "compare"))
+def _scene(name: str, table: Mapping[str, Any]) -> Scene:
+    model, settings, seed, compare = (table[key] for key in ("model", "parameters", "seed", "compare"))
     ((setting, value),) = compare["change"].items()
-    other = (
-        Address(model, settings, int(value))
-        if setting == "seed"
-        else Address(model, {**settings, setting: value}, seed)
-    )
-    again = f"The question of the first run was: “{given['question']}” What do you expect now?"
+    if setting == "seed":
+        other = Address(model, settings, int(value))
+    else:
+        other = Address(model, {**settings, setting: value}, seed)
+
+    again = f"The question of the first run was: “{table['question']}” What do you expect now?"
     return Scene(
         name,
-        given["title"],
-        given["question"],
-        Side(Address(model, settings, seed), given["happens"], given["title"], given["question"]),
+        table["title"],
+        table["question"],
+        Side(Address(model, settings, seed), table["happens"], table["title"], table["question"]),
         Side(other, compare["happens"], f"One change: {_clause(compare['button'])}", again),
         compare["button"],
-        given["explains"],
-        given["step"],
-        given.get("picture", ""),
-        tuple(given["settings"]),
-        Puzzle(**given["puzzle"]) if "puzzle" in given else None,
-        see_also=tuple(given.get("see_also", {}).items()),
+        table["explains"],
+        table["step"],
+        table.get("picture", ""),
+        tuple(table["settings"]),
+        Puzzle(**table["puzzle"]) if "puzzle" in table else None,
+        see_also=tuple(table.get("see_also", {}).items()),
     )
 
 
@@ -178,12 +178,12 @@ def scenes_of(model: str) -> list[Scene]:
     """Return the scenes of a model. A user's own model has none, even if it has the name of another model."""
     if SITE.models.get(model) is not models.get(model):
         return []
-    return [each for each in scenes().values() if each.side.run.model == model]
+    return [scene for scene in scenes().values() if scene.side.run.model == model]
 
 
 def views_in(scene: Scene | None, model: "AgreementModel") -> list[View]:
     """Return the views of a run in their order. In a scene, its picture comes first."""
-    return sorted(fitting(model), key=lambda each: scene is None or each.title != scene.picture)
+    return sorted(fitting(model), key=lambda view: scene is None or view.title != scene.picture)
 
 
 def side_of(address: Address) -> tuple[Scene, Side] | None:
@@ -193,7 +193,8 @@ def side_of(address: Address) -> tuple[Scene, Side] | None:
     """
     run = address.at(None)
     known = scenes_of(address.model)
-    sides = [*((each, each.side) for each in known), *((each, each.counterpart) for each in known)]
+    sides = [(scene, scene.side) for scene in known]
+    sides += [(scene, scene.counterpart) for scene in known]
     for scene, side in sides:
         with suppress(Exception):  # a scene that fails shows its error on its own page
             if side.address == run:

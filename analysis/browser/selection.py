@@ -1,6 +1,6 @@
 """Selections: the part of a sweep that the results page shows, and its text in the browser's address bar."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl, quote
@@ -66,21 +66,23 @@ class Selection:
 
         Raises InputError if the text is not a valid address, for example because it was cut off or changed by hand.
         """
-        given: dict[str, list[str]] = {}
+        query: dict[str, list[str]] = {}
         for key, value in parse_qsl(text.partition("?")[2], keep_blank_values=True):
-            given.setdefault(key, []).append(value)
-        given.pop("results", None)
+            query.setdefault(key, []).append(value)
+        query.pop("results", None)
         kept = {
-            key.removeprefix(_KEEP): tuple(given.pop(key)) for key in list(given) if key.startswith(_KEEP)
+            key.removeprefix(_KEEP): tuple(query.pop(key)) for key in list(query) if key.startswith(_KEEP)
         }
-        cell = tuple(given.pop("cell", ()))
-        known = [each.name for each in fields(cls) if each.name not in ("kept", "cell")]
-        for key, values in given.items():
+        cell = tuple(query.pop("cell", ()))
+
+        known = [part.name for part in fields(cls) if part.name not in ("kept", "cell")]
+        for key, values in query.items():
             if key not in known:
                 raise UnknownNameError("results page parameter", key, [*known, "cell", f"{_KEEP}FACTOR"])
             if len(values) > 1:
                 raise InputError(f"the address sets {key} twice; remove one of the two")
-        named: dict[str, Any] = {key: value for key, (value,) in given.items()}
+
+        named: dict[str, Any] = {key: value for key, (value,) in query.items()}
         page = named.pop("page", "0")
         if not (page.isascii() and page.isdigit() and len(page) < 10):
             raise InputError(
@@ -104,51 +106,64 @@ class Selection:
 
         Raises InputError if the selection names a factor, level, outcome or figure that the sweep does not have.
         """
-        levels = {factor: [str(each) for each in given] for factor, given in result.factors.items()}
+        levels = {factor: list(map(str, values)) for factor, values in result.factors.items()}
         for factor, wanted in self.kept.items():
             _check_name("factor", factor, levels)
-            for each in wanted:
-                _check_name(f"level of {factor}", each, levels[factor])
+            for level in wanted:
+                _check_name(f"level of {factor}", level, levels[factor])
         for factor in filter(None, (self.rows, self.columns)):
             _check_name("factor", factor, levels)
         if self.rows and self.rows == self.columns:
             raise InputError(f"rows and columns are both {self.rows}; choose two factors")
-        first = _overview(result, self.shown)
-        _check_name("outcome", first.shown, outcomes(result))
-        used = (self.rows, self.columns, *first.worst, *first.combined)
-        free = [each for each in levels if len(levels[each]) > 1 and each not in used]
-        columns = self.columns or min(
-            free, key=lambda each: (each != first.columns, each == first.rows, -len(levels[each])), default=""
-        )
-        inside = _varying(_points(result, {}), [columns]) if columns else []
-        rows = self.rows or min(
-            (each for each in free if each in inside),
-            key=lambda each: (each != first.rows, -len(levels[each])),
-            default="",
-        )
+
+        overview = _overview(result, self.shown)
+        _check_name("outcome", overview.shown, outcomes(result))
+        rows, columns = self._choose_axes(result, overview)
         if self.figure:
             _check_name("figure", self.figure, figures)
-        axes = [each for each in (rows, columns) if each]
-        if self.cell and not axes:
+        axes = [axis for axis in (rows, columns) if axis]
+        if self.cell:
+            self._check_cell(axes, levels)
+
+        whole = replace(self, rows=rows, columns=columns, shown=overview.shown)
+        return replace(whole, kept={**whole._held(result), **self.kept})
+
+    def _choose_axes(self, result: Result, overview: Overview) -> tuple[str, str]:
+        """Return the factors of the rows and the columns. Those of the overview, or with many levels, are preferred."""
+        sizes = {factor: len(levels) for factor, levels in result.factors.items()}
+        used = (self.rows, self.columns, *overview.worst, *overview.combined)
+        free = [factor for factor in sizes if sizes[factor] > 1 and factor not in used]
+
+        def rank_as_columns(factor: str) -> tuple[bool, bool, int]:
+            return factor != overview.columns, factor == overview.rows, -sizes[factor]
+
+        def rank_as_rows(factor: str) -> tuple[bool, int]:
+            return factor != overview.rows, -sizes[factor]
+
+        columns = self.columns or min(free, key=rank_as_columns, default="")
+        within_columns = _varying(_points(result, {}), [columns]) if columns else []
+        candidates = [factor for factor in free if factor in within_columns]
+        return self.rows or min(candidates, key=rank_as_rows, default=""), columns
+
+    def _check_cell(self, axes: Sequence[str], levels: Mapping[str, Sequence[str]]) -> None:
+        """Raise InputError unless the selected cell has one level of each axis."""
+        if not axes:
             raise InputError(
                 f"cell={', '.join(self.cell)} needs a factor with several levels, but this sweep has none; "
                 "remove cell from the address"
             )
-        if self.cell:
-            if len(self.cell) != len(axes):
-                raise InputError(
-                    f"cell={', '.join(self.cell)} must name one level of {' and one of '.join(axes)}; "
-                    "click a cell in the map"
-                )
-            for axis, each in zip(axes, self.cell, strict=True):
-                _check_name(f"level of {axis}", each, levels[axis])
-        whole = replace(self, rows=rows, columns=columns, shown=first.shown)
-        return replace(whole, kept={**whole._held(result), **self.kept})
+        if len(self.cell) != len(axes):
+            raise InputError(
+                f"cell={', '.join(self.cell)} must name one level of {' and one of '.join(axes)}; "
+                "click a cell in the map"
+            )
+        for axis, level in zip(axes, self.cell, strict=True):
+            _check_name(f"level of {axis}", level, levels[axis])
 
     @property
     def axes(self) -> tuple[str, ...]:
         """The factors of the rows and the columns. A sweep with fewer than two varied factors has fewer axes."""
-        return tuple(each for each in (self.rows, self.columns) if each)
+        return tuple(axis for axis in (self.rows, self.columns) if axis)
 
     def _held(self, result: Result) -> dict[str, tuple[str, ...]]:
         """Return a level for each factor that varies within the cells, unless the selection filters this factor.
@@ -157,8 +172,8 @@ class Selection:
         """
         held: dict[str, tuple[str, ...]] = {}
         points = _points(result, self.kept)
-        first = _overview(result, self.shown)
-        free = {*self.kept, *first.worst, *first.combined}
+        overview = _overview(result, self.shown)
+        free = {*self.kept, *overview.worst, *overview.combined}
         for factor in result.factors:
             if factor not in free and factor in _varying(points, self.axes):
                 cells = points.drop_duplicates([*self.axes, factor])
@@ -173,16 +188,13 @@ class Selection:
 
     def behind(self, result: Result) -> pd.DataFrame:
         """Return the runs of the selected cell. Without a selected cell, return all runs that pass the filters."""
-        return _with_levels(
-            result,
-            self.runs(result),
-            {axis: (each,) for axis, each in zip(self.axes, self.cell, strict=False)},
-        )
+        of_cell = {axis: (level,) for axis, level in zip(self.axes, self.cell, strict=False)}
+        return _with_levels(result, self.runs(result), of_cell)
 
     def __str__(self) -> str:
-        pairs = [(_KEEP + factor, each) for factor, levels in self.kept.items() for each in levels]
+        pairs = [(_KEEP + factor, level) for factor, levels in self.kept.items() for level in levels]
         pairs += [(key, getattr(self, key)) for key in ("rows", "columns", "shown") if getattr(self, key)]
-        pairs += [("cell", each) for each in self.cell]
+        pairs += [("cell", level) for level in self.cell]
         pairs += [(key, str(getattr(self, key))) for key in ("page", "figure") if getattr(self, key)]
         return "/?" + "&".join(
             ["results", *(f"{quote(key)}={quote(text, safe='(),=[]:/')}" for key, text in pairs)]
@@ -199,20 +211,20 @@ def outcomes(result: Result) -> dict[str, str]:
     [('steps', 'Mean steps'), ('tolerated', 'Agreed and stayed valid'), ('agreement held', 'Agreement held')]
     """
     shares = [f"{name} {status}" for name in list_properties(result) for status in ("held", "violated")]
-    columns = [*result.columns["runs"]]
-    numbers = {
-        name: heading(name)
-        if column.dtype in _FLAGS
-        else f"Mean {find_result_title(name, result.runs).lower()}"
-        for name, column in result.columns["runs"].items()
-        if column.dtype in (*_NUMBERS, *_FLAGS) and name not in (*NO_OUTCOMES, *result.factors)
-    }
-    combined = {
-        name: each.title if each.is_share else f"Mean {each.title.lower()}"
-        for name, each in quantities.items()
-        if each.fits_columns({*columns, *result.factors})
-    }
-    known = {each: heading(each) for each in shares} | combined | numbers
+    known = {name: heading(name) for name in shares}
+
+    columns = result.columns["runs"]
+    for name, quantity in quantities.items():
+        if quantity.fits_columns({*columns, *result.factors}):
+            known[name] = quantity.title if quantity.is_share else f"Mean {quantity.title.lower()}"
+    for name, column in columns.items():
+        if name in NO_OUTCOMES or name in result.factors:
+            continue
+        if column.dtype in _FLAGS:
+            known[name] = heading(name)
+        elif column.dtype in _NUMBERS:
+            known[name] = f"Mean {find_result_title(name, result.runs).lower()}"
+
     first = (_choose_shown_outcome(result, name) for name in find_headlines(result).names)
     return {name: known[name] for name in first if name in known} | known
 
@@ -220,13 +232,15 @@ def outcomes(result: Result) -> dict[str, str]:
 def mixed(result: Result, selection: Selection) -> list[str]:
     """Return the factors that have several levels within some cell of the map."""
     harm = worst(result, selection)
-    return [each for each in _varying(_points(result, selection.kept), selection.axes) if each not in harm]
+    varying = _varying(_points(result, selection.kept), selection.axes)
+    return [factor for factor in varying if factor not in harm]
 
 
 def worst(result: Result, selection: Selection) -> tuple[str, ...]:
     """Return the factors whose most harmful combination the cells show, as the figure of the study does."""
     harm = _overview(result, selection.shown).worst
-    return tuple(each for each in harm if each in result.factors and each not in selection.axes)
+    varied = [factor for factor in harm if factor in result.factors]
+    return tuple(factor for factor in varied if factor not in selection.axes)
 
 
 def level_texts(result: Result, factor: str) -> dict[str, str]:
@@ -250,8 +264,8 @@ def _overview(result: Result, shown: str) -> Overview:
     known = outcomes(result)
     study = result.manifest.get("study") or {}
     maps = (figures[name].overview for name in study.get("figures", ()) if name in figures)
-    named = (each._replace(shown=_choose_shown_outcome(result, each.shown)) for each in maps if each)
-    first = next((each for each in named if each.shown in known), Overview(next(iter(known)), ""))
+    named = (drawn._replace(shown=_choose_shown_outcome(result, drawn.shown)) for drawn in maps if drawn)
+    first = next((overview for overview in named if overview.shown in known), Overview(next(iter(known)), ""))
     return first if shown in ("", first.shown) else Overview(shown, first.columns, first.rows)
 
 
@@ -259,22 +273,27 @@ def _points(result: Result, kept: Mapping[str, tuple[str, ...]]) -> pd.DataFrame
     """Return the index of the level of each factor at the points of the sweep that pass the filters."""
     points = pd.DataFrame(result.design.find_level_indices(np.arange(len(result.design))))
     for factor, texts in kept.items():
-        points = points[np.array([str(each) in texts for each in result.factors[factor]])[points[factor]]]
+        points = points[_mark_levels(result, factor, texts)[points[factor]]]
     return points
 
 
 def _varying(points: pd.DataFrame, axes: Collection[str]) -> list[str]:
     """Return the factors that have several levels within some cell of a map with these axes."""
     cells = len(points.drop_duplicates([*axes])) if axes else 1
-    return [each for each in points.columns if len(points.drop_duplicates([*axes, each])) > cells]
+    return [factor for factor in points.columns if len(points.drop_duplicates([*axes, factor])) > cells]
 
 
 def _with_levels(result: Result, runs: pd.DataFrame, wanted: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
-    found = places(result, runs)
+    indices = places(result, runs)
     keep = np.ones(len(runs), dtype=bool)
     for factor, texts in wanted.items():
-        keep &= np.array([str(each) in texts for each in result.factors[factor]])[found[factor]]
+        keep &= _mark_levels(result, factor, texts)[indices[factor]]
     return runs[keep]
+
+
+def _mark_levels(result: Result, factor: str, texts: Collection[str]) -> "NDArray[np.bool_]":
+    """Return whether each level of a factor is among some texts."""
+    return np.array([str(level) in texts for level in result.factors[factor]])
 
 
 def _check_name(noun: str, name: str, known: Any) -> None:
