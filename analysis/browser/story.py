@@ -43,25 +43,33 @@ _CHANCE = "This is one seed, so a difference can be due to chance. “Compare ma
 
 def happened(model: AgreementModel, shown: list[Tile] | None = None) -> str:
     """Return the results of the deals so far, which are `shown` as tiles, and the most important event, if any."""
-    shown, event = shown or build_tiles(model), _event(model)
+    shown = shown or build_tiles(model)
+    event = _event(model)
     return f"{describe_tiles(model, shown)} {event}".strip() if shown else event
 
 
 def _event(model: AgreementModel) -> str:
     """Return the shares of a price ledger, a ban in a market, or else a violation or a missed or reached goal."""
-    if isinstance(model, PriceLedger) and (shares := _describe_shares(model)):
-        return shares
-    if has_accusations(model) and (ban := Accusations.of(model).story):
-        return ban
+    if isinstance(model, PriceLedger):
+        shares = _describe_shares(model)
+        if shares:
+            return shares
+    if has_accusations(model):
+        ban = Accusations.of(model).story
+        if ban:
+            return ban
+
     verdict = model.verdict
     judged = [*zip(verdict.properties, verdict.judgements, strict=True)]
-    if model.running or any(known.status is Status.VIOLATED and known.step for _, known in judged):
+    violations = [judgement for _, judgement in judged if judgement.status is Status.VIOLATED]
+    if model.running or any(violation.step for violation in violations):
         return verdict.event
-    for goal, known in judged:
-        if verdict.deal_counts and goal.name == "agreement" and known.status is Status.INCONCLUSIVE:
+
+    for goal, judgement in judged:
+        if verdict.deal_counts and goal.name == "agreement" and judgement.status is Status.INCONCLUSIVE:
             if isinstance(model, Exchange) and not model.rule.priced:  # an exchange of money has no end
                 break
-        elif goal.kind is Kind.LIVENESS and known.status is not Status.HELD and goal.violation:
+        elif goal.kind is Kind.LIVENESS and judgement.status is not Status.HELD and goal.violation:
             return f"At step {model.clock}, {goal.violation}."
     return verdict.event or ("" if verdict.deal_counts else f"The run ended at step {model.clock}.")
 
@@ -121,11 +129,15 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
     """
     (moment, compared), set_compared = solara.use_state((None, {}))
     with playback.lock:
-        model, step = playback.model, playback.step
+        model = playback.model
+        step = playback.step
 
         def compare() -> Callable[[], None]:  # no step waits for this, and only its result redraws the page
             def later() -> None:
-                if not left.wait(_REST) and (usual := repeat_without_lies(model, left)) and not left.is_set():
+                if left.wait(_REST):
+                    return
+                usual = repeat_without_lies(model, left)
+                if usual and not left.is_set():
                     set_compared(((model, step), usual))
 
             left = Event()
@@ -153,11 +165,11 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
         solara.HTML(tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(story)))
     if shown:
         cells = (
-            f"<div>{escape(key)} <b>{own}</b> {was and f'{was} without lies'}</div>"
-            for key, own, was in shown
+            f"<div>{escape(key)} <b>{value}</b> {was and f'{was} without lies'}</div>"
+            for key, value, was in shown
         )
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
-    if any(was not in ("", own) for _, own, was in shown):
+    if any(was not in ("", value) for _, value, was in shown):
         solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)
 
 
@@ -196,7 +208,7 @@ def Answer(told: Told, is_known: bool, is_changed: bool = False) -> None:
     scene, side = told
     is_counterpart = side is scene.counterpart
     notice = side.happens if is_counterpart else f"{side.happens} {scene.explains}"
-    others = [each for each in scenes_of(side.run.model) if each is not scene]
+    others = [other for other in scenes_of(side.run.model) if other is not scene]
     with solara.Div(classes=["accord-answer"]):
         if is_known and not is_changed:
             solara.HTML(tag="p", unsafe_innerHTML=escape(notice))

@@ -21,20 +21,22 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
     """Name the violated properties above the folded tiles. A click on a tile goes to the step that decided it."""
     with playback.lock:
         verdict = playback.model.verdict
-        texts = [
-            verdict.describe_property(each, max_parties=_NAMED)
-            if judgement.status is not Status.INCONCLUSIVE or not playback.running
-            else "not known yet"
-            for each, judgement in zip(verdict.properties, verdict.judgements, strict=True)
-        ]
+        judged = list(zip(verdict.properties, verdict.judgements, strict=True))
+        texts = []
+        for declared, judgement in judged:
+            if _is_pending(judgement, playback):
+                texts.append("not known yet")
+            else:
+                texts.append(verdict.describe_property(declared, max_parties=_NAMED))
 
-    tiles, violated = list[solara.Element](), list[str]()
-    for judged, known, text in zip(verdict.properties, verdict.judgements, texts, strict=True):
-        is_violated = known.status is Status.VIOLATED
+    tiles: list[solara.Element] = []
+    violated = []
+    for (declared, judgement), text in zip(judged, texts, strict=True):
+        is_violated = judgement.status is Status.VIOLATED
         if is_violated:
-            violated.append(heading(judged.name).lower())
-        if is_violated or not (known.vacuous and verdict.deal_counts):
-            tiles.append(Judged(judged, known, text, to).key(judged.name))
+            violated.append(heading(declared.name).lower())
+        if is_violated or not (judgement.vacuous and verdict.deal_counts):
+            tiles.append(Judged(declared, judgement, text, to).key(declared.name))
     if tiles:
         summary = f"Verdict: {' and '.join(violated)} violated" if violated else "Verdict"
         title = rv.Html(tag="summary", class_="violated" if violated else "", children=[summary])
@@ -42,15 +44,19 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         rv.Html(tag="details", class_="accord-properties", children=[title, grid])
 
     # screen readers announce this text when it changes, so it has no numbers that change at every step
-    decided = [
-        f"{heading(each.name)}: {each.in_words(judgement.status, vacuous=judgement.vacuous)}."
-        for each, judgement in zip(verdict.properties, verdict.judgements, strict=True)
-        if judgement.status is not Status.INCONCLUSIVE or not playback.running
-        if not (judgement.vacuous and verdict.deal_counts)
-    ]
+    decided = []
+    for declared, judgement in judged:
+        is_hidden = judgement.vacuous and verdict.deal_counts
+        if not _is_pending(judgement, playback) and not is_hidden:
+            status = declared.in_words(judgement.status, vacuous=judgement.vacuous)
+            decided.append(f"{heading(declared.name)}: {status}.")
     rv.Html(tag="p", class_="accord-spoken", attributes={"aria-live": "polite"}, children=[" ".join(decided)])
     if verdict.safety_note:
         solara.HTML(tag="small", unsafe_innerHTML=escape(verdict.safety_note))
+
+
+def _is_pending(judgement: Judgement, playback: Playback) -> bool:
+    return judgement.status is Status.INCONCLUSIVE and playback.running
 
 
 @solara.component
@@ -58,15 +64,16 @@ def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], 
     """Show one property."""
     is_tested = judgement.status is Status.VIOLATED or not judgement.vacuous
     status, step = (judgement.status.value, judgement.step) if is_tested else ("untested", None)
+    classes = f"accord-property {status}"
+    hint = f"{each.meaning[:1].upper()}{each.meaning[1:]}."
+    if step is not None:
+        classes += " leads"
+        hint += f" Click to go to step {step}."
+
     box = rv.Html(
         tag="div" if step is None else "button",
-        class_=f"accord-property {status}" + ("" if step is None else " leads"),
-        attributes={
-            "title": f"{each.meaning[:1].upper()}{each.meaning[1:]}."
-            + ("" if step is None else f" Click to go to step {step}."),
-            "data-property": each.name,
-            "data-status": status,
-        },
+        class_=classes,
+        attributes={"title": hint, "data-property": each.name, "data-status": status},
         children=[
             solara.HTML(tag="b", unsafe_innerHTML=f"<i>{_MARKS[status]}</i> {escape(heading(each.name))}"),
             solara.HTML(tag="small", unsafe_innerHTML=escape(text)),

@@ -46,8 +46,8 @@ class _Views(Catalogue[View]):
         return dict(sorted((diagrams.modules | super().modules).items()))
 
     def __getitem__(self, name: str) -> View:
-        found: Any = super().__getitem__(name)
-        return _view_of(found) if isinstance(found, Diagram) else found
+        entry: Any = super().__getitem__(name)
+        return _view_of(entry) if isinstance(entry, Diagram) else entry
 
 
 views: Catalogue[View] = _Views(__name__, "view")
@@ -55,4 +55,5 @@ views: Catalogue[View] = _Views(__name__, "view")
 
 def fitting(model: "AgreementModel") -> list[View]:
     """Return the views that can show a model, in the order of the page."""
-    return sorted((each for each in views.values() if each.fits(model)), key=lambda each: each.place)
+    suitable = [candidate for candidate in views.values() if candidate.fits(model)]
+    return sorted(suitable, key=lambda candidate: candidate.place)

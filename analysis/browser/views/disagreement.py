@@ -47,8 +47,10 @@ def disagreement(playback: Playback) -> Chart:
     model = playback.model
     apart = np.asarray(model.step_columns()["disagreement"], dtype=float)
     column = model.step_outcomes.get("disagreement", Column("float64", "1", "disagreement"))
-    theory, marks = _theory(playback), _marks(model)
+    theory = _theory(playback)
+    marks = _marks(model)
     last = upto(max([model.clock, *(step for step in marks.values() if step <= _FAR)]))
+
     tolerance = _tolerance(model)
     if theory is not None or 0 < tolerance <= _DECADES:
         highest = max([*apart[np.isfinite(apart)], theory.initial if theory else 0.0])
@@ -56,6 +58,7 @@ def disagreement(playback: Playback) -> Chart:
         apart = np.where(apart == 0, vertical["min"] / 10, apart)  # log(0) would leave a gap in the curve
     else:
         vertical = span(apart.tolist(), whole=column.dtype.lower().startswith("int"))
+
     series = [curve("Measured", apart.tolist(), BLUE)]
     if theory is not None:
         name = f"{'Bound' if theory.is_bound else 'Rate'} {theory.initial:.3g} · {theory.rate:.4g}^k"
@@ -68,8 +71,8 @@ def _axis_name(model: AgreementModel, column: Column) -> str:
     """Return the part of a column's description that applies to the run. Some descriptions cover several settings."""
     text = column.meaning.partition(":")[0]
     if isinstance(model, Matching):
-        replaced = isinstance(model.scenario.matching, Replacement)
-        text = text.split("; ")[not replaced].partition(", ")[2]
+        place = 0 if isinstance(model.scenario.matching, Replacement) else 1
+        text = text.split("; ")[place].partition(", ")[2]
     return meaning(replace(column, meaning=text))
 
 
@@ -89,8 +92,11 @@ def _tolerance(model: AgreementModel) -> float:
     """Return the tolerance for agreement in the scenario or in one of its parts. Return 0 if there is none."""
     scenario = model.scenario
     parts = [getattr(scenario, field) for field in type(scenario).model_fields]
-    given = (each.__dict__.get("tolerance") for each in (scenario, *parts) if hasattr(each, "__dict__"))
-    return next((float(each) for each in given if each), 0.0)
+    for part in (scenario, *parts):
+        tolerance = getattr(part, "__dict__", {}).get("tolerance")
+        if tolerance:
+            return float(tolerance)
+    return 0.0
 
 
 # Predictions ------------------------------------------------------------------------------------
@@ -120,26 +126,26 @@ def _theory(playback: Playback) -> Decay | None:
 
 def _marks(model: AgreementModel) -> dict[str, float]:
     """Return the names of expected events, each with its step. The events follow from theory or from the scenario."""
-    given = {field: getattr(model.scenario, field) for field in type(model.scenario).model_fields}
+    settings = {field: getattr(model.scenario, field) for field in type(model.scenario).model_fields}
     marks: dict[str, float] = {}
     if has_protocol_theory(model):
-        since = find_stability(given["channel"]).since
+        since = find_stability(settings["channel"]).since
         if isfinite(since) and since > 0:
             marks["Start of bounded message delays"] = since
-    decided = _predict_decision_step(model, given)
+    decided = _predict_decision_step(model, settings)
     if decided is not None:
         marks["Decision if inputs are equal and no party fails"] = decided
     if has_coalition_theory(model):
-        known = read_signature(proposer_share).parameters.keys() & given.keys()
-        settings = {field: given[field] for field in known}
-        if isfinite(proposer_share(**settings, nodes=model.network.n, needed=model.quota)):
+        known = read_signature(proposer_share).parameters.keys() & settings.keys()
+        arguments = {field: settings[field] for field in known}
+        if isfinite(proposer_share(**arguments, nodes=model.network.n, needed=model.quota)):
             marks["Equilibrium: the first proposal passes"] = 1
-    if isinstance(given.get("deadline"), int):
-        marks["Deadline"] = given["deadline"]
+    if isinstance(settings.get("deadline"), int):
+        marks["Deadline"] = settings["deadline"]
     return marks
 
 
-def _predict_decision_step(model: AgreementModel, given: dict[str, Any]) -> float | None:
+def _predict_decision_step(model: AgreementModel, settings: dict[str, Any]) -> float | None:
     """Return the step in which the last party decides if all inputs are equal and no party fails.
 
     Return None if the run has traitors or different inputs, or if this step is not known. It is known only if the
@@ -147,12 +153,13 @@ def _predict_decision_step(model: AgreementModel, given: dict[str, Any]) -> floa
     """
     if not has_protocol_theory(model):
         return None
-    protocol = given["protocol"]
-    usual = all(str(given.get(field)) == value for field, value in _USUAL.items())
-    if protocol is None or not usual or given.get("relay") or protocol.problem not in _ONE_SHOT:
+    protocol = settings["protocol"]
+    usual = all(str(settings.get(field)) == value for field, value in _USUAL.items())
+    if protocol is None or not usual or settings.get("relay") or protocol.problem not in _ONE_SHOT:
         return None
     inputs = getattr(model, "inputs", ())
     if len(model.traitors) or (protocol.problem is not Problem.BROADCAST and len(set(inputs)) > 1):
         return None
-    n, f = model.network.n, model.party_setup.f
+    n = model.network.n
+    f = model.party_setup.f
     return delays(str(protocol), n, f) if n >= protocol.least(f) else None

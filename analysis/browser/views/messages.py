@@ -1,6 +1,7 @@
 """Messages in flight: sender, recipient, kind, progress and round of each message."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from numbers import Real
 from typing import Any
 
@@ -39,7 +40,7 @@ def messages(playback: Playback) -> Chart:
     assert has_simulation(model)
     everybody = parties(model)
     where = places(model, len(everybody))
-    in_flight = sorted(each for each in model.simulation.pending() if each[3] >= 0 and each[3] != each[2])
+    in_flight = sorted(filter(_is_between_parties, model.simulation.pending()))
     drawn = in_flight[:_DRAWN]
     chart = network(playback)
     traitors = set(traitors_of(model).tolist())
@@ -94,11 +95,19 @@ def messages(playback: Playback) -> Chart:
     }
 
 
+def _is_between_parties(event: Sequence[Any]) -> bool:
+    """Return whether a pending event is a message from one party to another, and not a timer or a start."""
+    _, _, to, sender, _ = event
+    return bool(sender >= 0 and sender != to)
+
+
 def _name_arrow(what: Any, colours: dict[str, str]) -> str:
     """Return the entry of a message in the key: its value if that has a colour, or else its kind."""
     value = getattr(what, "about", None)
-    if isinstance(value, Real) and (name := f"says {float(value):.6g}") in colours:
-        return name
+    if isinstance(value, Real):
+        name = f"says {float(value):.6g}"
+        if name in colours:
+            return name
     return kind_of(what)
 
 

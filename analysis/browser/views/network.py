@@ -58,7 +58,9 @@ def _fits(model: AgreementModel) -> bool:
     if is_model(model, "price-ledger") or not is_drawable(model) or len(parties(model)) <= 2:
         return False
     assert has_network(model)
-    has, n = features(model), model.network.n
+
+    has = features(model)
+    n = model.network.n
     is_open = getattr(model.scenario, "network", "") is None or 2 * model.network.m == n * (n - 1)
     return not (is_open and Feature.DEALS in has and Feature.MESSAGES not in has)
 
@@ -80,16 +82,33 @@ def network(playback: Playback) -> Chart:
     where = places(model, len(everybody))
     holdings, scale = colour_holdings(playback, len(everybody))
     names, states = _states(model, len(everybody))
+
     by_role: dict[str, list[Any]] = {}
     for party, place, holding, state in zip(everybody, where.tolist(), holdings, states, strict=True):
         row: list[Any] = [*place, party.label, holding, *state]
         by_role.setdefault(party.role, []).append(_build_party_item(row, scale))
-    marks, edges = symbols(by_role), links(net, where)
-    beyond = [_BEYOND] if _ever_beyond(playback, scale) else []
+
+    marks = symbols(by_role)
+    edges = links(net, where)
     has_crowd = is_crowd(len(everybody)) and "min" in scale and "large" in edges
+    series = [edges]
+    for role, symbol in marks.items():
+        of_role = _draw_role(role, symbol, by_role[role], names, scale, len(everybody))
+        if has_crowd and symbol == "circle" and "traitor" not in role:
+            of_role["crowd"] = True
+        series.append(of_role)
+
+    key = _list_shapes(marks)
     traitors = traitors_of(model)
-    rings = [_draw_rings(where[traitors], len(everybody))] if len(traitors) else []
-    key = [*_list_shapes(marks), *(ring["name"] for ring in rings), *beyond]
+    if len(traitors):
+        rings = _draw_rings(where[traitors], len(everybody))
+        series.append(rings)
+        key.append(rings["name"])
+    if _ever_beyond(playback, scale):
+        look = {"color": PURPLE, "opacity": 1}
+        series.append({"type": "scatter", "name": _BEYOND, "itemStyle": look, "data": []})
+        key.append(_BEYOND)
+
     chart = {
         **plane(right=110),
         "nodes": where[: model.network.n].tolist(),
@@ -100,41 +119,14 @@ def network(playback: Playback) -> Chart:
             foot("" if edges["data"] or not net.m else f"{net.m} links, too many to draw"),
             *name_scale(model, scale),
         ],
-        "series": [
-            edges,
-            *(
-                {
-                    "type": "scatter",
-                    "name": role,
-                    "z": 3,
-                    "symbol": symbol,
-                    "symbolSize": size(len(everybody)),
-                    "dimensions": [
-                        {"name": "x"},
-                        {"name": "y"},
-                        {"name": "party", "type": "ordinal"},
-                        # without a type, ECharts would treat all decisions as numbers if the first one is "0"
-                        {"name": "held", "type": "ordinal" if "categories" in scale else "number"},
-                        *({"name": name, "type": "ordinal"} for name in names),
-                    ],
-                    "encode": {"itemName": 2, "tooltip": list(range(4, 4 + len(names)))},
-                    "itemStyle": mark(len(everybody), is_traitor=False),
-                    "data": by_role[role],
-                    **({"crowd": True} if has_crowd and symbol == "circle" and "traitor" not in role else {}),
-                }
-                for role, symbol in marks.items()
-            ),
-            *rings,
-            *(
-                {"type": "scatter", "name": name, "itemStyle": {"color": PURPLE, "opacity": 1}, "data": []}
-                for name in beyond
-            ),
-        ],
+        "series": series,
     }
+
     if is_model(model, "averaging"):
         chart = add_honest_mean(chart, playback)
     if len(everybody) > _NAMED:
         return chart
+
     radii = np.full(len(everybody), size(len(everybody)) / 2 + 1)
     radii[traitors] *= _RING
     texts = [party.label for party in everybody]
@@ -142,6 +134,30 @@ def network(playback: Playback) -> Chart:
         texts = _label_protocol_parties(model, texts)
     labels = list(map(Label, where.tolist(), texts, radii.tolist()))
     return add_labels(chart, labels, where[np.column_stack(net.edge_list[:2])])
+
+
+def _draw_role(
+    role: str, symbol: str, items: list[Any], columns: list[str], scale: dict[str, Any], number: int
+) -> dict[str, Any]:
+    """Return the series of the parties with one role among a number of parties. Tooltips show the `columns`."""
+    return {
+        "type": "scatter",
+        "name": role,
+        "z": 3,
+        "symbol": symbol,
+        "symbolSize": size(number),
+        "dimensions": [
+            {"name": "x"},
+            {"name": "y"},
+            {"name": "party", "type": "ordinal"},
+            # without a type, ECharts would treat all decisions as numbers if the first one is "0"
+            {"name": "held", "type": "ordinal" if "categories" in scale else "number"},
+            *({"name": name, "type": "ordinal"} for name in columns),
+        ],
+        "encode": {"itemName": 2, "tooltip": list(range(4, 4 + len(columns)))},
+        "itemStyle": mark(number, is_traitor=False),
+        "data": items,
+    }
 
 
 def _draw_rings(points: Any, number: int) -> dict[str, Any]:
@@ -159,8 +175,12 @@ def _draw_rings(points: Any, number: int) -> dict[str, Any]:
 
 def _list_shapes(marks: dict[str, str]) -> list[str]:
     """Return the roles for the key. A role of traitors is listed only if no honest party has its shape."""
-    honest = {role: shape for role, shape in marks.items() if not role.endswith("traitor")}
-    return [role for role, shape in marks.items() if role in honest or shape not in honest.values()]
+    honest_shapes = {shape for role, shape in marks.items() if not role.endswith("traitor")}
+    roles = []
+    for role, shape in marks.items():
+        if not role.endswith("traitor") or shape not in honest_shapes:
+            roles.append(role)
+    return roles
 
 
 def _label_protocol_parties(model: "MessageModel", names: list[str]) -> list[str]:
@@ -209,13 +229,16 @@ def _states(model: AgreementModel, number: int) -> tuple[list[str], list[tuple[s
         reported = {trait_name(model.mesa_model, agents): traits(model.mesa_model, agents)}
         shown = {"neighbours": [len(agent.neighbours) for agent in agents], "gain": model.gains().tolist()}
         shown |= {"conduct": [agent.conduct for agent in agents]} | reported
-        if ledger := get_ledger(model):
+        ledger = get_ledger(model)
+        if ledger:
             shown["recorded price"] = ledger.entries
         return [*shown], list(zip(*(map(_text, values) for values in shown.values()), strict=True))
+
     known = {"neighbours": [str(len(model.neighbours(node))) for node in range(number)]}
     values = held(model)
     if hasattr(model, "quotes") and values is not None:
-        known["sends"] = [_text(each) for each in shown_opinions(model, values).tolist()]
+        known["sends"] = [_text(value) for value in shown_opinions(model, values).tolist()]
+
     columns = dict(model.party_columns())
     if not columns:
         return [*known], list(zip(*known.values(), strict=True))
@@ -233,7 +256,7 @@ def _by_party(nodes: list[int], values: list[Any], number: int) -> list[str]:
     texts: list[dict[str, None]] = [{} for _ in range(number)]
     for node, value in zip(nodes, values, strict=True):
         texts[node][_text(value)] = None
-    return ["; ".join(each) for each in texts]
+    return ["; ".join(of_party) for of_party in texts]
 
 
 def _text(value: Any) -> str:

@@ -67,10 +67,10 @@ def opinions(playback: Playback) -> Chart:
 def _lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     traitors = set(traitors_of(model).tolist())
     parties = range(len(trail.values[0]))
-    rows = [[_short(each) for each in row] for row in np.array(trail.values).T.tolist()]
+    rows = [[_short(value) for value in row] for row in np.array(trail.values).T.tolist()]
     few = len(parties) <= _NAMED
-    # ECharts raises an error for the label of a line without points
-    named = [few and any(value is not None for value in row) for row in rows]
+    has_points = [any(value is not None for value in row) for row in rows]
+
     looks = {_HONEST: {"color": BLUE, "lineStyle": {"width": 1, "opacity": 0.5}, "z": 2}}
     speaks = (hasattr(model, "quotes") or hasattr(model, "mean_quotes")) and quantity(model)[0] != "wealth"
     traitor = _QUOTING if speaks else _TRAITOR
@@ -84,12 +84,34 @@ def _lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     if isinstance(model, Negotiation) and len(model.tables) == 1:  # the colours of the offers
         table = model.tables[0]
         colours = colours_of(model, table)
-        own = {
+        of_parties = {
             model.label(node): {**looks[kinds[node]], "color": colours[seat]}
             for seat, node in enumerate(table.nodes)
         }
-        if len(own) == len(parties):
-            looks, kinds = own, [model.label(node) for node in parties]
+        if len(of_parties) == len(parties):
+            looks = of_parties
+            kinds = [model.label(node) for node in parties]
+
+    series = []
+    for node in parties:
+        is_named = few and has_points[node]  # ECharts raises an error for the label of a line without points
+        line = {
+            "type": "line",
+            "name": model.label(node),
+            "seriesLayoutBy": "row",
+            "encode": {"x": 0, "y": 1 + node},
+            "symbol": "none",
+            **looks[kinds[node]],
+            "endLabel": {"show": is_named, "formatter": "{a}", "fontSize": 10, "lineHeight": 11},
+            "labelLayout": {"moveOverlap": "shiftY"},
+            "emphasis": {"focus": "series"},
+        }
+        series.append(line)
+    # the legend explains these two empty lines instead of every party
+    for name, look in looks.items():
+        if name in (_HONEST, traitor):
+            series.append({"type": "line", "name": name, "symbol": "none", "data": [], **look})
+
     return {
         "legend": {
             "top": 0,
@@ -102,26 +124,7 @@ def _lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
         "xAxis": {**_TIME, "type": "value", "min": 0, "max": upto(trail.steps[-1])},
         "yAxis": {**_held(model), "type": "value", "scale": True},
         "dataset": {"source": [trail.steps, *rows], "sourceHeader": False},
-        "series": [
-            {
-                "type": "line",
-                "name": model.label(node),
-                "seriesLayoutBy": "row",
-                "encode": {"x": 0, "y": 1 + node},
-                "symbol": "none",
-                **looks[kinds[node]],
-                "endLabel": {"show": named[node], "formatter": "{a}", "fontSize": 10, "lineHeight": 11},
-                "labelLayout": {"moveOverlap": "shiftY"},
-                "emphasis": {"focus": "series"},
-            }
-            for node in parties
-        ]
-        # the legend explains these two empty lines instead of every party
-        + [
-            {"type": "line", "name": name, "symbol": "none", "data": [], **look}
-            for name, look in looks.items()
-            if name in (_HONEST, traitor)
-        ],
+        "series": series,
     }
 
 
@@ -130,12 +133,13 @@ def _held(model: AgreementModel) -> dict[str, Any]:
 
 
 def _density(model: AgreementModel, trail: Trail) -> dict[str, Any]:
-    number = int(max(each.sum() for each in trail.counts))
+    number = int(max(counts.sum() for counts in trail.counts))
     digits = max(0, int(np.ceil(-np.log10(trail.width or 1.0))))
     levels = [f"{trail.low + (place + 0.5) * trail.width:.{digits}f}" for place in range(trail.BINS)]
     columns = min(upto(len(trail.steps)), trail.MOST)
     times = [str(step) for step in trail.steps]
     times += [str(trail.every * place) for place in range(len(times), columns)]
+
     cells = [
         [time, levels[place], int(counts[place]), round(float(np.log10(counts[place])), 2)]
         for time, counts in zip(times, trail.counts, strict=False)

@@ -40,13 +40,12 @@ def records(playback: Playback) -> Chart:
     for columns in _panels(model).values():
         values = [recorded[column].astype(float).tolist() for column in columns]
         whole = all(np.issubdtype(recorded[column].dtype, np.integer) for column in columns)
+        colours = np.resize(_COLOURS, len(columns)).tolist()
         curves = [
-            curve(heading(column), each, colour, most=_POINTS)
-            for column, each, colour in zip(
-                columns, values, np.resize(_COLOURS, len(columns)).tolist(), strict=True
-            )
+            curve(heading(column), of_column, colour, most=_POINTS)
+            for column, of_column, colour in zip(columns, values, colours, strict=True)
         ]
-        vertical = span([value for each in values for value in each], whole=whole)
+        vertical = span([value for of_column in values for value in of_column], whole=whole)
         panels.append(Panel(_describe_columns(model, columns), vertical, curves))
     return chart(panels, model.clock, HEIGHT)
 

@@ -63,6 +63,19 @@ def sequence(playback: Playback) -> Chart:
     more = everybody - len(lanes)
     lifelines = [_lifeline(lane, lies=party in traitors) for party, lane in lanes.items()]
     borders = [_border(row, len(lanes)) for row, line in enumerate(chart.lines) if line.kind == "partition"]
+
+    arrows = []
+    symbols = []
+    for row, line in enumerate(chart.lines):
+        colour = _colour(line, traitors)
+        tooltip = _tooltip(line, model)
+        for lane, look in _marks(line, lanes, colour):
+            symbols.append({"value": [lane, row], **tooltip, **look})
+        for party in line.parties:
+            if line.sender is not None and party in lanes:
+                coords = [[lanes[line.sender], row], [lanes[party], row]]
+                arrows.append({"coords": coords, **tooltip, "lineStyle": {"color": colour, "opacity": 1}})
+
     return {
         "animation": False,
         "tooltip": WIDE_TOOLTIP,
@@ -88,26 +101,9 @@ def sequence(playback: Playback) -> Chart:
                 "coordinateSystem": "cartesian2d",
                 "symbol": ["none", "arrow"],
                 "symbolSize": 8,
-                "data": [
-                    {
-                        "coords": [[lanes[line.sender], row], [lanes[party], row]],
-                        **_tooltip(line, model),
-                        "lineStyle": {"color": _colour(line, traitors), "opacity": 1},
-                    }
-                    for row, line in enumerate(chart.lines)
-                    if line.sender is not None
-                    for party in line.parties
-                    if party in lanes
-                ],
+                "data": arrows,
             },
-            {
-                "type": "scatter",
-                "data": [
-                    {"value": [lane, row], **_tooltip(line, model), **look}
-                    for row, line in enumerate(chart.lines)
-                    for lane, look in _marks(line, lanes, _colour(line, traitors))
-                ],
-            },
+            {"type": "scatter", "data": symbols},
         ],
     }
 
@@ -139,7 +135,9 @@ def _is_between(line: Line, lanes: Mapping[int, int]) -> bool:
     """
     if line.kind == "partition":
         return True
-    return (line.sender is None or line.sender in lanes) and any(party in lanes for party in line.parties)
+    if line.sender is not None and line.sender not in lanes:
+        return False
+    return any(party in lanes for party in line.parties)
 
 
 # Marks on the lifelines -------------------------------------------------------------------------------
@@ -162,16 +160,21 @@ def _marks(line: Line, lanes: Mapping[int, int], colour: str) -> Iterator[tuple[
         label = {**_label(line.text, {"right": _WIDE + _BESIDE}), "offset": [0, -7]}
         yield 0, {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
         return
+
     columns = [lanes[party] for party in line.parties if party in lanes]
     before = {lane: _WIDE * lane // len(lanes) for lane in lanes.values()}  # letters that fit on this side
     after = {lane: _WIDE * (len(lanes) - 1 - lane) // len(lanes) + _BESIDE for lane in lanes.values()}
     if line.sender is not None:
         start = lanes[line.sender]
-        rooms = {"right": after[start]} if max(columns) > start else {}
-        rooms |= {"left": before[start]} if min(columns) < start else {}
+        rooms = {}
+        if max(columns) > start:
+            rooms["right"] = after[start]
+        if min(columns) < start:
+            rooms["left"] = before[start]
         label = {**_label(line.text, rooms), "offset": [0, -7]}
         yield start, {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
         return
+
     for lane, following in zip(columns, [*columns[1:], None], strict=True):
         if len(columns) == 1:
             rooms = {"right": after[lane], "left": before[lane]}
@@ -183,9 +186,8 @@ def _marks(line: Line, lanes: Mapping[int, int], colour: str) -> Iterator[tuple[
 
 def _label(text: str, rooms: Mapping[str, int]) -> dict[str, Any]:
     """Return a label on the first side where the text fits. Otherwise shorten it on the side with the most room."""
-    side = next(
-        (each for each in rooms if len(text) <= rooms[each]), max(rooms, key=lambda each: rooms[each])
-    )
+    fitting = [side for side in rooms if len(text) <= rooms[side]]
+    side = fitting[0] if fitting else max(rooms, key=lambda side: rooms[side])
     return {"show": True, "fontSize": 10, "position": side, "formatter": shortened(text, max(rooms[side], 1))}
 
 
