@@ -53,8 +53,9 @@ class Ticket(Lock):
         called = words.get("called", 0)
         if not called:
             return states, words
-        waiting = (
-            state if state.detail is None else state._replace(detail=state.detail - called)
-            for state in states
-        )
-        return tuple(waiting), {"tickets": words["tickets"] - called, "called": 0}
+        shifted = tuple(_lower_ticket(state, called) for state in states)
+        return shifted, {"tickets": words["tickets"] - called, "called": 0}
+
+
+def _lower_ticket(state: State, by: int) -> State:
+    return state if state.detail is None else state._replace(detail=state.detail - by)

@@ -44,9 +44,8 @@ def ManyRuns(
     proposed = solara.use_memo(lambda: _recall_levels(sweep, playback), [sweep, playback])
     if not solara.use_memo(lambda: sweep and sweep.fits(playback), [sweep, playback]):
         sweep = None
-    offered = {
-        control.path: control for control in controls(playback.scenario) if control.path != "max_steps"
-    }
+    offered = {control.path: control for control in controls(playback.scenario)}
+    offered.pop("max_steps", None)
     first = solara.use_memo(lambda: _first(offered, playback.scenario), [[*offered]])
     columns, set_columns = solara.use_state(first)
     rows, set_rows = solara.use_state(_NONE)
@@ -65,9 +64,8 @@ def ManyRuns(
     def text_of(path: str) -> str:
         only_names = varies_parameter_of(path, (columns, rows))
         if (path, only_names) not in proposed:
-            proposed[path, only_names] = suggest_levels(
-                offered[path], playback.scenario, only_names=only_names
-            )
+            control = offered[path]
+            proposed[path, only_names] = suggest_levels(control, playback.scenario, only_names=only_names)
         return str(levels.get(path, proposed[path, only_names]))
 
     def typed(path: str, text: str) -> None:

@@ -132,7 +132,8 @@ class Selection:
         """Return the factors of the rows and the columns. Those of the overview, or with many levels, are preferred."""
         sizes = {factor: len(levels) for factor, levels in result.factors.items()}
         used = (self.rows, self.columns, *overview.worst, *overview.combined)
-        free = [factor for factor in sizes if sizes[factor] > 1 and factor not in used]
+        varied = [factor for factor in sizes if sizes[factor] > 1]
+        free = [factor for factor in varied if factor not in used]
 
         def rank_as_columns(factor: str) -> tuple[bool, bool, int]:
             return factor != overview.columns, factor == overview.rows, -sizes[factor]
