@@ -26,45 +26,55 @@ def check_commas(factor: str, text: str) -> None:
         If a comma divides the path of a file.
     """
     parts = split_outside_brackets(text, ",")
-    bare = [each.strip() for each in parts if each.strip()[0] not in "'\"[{"]
+    bare = [part.strip() for part in parts if part.strip()[0] not in "'\"[{"]
     if not bare or "," not in outermost(text) or not any(map(str.isalpha, text)):
         return
+
     if len(parts) <= _MOST:
-        for first, last in combinations(range(len(parts)), 2):
-            pieces = parts[first : last + 1]
-            path = ",".join(pieces).strip()
-            if is_existing_permitted_file(path) and not all(
-                is_existing_permitted_file(each.strip()) for each in pieces
-            ):
-                raise InputError(
-                    f"{factor}: a comma separates levels, but {quote_value(path)} is one file; "
-                    f"write {format_text_argument(factor, path)}"
-                )
+        _refuse_divided_path(factor, parts)
+
     levels = [_hide_class_paths(level) for level in bare if not is_existing_permitted_file(level)]
     if _seems_one(factor, text, levels):
-        found = f"{len(parts)} levels" if len(parts) > 1 else "one level without its last comma"
+        reading = f"{len(parts)} levels" if len(parts) > 1 else "one level without its last comma"
         typer.echo(
-            f"warning  {factor} has {found}, because a comma separates levels; for several strings, put each one in "
+            f"warning  {factor} has {reading}, because a comma separates levels; for several strings, put each one in "
             f"quotes; for one text, write {format_text_argument(factor, text.strip())}",
             err=True,
         )
 
 
+def _refuse_divided_path(factor: str, parts: list[str]) -> None:
+    """Raise InputError if some consecutive parts are together the path of a file, and are not all files themselves."""
+    for first, last in combinations(range(len(parts)), 2):
+        pieces = parts[first : last + 1]
+        path = ",".join(pieces).strip()
+        if not is_existing_permitted_file(path):
+            continue
+        if not all(is_existing_permitted_file(piece.strip()) for piece in pieces):
+            raise InputError(
+                f"{factor}: a comma separates levels, but {quote_value(path)} is one file; "
+                f"write {format_text_argument(factor, path)}"
+            )
+
+
 def _hide_class_paths(level: str) -> str:
     """Return the `outermost` text of a level, with a plain name for each class in a file, such as x/mine.py:Liar."""
 
-    def hide_path(found: re.Match[str]) -> str:
-        path = level[found.start(1) : found.end(1)]
+    def hide_path(match: re.Match[str]) -> str:
+        path = level[match.start(1) : match.end(1)]
         is_sentence = " " in path and not is_existing_permitted_file(path)
-        return found[0] if is_sentence else "class"
+        return match[0] if is_sentence else "class"
 
     return _CLASS.sub(hide_path, outermost(level))
 
 
 def _seems_one(factor: str, text: str, levels: list[str]) -> bool:
     """Return whether levels without quotes look like the pieces of a sentence or of a path."""
-    free = [each for each in levels if not _CATALOGUE.fullmatch(each) and any(map(str.isalpha, each))]
-    free = [each for each in free if each not in ("True", "False", "None")]
-    if any(_WORDS.search(each) or "/" in each or "\\" in each for each in free):
+    with_letters = [level for level in levels if any(map(str.isalpha, level))]
+    free_texts = [level for level in with_letters if not _CATALOGUE.fullmatch(level)]
+    free_texts = [level for level in free_texts if level not in ("True", "False", "None")]
+    if any(_WORDS.search(level) or "/" in level or "\\" in level for level in free_texts):
         return True
-    return ", " in outermost(text) and bool(levels if factor.endswith((".role", ".weight")) else free)
+
+    suspects = levels if factor.endswith((".role", ".weight")) else free_texts
+    return ", " in outermost(text) and bool(suspects)

@@ -107,11 +107,16 @@ def fit(
     from accord.analysis.questions.fitting.report import write_fit
 
     name = data[0].stem if len(data) == 1 else f"{data[0].stem}-and-{len(data) - 1}-more"
-    found = fit_(
+    ranges = _ranges(settings, more)
+    alternatives = [_ranges(_split(changes), None) for changes in against or ()]
+    folder = out or Path("results") / file_name(f"fit-{model.rpartition(':')[2].lower()}-{name}")
+    seed = seed or 0
+
+    calibration = fit_(
         model,
-        _ranges(settings, more),
+        ranges,
         data[0] if len(data) == 1 else data,
-        against=[_ranges(_split(each), None) for each in against or ()],
+        against=alternatives,
         runs=runs,
         error=error,
         columns=items_of(columns),
@@ -120,13 +125,13 @@ def fit(
         where=condition_of(where),
         keep=items_of(keep),
         accepted=items_of(accepted) or None,
-        seed=seed or 0,
+        seed=seed,
         workers=workers,
-        out=out or Path("results") / file_name(f"fit-{model.rpartition(':')[2].lower()}-{name}"),
+        out=folder,
         overwrite=overwrite,
         time_limit=time_limit,
     )
-    report, run = write_fit(found)
+    report, run = write_fit(calibration)
     show_report(report)
     typer.echo(f"next     accord replay {run}")
 
@@ -145,19 +150,23 @@ def _split(text: str) -> list[str]:
     from accord.core.text_form import outermost
 
     try:
-        words = [text[slice(*each.span())] for each in re.finditer(r"\S+", outermost(text))]
+        words = [text[slice(*match.span())] for match in re.finditer(r"\S+", outermost(text))]
     except InputError:
         raise InputError(
             f"--against {quote_value(text)} lacks a quotation mark or a bracket; add it"
         ) from None
     if not words:
         raise InputError("--against is empty; give the changes of the setting, such as --against trader=zip")
-    return [_without_shell_quotes(each) for each in words]
+    return [_without_shell_quotes(word) for word in words]
 
 
 def _without_shell_quotes(word: str) -> str:
     """Return a setting without the quotes that a shell would remove. The quotes of a text with commas stay."""
-    found = re.fullmatch(r"""([^'"=]+=)?(['"])(.*)\2""", word, re.DOTALL)
-    if found is None or (found[1] and re.match(r"(?![\[{]).*(?:[^\W\d].*,|,.*[^\W\d])", found[3])):
+    match = re.fullmatch(r"""([^'"=]+=)?(['"])(.*)\2""", word, re.DOTALL)
+    if match is None:
         return word
-    return (found[1] or "") + found[3]
+    factor, _, inside = match.groups()
+    is_text_with_comma = re.match(r"(?![\[{]).*(?:[^\W\d].*,|,.*[^\W\d])", inside)
+    if factor and is_text_with_comma:
+        return word
+    return f"{factor or ''}{inside}"

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 from accord.commands.options import Interval, check_writable
@@ -12,6 +12,7 @@ from accord.core.shell import format_shell_command
 
 if TYPE_CHECKING:
     import pandas as pd
+    from accord.experiments import Result
 
 __all__ = ["bundle", "compare", "merge", "verify"]
 
@@ -37,12 +38,12 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
     from accord.experiments.folders.questions import is_question
     from accord.experiments.maintenance.verifying import unchecked_files
 
-    found = verify_(folder)
-    for fault in found:
+    faults = verify_(folder)
+    for fault in faults:
         typer.echo(str(fault))
     _show_contents(folder)
-    if found:
-        for sweep in dict.fromkeys(fault.sweep for fault in found):
+    if faults:
+        for sweep in dict.fromkeys(fault.sweep for fault in faults):
             if sweep or not is_question(folder):
                 typer.echo(f"next        {format_shell_command('accord', 'resume', folder / sweep)}")
             else:
@@ -59,7 +60,7 @@ def _show_contents(folder: Path) -> None:
 
     contents = besides_results(folder)
     for kind in dict.fromkeys(contents.values()):
-        names = [name for name, each in contents.items() if each == kind]
+        names = [name for name in contents if contents[name] == kind]
         more = [f"and {len(names) - _SHOWN} more"] if len(names) > _SHOWN else []
         for name in [*names[:_SHOWN], *more]:
             typer.echo(f"{kind:<10}  {name}")
@@ -140,22 +141,20 @@ def compare(
     """
     from accord.analysis.labels import plural
     from accord.analysis.reports.tables import shorten_paths, write_csv
-    from accord.experiments import Result
     from accord.experiments import compare as compare_
-    from accord.experiments.folders.questions import is_question, sweeps_in
     from accord.experiments.user_code.origins import describe_differing_versions
 
     if out is not None:
         check_writable(out)
     table = compare_(first, second, interval=interval)
-    results = [
-        [Result.open(folder / name) for name in (sweeps_in(folder) if is_question(folder) else ["."])]
-        for folder in (first, second)
-    ]
-    sessions = [[each for result in side for each in result.sessions if each["runs"]] for side in results]
-    versions = describe_differing_versions([each[-1] for each in sessions]) if all(sessions) else []
-    if len(set(versions)) > 1:
-        typer.echo(f"{'made with':<20}  {versions[0]} | {versions[1]}")
+
+    sides = [_open_sweeps(first), _open_sweeps(second)]
+    sessions = [_list_sessions_with_runs(results) for results in sides]
+    if all(sessions):
+        versions = describe_differing_versions([of_side[-1] for of_side in sessions])
+        if len(set(versions)) > 1:
+            typer.echo(f"{'made with':<20}  {versions[0]} | {versions[1]}")
+
     for name, rows in table.groupby("column", sort=False):
         for line in _differences(rows, table, first, second):
             typer.echo(f"{name:<20}  {line}")
@@ -165,10 +164,25 @@ def compare(
         typer.echo(f"{'table':<20}  {out}")
     if len(table):
         raise typer.Exit(1)
-    runs = sum(
-        count for result in results[0] for status, count in result.counts.items() if status != "missing"
-    )
+
+    runs = 0
+    for result in sides[0]:
+        runs += sum(count for status, count in result.counts.items() if status != "missing")
     typer.echo(f"{'equal':<20}  {plural(runs, 'run')}")
+
+
+def _open_sweeps(folder: Path) -> list["Result"]:
+    """Return the sweep in a folder, or all sweeps of its question."""
+    from accord.experiments import Result
+    from accord.experiments.folders.questions import is_question, sweeps_in
+
+    names = sweeps_in(folder) if is_question(folder) else ["."]
+    return [Result.open(folder / name) for name in names]
+
+
+def _list_sessions_with_runs(results: list["Result"]) -> list[dict[str, Any]]:
+    sessions = [session for result in results for session in result.sessions]
+    return [session for session in sessions if session["runs"]]
 
 
 def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, second: Path) -> Iterator[str]:
@@ -181,16 +195,18 @@ def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, secon
     count = int(rows["differing"].sum())
     if rows["column"].iloc[0] == QUESTION:
         yield from (
-            f"{shorten_text(one)} | {shorten_text(other)}"
-            for one, other in zip(rows["a"], rows["b"], strict=True)
+            f"{shorten_text(in_first)} | {shorten_text(in_second)}"
+            for in_first, in_second in zip(rows["a"], rows["b"], strict=True)
         )
         return
+
     if rows["column"].iloc[0] == "run":
         place, folder = ("run_a", first) if rows["run_a"].notna().any() else ("run_b", second)
         row = rows.sort_values(place, kind="stable").iloc[0]
         inside = row.get(SUBFOLDER, ".").split(" | ")[0 if place == "run_a" else -1]
         yield f"{plural(count, 'run')} only in one folder; for example run {row[place]} of {folder / inside}"
         return
+
     if count:
         row = rows.iloc[int(rows["largest"].fillna(0).to_numpy().argmax())]
         inside = f" of {row[SUBFOLDER]}" if SUBFOLDER in row else ""
@@ -198,17 +214,21 @@ def _differences(rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, secon
             f"{plural(count, 'run')} with other values; for example run {row['run_a']} | run {row['run_b']}{inside}: "
             f"{row['a']} | {row['b']}"
         )
+
     for gap in ("untested", "inconclusive", "unfinished"):
-        one, other = (int(rows[name].sum()) if name in rows else 0 for name in (f"{gap}_a", f"{gap}_b"))
-        if one or other:
+        count_a = int(rows[f"{gap}_a"].sum()) if f"{gap}_a" in rows else 0
+        count_b = int(rows[f"{gap}_b"].sum()) if f"{gap}_b" in rows else 0
+        if count_a or count_b:
             effect = "means are lower bounds" if gap == "unfinished" else "shares leave them out"
-            yield f"{gap} in {one:,} | {other:,} runs; {effect}"
+            yield f"{gap} in {count_a:,} | {count_b:,} runs; {effect}"
+
     rows = rows[rows["difference"].abs() > 0]
     if len(rows):
         row = rows.iloc[int(rows["difference"].abs().to_numpy().argmax())]
         # the sweeps of a question can have different factors, so the name has only the sweep
         place = row[SUBFOLDER] if SUBFOLDER in row else name_row(table, row, omit=["column"])
-        ends = f" [{number(row['low'])}, {number(row['high'])}]" if row["low"] == row["low"] else ""
+        has_interval = row["low"] == row["low"]  # false for NaN
+        ends = f" [{number(row['low'])}, {number(row['high'])}]" if has_interval else ""
         yield (
             f"mean {number(row['mean_a'])} | {number(row['mean_b'])}, difference {number(row['difference'])}{ends}"
             + (f" ({place})" if place else "")

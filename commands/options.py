@@ -226,19 +226,23 @@ def levels_of(
 
 def items_of(lists: list[str] | None) -> list[str]:
     """Return the items of an option that takes a list with commas, and can be repeated."""
-    return [item.strip() for text in lists or () for item in text.split(",")]
+    texts = lists or []
+    return [item.strip() for text in texts for item in text.split(",")]
 
 
 def condition_of(conditions: list[str] | None) -> str | None:
     """Return the condition that all values of a repeated option hold; None if there are none."""
     different = [*dict.fromkeys(conditions or ())]
-    return " and ".join(f"({text})" for text in different) if different[1:] else next(iter(different), None)
+    if len(different) > 1:
+        return " and ".join(f"({text})" for text in different)
+    return different[0] if different else None
 
 
 def budget_of(limits: list[str] | None) -> dict[str, float]:
     """Return the limits that the user set, by their units."""
+    pairs = [limit.partition("=") for limit in limits or ()]
     try:
-        return {unit.strip(): float(most) for unit, _, most in (each.partition("=") for each in limits or ())}
+        return {unit.strip(): float(most) for unit, _, most in pairs}
     except ValueError:
         raise InputError("--budget needs a unit and a number, such as requests=500 or tokens=1e6") from None
 
@@ -246,13 +250,13 @@ def budget_of(limits: list[str] | None) -> dict[str, float]:
 def widths_of(until: list[str] | None) -> dict[str, float] | None:
     """Return the widths of intervals that the user set; None if there are none."""
     widths = {}
-    for each in until or ():
-        outcome, _, width = each.partition("=")
+    for text in until or ():
+        outcome, _, width = text.partition("=")
         try:
             widths[outcome.strip()] = float(width)
         except ValueError:
             raise InputError(
-                f"{quote_value(each)} is not a width; write OUTCOME=WIDTH, such as steps=2"
+                f"{quote_value(text)} is not a width; write OUTCOME=WIDTH, such as steps=2"
             ) from None
     return widths or None
 
@@ -277,14 +281,15 @@ def nested_levels_of(
     """
     plain: list[str] = []
     inner: dict[str, list[str]] = {}
-    given = [*(settings or []), *(more or [])]
-    for setting in given:
-        levels, condition = _conditional(setting, [each.partition("=")[0].strip() for each in given])
+    all_settings = [*(settings or []), *(more or [])]
+    factors = [setting.partition("=")[0].strip() for setting in all_settings]
+    for setting in all_settings:
+        levels, condition = _conditional(setting, factors)
         if condition is None:
             plain.append(setting)
         else:
             inner.setdefault(condition, []).append(levels)
-    nested = {condition: levels_of(each, None) for condition, each in inner.items()}
+    nested = {condition: levels_of(texts, None) for condition, texts in inner.items()}
     return levels_of(plain, None, design), nested or None
 
 
@@ -301,8 +306,9 @@ def _conditional(setting: str, factors: list[str]) -> tuple[str, str | None]:
         place = setting.rfind(" if ")
     if place < 0 or is_existing_permitted_file(text):
         return setting, None
+
     condition = setting[place + len(" if ") :].strip()
-    signs = "|".join(["[<>=]|True", *(rf"\b{re.escape(each)}\b" for each in factors)])
+    signs = "|".join(["[<>=]|True", *(rf"\b{re.escape(name)}\b" for name in factors)])
     if text and not re.search(signs, condition):
         raise InputError(
             f"{factor}: the word 'if' begins a condition, but {quote_value(condition)} names no factor; for one text, "
@@ -334,15 +340,15 @@ def with_own_parts(levels: Any) -> Any:
     )
 
     named = import_classes_and_rename_levels(levels)
-    for factor, each in named.items():
-        import_named_negmas_negotiators(factor, each if isinstance(each, list | tuple) else [each])
+    for factor, choice in named.items():
+        import_named_negmas_negotiators(factor, choice if isinstance(choice, list | tuple) else [choice])
     return named
 
 
 def check_sweep(folder: Path) -> None:
     """Raise InputError if a folder has the many sweeps of a question, and is no sweep itself."""
     if (folder / "search.json").exists():
-        sweeps = sorted(each.parent for each in folder.rglob("manifest.json"))
+        sweeps = sorted(manifest.parent for manifest in folder.rglob("manifest.json"))
         raise InputError(
             f"{folder} belongs to accord attack, incentives, fit or threshold; repeat that command to "
             "continue it and to write its report"
@@ -358,7 +364,8 @@ def check_writable(out: Path) -> None:
 
     check_destination(out)
     try:
-        with TemporaryFile(dir=next(each for each in out.absolute().parents if each.exists())):
+        existing_folder = next(parent for parent in out.absolute().parents if parent.exists())
+        with TemporaryFile(dir=existing_folder):
             pass
     except OSError as error:
         raise InputError(f"{out} cannot be written ({error.strerror}); give another --out") from None

@@ -60,12 +60,15 @@ def play(
 
     chosen = single_levels_of(settings, more)
     kind = add_open_parameters(load_model(model), chosen)
-    if all(each.needs_server for each in find_language_model_parts(kind.Scenario(**chosen))):
+    if all(part.needs_server for part in find_language_model_parts(kind.Scenario(**chosen))):
         raise InputError("no party is a person; use accord play negotiation tactic=person, or rivals=person")
-    names = (Path("results") / f"game-{number}" for number in count(1))
-    folder = out or next(each for each in names if not each.exists())
+
+    candidates = (Path("results") / f"game-{number}" for number in count(1))
+    unused = (candidate for candidate in candidates if not candidate.exists())
+    folder = out or next(unused)
     if folder.exists():  # its records would answer in the person's place
         raise InputError(f"{folder} exists, but each game needs a new folder; give another --out, or omit it")
+
     terminal = Terminal()
     try:
         with played_by(terminal):
@@ -77,6 +80,7 @@ def play(
         typer.echo("")
         why = "the input ended" if terminal.has_ended else "stopped"
         raise KeyboardInterrupt(f"{why} before the end of the game; nothing is stored") from None
+
     if result.runs["status"].iloc[0] != "ok" and not status_by_ending(result.runs.iloc[0].to_dict()):
         row = result.runs.iloc[0]
         raise RunError(f"the game in {folder} failed: {row['error']}{place_in(row['traceback'])}")
@@ -90,16 +94,14 @@ def _last_moves(run: object) -> list[str]:
     """Return the last two moves of each session with a person. They show how it ended."""
     from accord.analysis.reports.games import describe_moves, find_persons, name_parties
 
-    return [
-        f"  {line}"
-        for table in getattr(run, "tables", ())
-        if (seats := find_persons(table))
-        for line in describe_moves(
-            list(table.transcript)[-2:],
-            table.space,
-            name_parties(table.transcript, seats[0] if len(seats) == 1 else None),
-        )
-    ]
+    lines: list[str] = []
+    for table in getattr(run, "tables", ()):
+        seats = find_persons(table)
+        if seats:
+            names = name_parties(table.transcript, seats[0] if len(seats) == 1 else None)
+            moves = describe_moves(list(table.transcript)[-2:], table.space, names)
+            lines += [f"  {move}" for move in moves]
+    return lines
 
 
 class Terminal:
@@ -128,13 +130,12 @@ class Terminal:
         if party not in self._told:
             typer.echo(f"\n{_rules(turn)}\n\n{_commands(turn)}")
         moves = _moves(turn)
-        who = [turn.question.rules.partition("\n")[0]] if len(self._told.keys() | {party}) > 1 else []
-        typer.echo(
-            "\n".join(
-                ["", *map(make_printable, who), *moves[self._told.get(party, 0) :], describe_decision(turn)]
-            )
-        )
+        has_several_persons = len(self._told.keys() | {party}) > 1
+        who = [make_printable(turn.question.rules.partition("\n")[0])] if has_several_persons else []
+        new_moves = moves[self._told.get(party, 0) :]
+        typer.echo("\n".join(["", *who, *new_moves, describe_decision(turn)]))
         self._told[party] = len(moves)
+
         while True:
             typed = self._line()
             word, _, rest = typed.partition(" ")
@@ -179,7 +180,7 @@ def reply_of(turn: "Turn", typed: str) -> "Reply":
     word, _, rest = move.strip().partition(" ")
     if word.lower() in ("o", "offer"):
         return Reply(_outcome(turn, rest), text.strip())
-    answers = {name: each for each in Answer for name in (each.value, each.value[0])}
+    answers = {name: answer for answer in Answer for name in (answer.value, answer.value[0])}
     if word.lower() not in answers:
         raise UnknownNameError(
             "command", word, ["offer", "accept", "leave", "worth", "points", "story", "help"]
@@ -193,13 +194,21 @@ def _outcome(turn: "Turn", typed: str) -> int:
     """Return the outcome with the typed values. They are in the order of the issues, or have the form ISSUE=VALUE."""
     names = turn.view.space.names
     try:
-        words = [each.removesuffix(",") for each in shlex.split(typed)]
+        words = [word.removesuffix(",") for word in shlex.split(typed)]
     except ValueError:
         raise InputError("a quotation mark is not closed; close it, and write a text after #") from None
-    named = {
-        name: value for name, _, value in (each.partition("=") for each in words) if name in names and value
-    }
-    plain = [each for each in words if "=" not in each or each.partition("=")[0] not in named]
+
+    named = {}
+    for word in words:
+        name, _, value = word.partition("=")
+        if name in names and value:
+            named[name] = value
+
+    def is_named(word: str) -> bool:
+        return "=" in word and word.partition("=")[0] in named
+
+    plain = [word for word in words if not is_named(word)]
+
     if len(words) != len(names) or len(plain) + len(named) != len(names):
         raise InputError(
             f"an offer needs one value for each issue ({', '.join(names)}), such as: {_example(turn)}"
@@ -227,10 +236,8 @@ def _moves(turn: "Turn") -> list[str]:
 
     view = turn.view
     names = name_parties(view.transcript, view.seat) if view.transcript else []
-    return [
-        f"  {each}"
-        for each in describe_moves(list(view.transcript or ()), view.space, names, view.profile.utilities)
-    ]
+    lines = describe_moves(list(view.transcript or ()), view.space, names, view.profile.utilities)
+    return [f"  {line}" for line in lines]
 
 
 def _commands(turn: "Turn") -> str:

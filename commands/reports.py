@@ -110,9 +110,11 @@ def plot(
 
     study = result_report.rebuild_study(result)
     measures = load_catalogue("measure")
-    measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure or ()]
+    measure = measure or []
+    measure = [name if measures.get(name) else find_meant_column(result, name) for name in measure]
 
-    columns, asked = list[str](), list[str]()
+    columns: list[str] = []
+    asked: list[str] = []
     for kind, names in (("measure", measure), ("figure", figure)):
         if names:
             # an unknown name raises an error before anything is drawn
@@ -122,6 +124,7 @@ def plot(
             asked += entries
     if measure:
         study = study.but(answer=None)  # it needs the tables of the study
+
     with use_interval(interval):
         write_report(
             result,
@@ -133,12 +136,13 @@ def plot(
             [*dict.fromkeys(columns)],
             levels_of(against, None) or None,
         )
+
     if not study.measures and not study.figures:
         from accord.analysis.reports.suggestions import find_suitable_entries
 
-        for kind, fit in find_suitable_entries(result).items():
-            if fit:
-                typer.echo(f"{kind + 's':<8} available: {', '.join(fit)}; select one with --{kind} NAME")
+        for kind, suitable in find_suitable_entries(result).items():
+            if suitable:
+                typer.echo(f"{kind + 's':<8} available: {', '.join(suitable)}; select one with --{kind} NAME")
 
 
 def _show_robustness(result: "Result", column: str, only: dict[str, Any] | None, workers: int) -> None:
@@ -163,15 +167,17 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
     from accord.experiments.frames.trade_names import add_trade_names
 
     further = add_trade_names(result.runs).columns.difference(result.runs.columns)
-    own = {*find_reporters(result), *issues([*result.runs.columns]), *further}
+    own_results = {*find_reporters(result), *issues([*result.runs.columns]), *further}
     try:
         entry = load_catalogue(kind)[name]
-        if (name in load_catalogue(kind).synonyms and name in result.runs.columns) or name in own:
+        is_synonym_and_column = name in load_catalogue(kind).synonyms and name in result.runs.columns
+        if is_synonym_and_column or name in own_results:
             # the earlier name of an entry that does not fit means the column, such as a market's efficiency
-            (entry.cases if kind == "figure" else entry.of)(result)
+            evaluate = entry.cases if kind == "figure" else entry.of
+            evaluate(result)
     except InputError:
-        stored = {*result.runs.columns, *own}
-        combined = [each for each, quantity in quantities.items() if {*quantity.needs} <= stored]
+        stored = {*result.runs.columns, *own_results}
+        combined = [column for column, quantity in quantities.items() if {*quantity.needs} <= stored]
         if name not in (*stored, *combined):
             known = {
                 *find_suitable_entries(result)[kind],
@@ -179,10 +185,9 @@ def _is_column(result: "Result", kind: str, name: str) -> bool:
                 *list_numeric_outcomes(result),
                 *combined,
             }
-            known |= own
-            meant = (
-                [] if find_similar_names(name, known) else find_similar_names(name, load_catalogue(kind))[:1]
-            )
+            known |= own_results
+            has_similar = find_similar_names(name, known)
+            meant = [] if has_similar else find_similar_names(name, load_catalogue(kind))[:1]
             error = UnknownNameError(kind, name, known, meant=meant)
             raise add_reporter_advice(error, result, name) from None
     else:

@@ -83,41 +83,50 @@ def replay(
     accord replay results/byzantine-threshold/shrunk/17.json
     accord replay servers traitors=1 conduct=crash --seed 3
     """
-    window = None if start is None and end is None else (start or 0.0, inf if end is None else end)
+    window = None
+    if start is not None or end is not None:
+        window = (start or 0.0, inf if end is None else end)
     if window is not None and window[0] > window[1]:
         raise InputError(
             f"--from {window[0]:g} must not be later than --to {window[1]:g}; exchange the two times"
         )
     if out is not None:
         check_writable(out)
-    given = [*(settings or []), *(more or [])]
-    messages: list[LogMessage] = []
-    is_new = any("=" in each for each in given) or (
-        not where.exists() and (str(where) in load_catalogue("model") or has_address_colon(str(where)))
-    )
+
+    arguments = [*(settings or []), *(more or [])]
+    has_settings = any("=" in argument for argument in arguments)
+    is_new = has_settings or _names_model(where)
     if seed is not None and not is_new:
         raise InputError(f"--seed {seed} needs a model, and {where} has recorded runs; remove --seed")
-    found: AgreementModel | None = None
+
+    messages: list[LogMessage] = []
+    finished: AgreementModel | None = None
     with Usage() as usage:
         try:
             if is_new:
-                found = _new_run(where, given, seed, model)
+                finished = _new_run(where, arguments, seed, model)
             else:
-                found, messages = _run_of(where, _run_number(given), model, code)
+                finished, messages = _run_of(where, _run_number(arguments), model, code)
         finally:  # the answers also explain a run that fails
             if usage.answers:
                 from accord.analysis.reports.dialogue import describe_dialogue
 
-                typer.echo("\n".join([*describe_dialogue(usage, found), ""]))
-    skipped = getattr(getattr(found, "script", None), "skipped", 0)
+                typer.echo("\n".join([*describe_dialogue(usage, finished), ""]))
+
+    skipped = getattr(getattr(finished, "script", None), "skipped", 0)
     if skipped:
         typer.echo(
             f"skipped  {skipped} choices of the schedule, because they were impossible when their turn came"
         )
-    _show_run(found, out, window)
+    _show_run(finished, out, window)
     _tell(messages)
     if any(level >= ERROR for level, _ in messages):
         raise typer.Exit(1)
+
+
+def _names_model(where: Path) -> bool:
+    """Return whether an argument is the name or the address of a model, and no folder or file."""
+    return not where.exists() and (str(where) in load_catalogue("model") or has_address_colon(str(where)))
 
 
 def shrink(
@@ -167,23 +176,22 @@ def shrink(
         out = where.with_suffix(".shrunk.json") if run is None else where / "shrunk" / f"{run}.json"
     if out.suffix != ".json":
         raise InputError(f"{out}: a run file must end in .json; use {out.with_suffix('.json')}")
-    found, messages = _run_of(where, run, model, code)
+
+    original, messages = _run_of(where, run, model, code)
     _tell(messages, WARNING)
     check_writable(out)
-    before = len(Schedule.of(found))
-    schedule, stopped = _shrunk(found, violated, time_limit)
-    shrunk = schedule.replay(found)
+    before = len(Schedule.of(original))
+    schedule, stopped = _shrunk(original, violated, time_limit)
+    shrunk = schedule.replay(original)
     assert has_schedule(shrunk)
     lasting = shrunk.script is not None and shrunk.script.lasting
-    typer.echo(
-        f"shrunk   from {before} to {len(schedule)} events; {schedule.until} is still violated"
-        + (", even after all events that must happen" if lasting else "")
-        + (
-            f"; stopped {stopped}; continue with: {format_shell_command('accord', 'shrink', out)}"
-            if stopped
-            else ""
-        )
-    )
+
+    line = f"shrunk   from {before} to {len(schedule)} events; {schedule.until} is still violated"
+    if lasting:
+        line += ", even after all events that must happen"
+    if stopped:
+        line += f"; stopped {stopped}; continue with: {format_shell_command('accord', 'shrink', out)}"
+    typer.echo(line)
     typer.echo(f"run      {write_run(shrunk, out)}")
     _show_run(shrunk, out.with_suffix(".svg"))
     if stopped == _BY_CTRL_C:
@@ -193,43 +201,44 @@ def shrink(
 _BY_CTRL_C = "by Ctrl-C"
 
 
-def _shrunk(found: Any, violated: str | None, time_limit: float | None) -> tuple["Schedule", str]:
+def _shrunk(original: Any, violated: str | None, time_limit: float | None) -> tuple["Schedule", str]:
     """Return the shortest schedule found, and the reason why the search stopped early (empty if it did not)."""
     from accord.models.messages.shrinking import shrink as shrink_
     from accord.models.messages.trace import Schedule
 
-    before, end = len(Schedule.of(found)), monotonic() + (inf if time_limit is None else time_limit)
+    before = len(Schedule.of(original))
+    end = monotonic() + (inf if time_limit is None else time_limit)
     best: Schedule | None = None
-    shown = sys.stderr is not None and sys.stderr.isatty()
+    is_terminal = sys.stderr is not None and sys.stderr.isatty()
 
     def watch(schedule: Schedule) -> None:
         nonlocal best
         best = schedule
-        if shown:
+        if is_terminal:
             typer.echo(f"\r{before} -> {len(schedule)} events  ", nl=False, err=True)
         if monotonic() >= end:
             raise TimeoutError
 
     try:
-        return shrink_(found, violated, watch), ""
+        return shrink_(original, violated, watch), ""
     except (KeyboardInterrupt, TimeoutError) as stop:
         if best is None:
             raise
         return best, "at the time limit" if isinstance(stop, TimeoutError) else _BY_CTRL_C
     finally:
-        if shown:
+        if is_terminal:
             typer.echo("", err=True)
 
 
-def _run_number(given: list[str]) -> int | None:
+def _run_number(arguments: list[str]) -> int | None:
     """Return the number of a run in a folder; None if none is given."""
-    if not given:
+    if not arguments:
         return None
-    if len(given) > 1 or not given[0].isdecimal():
+    if len(arguments) > 1 or not arguments[0].isdecimal():
         raise InputError(
-            f"{quote_value(' '.join(given))} is not the number of a run; give one number, such as 3"
+            f"{quote_value(' '.join(arguments))} is not the number of a run; give one number, such as 3"
         )
-    return int(given[0])
+    return int(arguments[0])
 
 
 def _new_run(where: Path, settings: list[str], seed: int | None, named: str | None) -> "AgreementModel":
@@ -242,9 +251,9 @@ def _new_run(where: Path, settings: list[str], seed: int | None, named: str | No
         raise InputError(f"the settings of the runs in {where} are recorded; remove {' '.join(settings)}")
     if named is not None:
         raise InputError(f"--model needs a folder of results, but {where} is a model; remove --model")
-    given = single_levels_of(settings, None)
-    kind = add_open_parameters(load_model(str(where)), given)
-    scenario = kind.Scenario(**given)
+    levels = single_levels_of(settings, None)
+    kind = add_open_parameters(load_model(str(where)), levels)
+    scenario = kind.Scenario(**levels)
     if issubclass(kind, MessageModel):
         return kind(scenario, rng=seed or 0, traced=True).run()
     return kind(scenario, rng=seed or 0).run()
@@ -254,9 +263,9 @@ def recorded_run(file: str, settings: Mapping[str, str]) -> "AgreementModel":
     """Return the run of a run file."""
     if settings:
         raise InputError(f"the settings of the run in {file} are recorded; remove {', '.join(settings)}")
-    found, messages = _run_of(Path(file), None, None)
+    model, messages = _run_of(Path(file), None, None)
     _tell(messages, WARNING)
-    return found
+    return model
 
 
 class RunError(Exception):
@@ -279,8 +288,8 @@ def _run_of(
     if where.suffix == ".json":
         if run is not None:
             raise InputError(f"{where} contains one run; remove the run number {run}")
-        with _collect_messages() as found:
-            return read_run(where, model, code=code), found
+        with _collect_messages() as messages:
+            return read_run(where, model, code=code), messages
     if where.is_file():
         raise InputError(f"{where} is neither a folder of results nor a run file; use {where.parent}")
     result = Result.open(where, code=code)
@@ -288,8 +297,8 @@ def _run_of(
         raise InputError(
             f"{where} contains {len(result.runs)} runs; add a run number, such as {_example(result)}"
         )
-    with _collect_messages() as found:
-        return result.replay(run, model), found
+    with _collect_messages() as messages:
+        return result.replay(run, model), messages
 
 
 @contextmanager
@@ -299,16 +308,17 @@ def _collect_messages() -> Iterator[list[LogMessage]]:
     from accord.experiments.executors.block import one_line
     from accord.experiments.sharing import replaying
 
-    usual, found = warnings.showwarning, list[LogMessage]()
+    usual = warnings.showwarning
+    messages: list[LogMessage] = []
 
     def show(message: Warning | str, category: type[Warning], *where: Any) -> None:
         if issubclass(category, VersionWarning):
-            found.append((WARNING, str(message)))
+            messages.append((WARNING, str(message)))
         else:
             usual(message, category, *where)
 
     def keep(record: LogRecord) -> bool:
-        found.append((record.levelno, record.getMessage()))
+        messages.append((record.levelno, record.getMessage()))
         return False
 
     log = getLogger(replaying.__name__)
@@ -318,11 +328,11 @@ def _collect_messages() -> Iterator[list[LogMessage]]:
         with warnings.catch_warnings():
             warnings.simplefilter("always", VersionWarning)
             warnings.showwarning = show  # type: ignore[assignment]  # it forwards all arguments
-            yield found
+            yield messages
     except (Exception, SystemExit) as error:
         if not hasattr(error, "__notes__"):  # the run did not start
             raise
-        _tell(found, WARNING)
+        _tell(messages, WARNING)
         raise RunError(f"{error.__notes__[-1]}: {one_line(error)}") from error
     finally:
         log.removeFilter(keep)
@@ -354,11 +364,11 @@ def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, fl
 
     With a `window`, the chart shows only the events between these two times.
     """
-    shown = [str(model.verdict) if model.properties else _outcome_lines(model)]
+    lines = [str(model.verdict) if model.properties else _outcome_lines(model)]
     if hasattr(model, "deal_text") and hasattr(model, "deals") and model.deals:  # a society has no list
         deals = [f"deal     {model.deal_text(deal)}" for deal in model.deals[:_DEALS]]
         more = len(model.deals) - len(deals)
-        shown += ["", *deals, *([f"         and {more:,} more"] if more else [])]
+        lines += ["", *deals, *([f"         and {more:,} more"] if more else [])]
     if out is not None or window is not None or hasattr(model, "simulation"):
         from shutil import get_terminal_size
 
@@ -370,7 +380,7 @@ def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, fl
         except SideEffectError as error:
             if out is not None:  # a script must not go on without its file
                 raise
-            typer.echo("\n".join([*shown, "", f"no chart: {error}"]))
+            typer.echo("\n".join([*lines, "", f"no chart: {error}"]))
             return
         if window is not None:
             chart = chart.between(*window)
@@ -383,10 +393,10 @@ def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, fl
         if max(map(len, text.splitlines())) > columns:
             way_out = "" if out is not None else "; use --out FILE.svg"
             text = f"the chart of {len(chart.parties)} parties is too wide for {columns} columns{way_out}"
-        shown += ["", text]
+        lines += ["", text]
         if out is not None:
-            shown += ["", f"chart    {chart.save(out)}"]
-    typer.echo("\n".join(shown))
+            lines += ["", f"chart    {chart.save(out)}"]
+    typer.echo("\n".join(lines))
 
 
 def _outcome_lines(model: "AgreementModel") -> str:

@@ -59,17 +59,18 @@ def advise_on_settings(
     """
     if kind.model_config.get("extra") != "forbid":
         return ""
-    given = {
-        name: each.item() if getattr(each, "shape", None) == () else each for name, each in given.items()
-    }
-    # the network comes before its size, and the size before a share of it
+    given = {name: _unwrap_scalar(value) for name, value in given.items()}
+
+    def rank_mistake(name: str) -> tuple[bool, bool]:
+        """Put the network before its size, and the size before a share of it."""
+        return bool(TRAITOR_WORDS.fullmatch(strip_affixes(name))), not list_synonyms(kind, name)
+
     wrong = [name for name, value in given.items() if _is_mistake(kind, name, value)]
-    wrong.sort(
-        key=lambda name: (bool(TRAITOR_WORDS.fullmatch(strip_affixes(name))), not list_synonyms(kind, name))
-    )
+    wrong.sort(key=rank_mistake)
     settings = {name: value for name, value in given.items() if name not in wrong}
     fixes: dict[str, Fix] = {}
     unknown = f"unknown {noun or f'{get_name_for_errors(kind)} parameter'} "
+
     for name in wrong:
         if asks_for_loss(kind, name) and not state_loss(kind, 0, {}):
             return (
@@ -91,18 +92,22 @@ def advise_on_settings(
                 return f"{problem}; {fix.target} refuses this value too ({refusal}){elsewhere}"
             fixes[name] = fix
             settings |= fix.settings
+
     for name in wrong:
-        if name not in fixes and (text := _advise_on_argument(name, given[name], name in several)):
+        if name in fixes:
+            continue
+        if text := _advise_on_argument(name, given[name], name in several):
             lists_seeds = name in several and find_sweep_argument(name) == "seed"
             if lists_seeds and "model_seed" in kind.__pydantic_fields__:  # only Mesa models take a list
                 text = f"list the seeds as in accord.sweep(..., seed=[3, 7]), or {text}"
             return f"{unknown}{quote_value(name)}; {text}"
-        if name not in fixes and (elsewhere := _refer_to_other_models(kind, name, given[name])):
+        if elsewhere := _refer_to_other_models(kind, name, given[name]):
             return f"{unknown}{quote_value(name)}{elsewhere}"
-        if name not in fixes and (text := _advise_on_term(kind, name)):
+        if text := _advise_on_term(kind, name):
             return f"{unknown}{quote_value(name)}; {text}"
     if not fixes:
         return "" if wrong else _suggest_usable_entries(kind, given)
+
     first = next((name for name in fixes if name not in kind.__pydantic_fields__), None)
     start = f"{get_name_for_errors(kind)}: " if first is None else f"{unknown}{quote_value(first)}; "
     reasons = "".join(f"{fix.reason}; " for fix in fixes.values() if fix.reason)
@@ -111,6 +116,11 @@ def advise_on_settings(
     moves_class = any(find_chosen_class(given[name]) for name in fixes)
     condition = "if your class was designed for this model, " if moves_class else ""
     return f"{start}{reasons}{condition}write {new} in place of {old}"
+
+
+def _unwrap_scalar(value: Any) -> Any:
+    """Return a scalar of NumPy as a value of Python, and other values as they are."""
+    return value.item() if getattr(value, "shape", None) == () else value
 
 
 def _choose_fix(
@@ -202,7 +212,8 @@ def _list_meanings(
         is_in_use = fix.owner not in fix.settings
         return len(explained), is_in_use, is_in_use and fix.owner in settings
 
-    valid = [fix for fix in possible if fix.owner and try_build_scenario(kind, {**others, **fix.settings})]
+    of_parts = [fix for fix in possible if fix.owner]
+    valid = [fix for fix in of_parts if try_build_scenario(kind, {**others, **fix.settings})]
     best = max(map(rate_fix, valid))
     meanings = [fix for fix in valid if rate_fix(fix) == best]
     # `settings` has only the first level of a factor, but a later level may have the parameter
@@ -211,7 +222,9 @@ def _list_meanings(
 
     owner = meanings[0].owner
     is_usual = meanings[0].settings.get(owner) in USUAL_ENTRIES
-    return meanings[:1] if is_usual and all(fix.owner == owner for fix in meanings) else meanings
+    if is_usual and all(fix.owner == owner for fix in meanings):
+        return meanings[:1]
+    return meanings
 
 
 def _describe_meaning(
@@ -246,11 +259,10 @@ def _refer_to_other_models(kind: type[ScenarioLike], name: str, value: object) -
     if name in kind.__pydantic_fields__ or list_choosers(kind, value):
         return ""
 
-    owners = [
-        model_name
-        for model_name, model in find_catalogue("model").items()
-        if name in model.Scenario.model_fields and try_build_scenario(model.Scenario, {name: value})
-    ]
+    owners = []
+    for model_name, model in find_catalogue("model").items():
+        if name in model.Scenario.model_fields and try_build_scenario(model.Scenario, {name: value}):
+            owners.append(model_name)
     if not owners:
         return ""
     setting = _format_setting(name, value, is_varied=False)
@@ -313,17 +325,24 @@ def _format_new_and_old(
 ) -> tuple[str, str]:
     """Return the new settings and those that they replace. Python, study files and shells all read this form."""
     new = {name: value for fix in fixes.values() for name, value in fix.settings.items()}
-    kept = {name: fix.target for name, fix in fixes.items() if name in several and fix.target}
-    varied = {*several, *kept.values()} - (new.keys() - kept.values())
+    targets = {name: fix.target for name, fix in fixes.items() if fix.target}
+    varied_targets = {name: target for name, target in targets.items() if name in several}
+    varied = {*several, *varied_targets.values()} - (new.keys() - varied_targets.values())
+
     # a parameter joins the text of its part, because a name with a dot cannot be an argument in Python
-    inner = [name for name in new if "." in name and not varied & {name, name.partition(".")[0]}]
+    dotted = [name for name in new if "." in name]
+    inner = [name for name in dotted if not varied & {name, name.partition(".")[0]}]
     # the text of a graph from Python has only its checksum, and cannot replace it
     inner = [name for name in inner if not _is_given_object(kind, name.partition(".")[0], given)]
     owners = dict.fromkeys(name.partition(".")[0] for name in inner)
-    replaced = [*fixes, *(name for name in given if name.partition(".")[0] in {*owners, *new} - {*fixes})]
-    replaced = [name for name in replaced if name in fixes or name not in varied]
-    fixed = {name: value for name, value in given.items() if name not in fixes and name not in varied} | new
+
+    changed_fields = {*owners, *new} - {*fixes}
+    constant = {name: value for name, value in given.items() if name not in varied}
+    replaced = [*fixes, *(name for name in given if name.partition(".")[0] in changed_fields)]
+    replaced = [name for name in replaced if name in {*fixes, *constant}]
+    fixed = {name: value for name, value in constant.items() if name not in fixes} | new
     fixed = {name: value for name, value in fixed.items() if name not in varied}
+
     texts = {
         owner: format_as_typed(find_part(kind, owner, fixed) or find_part(kind, owner, new))
         for owner in owners
@@ -331,8 +350,8 @@ def _format_new_and_old(
     new = {name: value for name, value in (new | texts).items() if name not in inner}
 
     new_text = ", ".join(_format_setting(name, value, name in varied) for name, value in new.items())
-    old_text = ", ".join(_format_setting(name, given[name], name in kept) for name in replaced)
-    if any(name in several and name not in kept for name in replaced):
+    old_text = ", ".join(_format_setting(name, given[name], name in varied_targets) for name in replaced)
+    if any(name in several and name not in varied_targets for name in replaced):
         old_text += ", and likewise for the other levels"
     return new_text, old_text
 

@@ -131,10 +131,11 @@ class FromAttribute(Parameters):
 
     @model_validator(mode="before")
     @classmethod
-    def _named(cls, given: Any) -> Any:
-        if isinstance(given, Mapping) and "name" in given:
-            return {"attribute": given["name"], **{key: each for key, each in given.items() if key != "name"}}
-        return given
+    def _named(cls, settings: Any) -> Any:
+        if isinstance(settings, Mapping) and "name" in settings:
+            others = {key: value for key, value in settings.items() if key != "name"}
+            return {"attribute": settings["name"], **others}
+        return settings
 
     def canonical(self) -> dict[str, Any]:
         return {**super().canonical(), "name": "attribute"}
@@ -194,7 +195,9 @@ class PerParty(Parameters):
             except InputError as error:
                 raise InputError(f"{self!s:.60} of the party {quote_value(name)}: {error}") from None
         copy = self.model_copy()
-        copy._names, copy._values, copy._array = tuple(names), tuple(values), None
+        copy._names = tuple(names)
+        copy._values = tuple(values)
+        copy._array = None
         return copy
 
 
@@ -218,10 +221,10 @@ class GivenNumbers(PerParty):
 def name_in(choice: Any) -> Any:
     """Return the name of an attribute that a user wrote as ``role`` or as ``attribute(name=role)``."""
     if isinstance(choice, str) and choice.startswith("attribute("):
-        _, given, named = parse_text_form(choice)
-        if len(given) + len(named) != 1:
+        _, positional, named = parse_text_form(choice)
+        if len(positional) + len(named) != 1:
             raise InputError(f"{quote_value(choice)} must name one attribute; write attribute(name=NAME)")
-        return [*given, *named.values()][0]
+        return [*positional, *named.values()][0]
     return choice
 
 
@@ -240,7 +243,7 @@ def numbers_in(given: Any) -> PerParty | None:
     if isinstance(given, Mapping):
         if isinstance(given.get("name"), str):  # the result of `canonical`
             kind = AttributeNumbers if given["name"] == "attribute" else GivenNumbers
-            return kind(**{key: each for key, each in given.items() if key != "name"})
+            return kind(**{key: value for key, value in given.items() if key != "name"})
         return GivenNumbers(numbers=tuple(given.values()), names=tuple(map(str, given)))
     if isinstance(given, list | tuple) or getattr(given, "ndim", 0) == 1:
         return GivenNumbers(numbers=tuple(given), names=index_names(given))

@@ -93,18 +93,20 @@ def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
     The result is False if no imported catalogue has such an entry.
 
     >>> from accord.agents.opinions.rules import rules
-    >>> [is_changed(rules.choose(each).canonical(), "f") for each in ("w-msr", "w-msr(f=2)")]
+    >>> [is_changed(rules.choose(text).canonical(), "f") for text in ("w-msr", "w-msr(f=2)")]
     [False, True]
     """
-    name, value = canonical.get("name"), canonical[parameter]
-    kinds = [each.get(name) for each in _CATALOGUES] if isinstance(name, str) else []
+    name = canonical.get("name")
+    value = canonical[parameter]
+    kinds = [catalogue.get(name) for catalogue in _CATALOGUES] if isinstance(name, str) else []
     defaults = [
         kind.model_fields[parameter].default
         for kind in kinds
         if parameter in getattr(kind, "model_fields", ())
     ]
     # the default of a part is its name
-    return bool(defaults) and (value.get("name") if isinstance(value, Mapping) else value) not in defaults
+    comparable = value.get("name") if isinstance(value, Mapping) else value
+    return bool(defaults) and comparable not in defaults
 
 
 class Catalogue(Mapping[str, T], Generic[T]):
@@ -155,32 +157,34 @@ class Catalogue(Mapping[str, T], Generic[T]):
         self._unlisted = unlisted
         self._packages = (package, *others)
         self.noun = noun
-        self._given, self._type = given, made
+        self._given = given
+        self._type = made
         self._chosen: dict[str, Any] = {}
         _CATALOGUES.append(self)
 
     @cached_property
     def modules(self) -> dict[str, str]:
         """The import name of each entry's file, by the entry's name. The folders are read once."""
-        found = {
-            file.stem.replace("_", "-"): f"{package}.{file.stem}"
-            for package in self._packages
-            for folder in import_module(package).__path__
-            for file in Path(folder).glob("[a-z]*.py")
-            if file.stem not in self._unlisted
-        }
-        return dict(sorted(found.items()))
+        modules = {}
+        for package in self._packages:
+            for folder in import_module(package).__path__:
+                for file in Path(folder).glob("[a-z]*.py"):
+                    if file.stem not in self._unlisted:
+                        modules[file.stem.replace("_", "-")] = f"{package}.{file.stem}"
+        return dict(sorted(modules.items()))
 
     @cached_property
     def synonyms(self) -> dict[str, str]:
         """The listed name for each declared synonym, and for the earlier name of each renamed entry."""
         names = {module: name for name, module in self.modules.items()}
-        moved = (f"accord.{old}".rpartition(".") for old in MOVED)
-        return self._synonyms | {
-            stem.replace("_", "-"): names[module]
-            for package, _, stem in moved
-            if package in self._packages and (module := current_name(f"{package}.{stem}")) in names
-        }
+        synonyms = dict(self._synonyms)
+        for old in MOVED:
+            package, _, stem = f"accord.{old}".rpartition(".")
+            if package in self._packages:
+                module = current_name(f"{package}.{stem}")
+                if module in names:
+                    synonyms[stem.replace("_", "-")] = names[module]
+        return synonyms
 
     def listed_name(self, name: str) -> str:
         """Return the name under which the catalogue lists an entry.
@@ -286,9 +290,9 @@ class Catalogue(Mapping[str, T], Generic[T]):
             mapping = text_to_value(text)
             if isinstance(mapping, Mapping):
                 return self._choose_by_mapping(mapping)
-        if self._given and (made := _MADE.fullmatch(text)):
-            _, _, named = parse_text_form(f"{made[1]}({made[3] or ''})")
-            return self._made(made[1], **{self._given: made[2]}, **named)
+        if self._given and (match := _MADE.fullmatch(text)):
+            _, _, named = parse_text_form(f"{match[1]}({match[3] or ''})")
+            return self._made(match[1], **{self._given: match[2]}, **named)
 
         # a class of the user can change, and an incomplete file was not checked, so neither is shared
         if ".py:" in text or _labelled.get() or (not is_complete() and "file(" in text):
@@ -384,6 +388,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
             )
         if name in GUESTS:
             raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
+
         labelled = _labelled.get() or {}
         entry: Any = labelled.get(name) or OWN.get(name) or self[name]
         if name in OWN and isinstance(entry, FunctionType):
@@ -421,8 +426,12 @@ class Catalogue(Mapping[str, T], Generic[T]):
 
         Users type None as ``none``.
         """
+
+        def choose_or_none(choice: Any) -> Any:
+            return None if _is_none(choice) else self.choose(choice)
+
         return (
-            BeforeValidator(lambda choice: None if _is_none(choice) else self.choose(choice)),
+            BeforeValidator(choose_or_none),
             PlainSerializer(lambda chosen: None if chosen is None else chosen.canonical()),
             WithJsonSchema({"type": "string", "title": self.noun, "examples": ["none", *self]}),
         )
@@ -461,7 +470,8 @@ class FileCatalogue(Catalogue[T]):
             package, noun, given=given, made=made, unlisted=("frame",) if frames else (), synonyms=synonyms
         )
         self._suffixes = suffixes
-        self._own_file, self._own_object = own or "file", own or "given"
+        self._own_file = own or "file"
+        self._own_object = own or "given"
 
     def choose(self, choice: Any) -> Any:
         """Return the object that a choice stands for. For a path, this is the entry for files."""
@@ -476,8 +486,9 @@ class FileCatalogue(Catalogue[T]):
         is_entry = name.strip() in self or (bracket and name.strip() in self._unlisted)
         if is_entry and (not bracket or text.rstrip()[-1] == ")"):
             return False  # the name of an entry, or its text form, but not "karate (1).csv"
-        looks_so = PurePath(text).suffix.lower() in self._suffixes or any(each in text for each in "/\\")
-        return looks_so or is_existing_permitted_file(text)
+        has_suffix = PurePath(text).suffix.lower() in self._suffixes
+        has_separator = "/" in text or "\\" in text
+        return has_suffix or has_separator or is_existing_permitted_file(text)
 
 
 def _is_none(choice: Any) -> bool:

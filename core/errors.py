@@ -70,9 +70,9 @@ def shorten_text(value: object) -> str:
     return _cut(str, value)
 
 
-def _cut(written: Callable[[object], str], value: object) -> str:
+def _cut(to_text: Callable[[object], str], value: object) -> str:
     try:
-        text = re.sub(r"\s*\n\s*", " ", written(value))  # arrays and tables have several lines
+        text = re.sub(r"\s*\n\s*", " ", to_text(value))  # arrays and tables have several lines
     except ValueError:  # Python writes whole numbers of at most 4300 digits
         return f"<{type(value).__name__}>"
     return text if len(text) <= _QUOTED else f"{text[: _QUOTED - _END - 3]}...{text[-_END:]}"
@@ -111,11 +111,11 @@ class InputError(ValueError):
         `owner` is the name of the object that pydantic has checked, and `known` are the names of its fields.
         """
         fields = known if isinstance(known, Mapping) else dict.fromkeys(known)
-        reports = _likeliest([dict(each) for each in error.errors()])
+        reports = _likeliest([dict(report) for report in error.errors()])
         # a value that can have several types has a report for each of them
-        places = list({tuple(map(str, each["loc"])): each for each in reports}.values())
+        places = list({tuple(map(str, report["loc"])): report for report in reports}.values())
         more = [f"and {len(places) - _REPORTED} more errors"] if len(places) > _REPORTED else []
-        return cls("; ".join([_sentence(owner, fields, each) for each in places[:_REPORTED]] + more))
+        return cls("; ".join([_sentence(owner, fields, report) for report in places[:_REPORTED]] + more))
 
 
 class SettingWarning(UserWarning):
@@ -259,22 +259,28 @@ def _likeliest(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
     no number, and that its second entry is none. Only the second error is returned.
     """
     forms: dict[tuple[Any, Any], list[int]] = {}
-    for each in errors:
-        if len(each["loc"]) > 1 and _FORM.fullmatch(str(each["loc"][1])):
-            forms.setdefault(each["loc"][:2], []).append(len(each["loc"]))
+    for error in errors:
+        if len(error["loc"]) > 1 and _FORM.fullmatch(str(error["loc"][1])):
+            forms.setdefault(error["loc"][:2], []).append(len(error["loc"]))
+
     meant: dict[Any, Any] = {}
-    for field, form in sorted(forms, key=lambda each: (len(forms[each]), -max(forms[each]))):
+    for field, form in sorted(forms, key=lambda key: (len(forms[key]), -max(forms[key]))):
         meant.setdefault(field, form)
-    return [
-        {**each, "loc": [part for part in each["loc"] if not _FORM.fullmatch(str(part))]}
-        for each in errors
-        if each["loc"][:2] not in forms or meant[each["loc"][0]] == each["loc"][1]
-    ]
+
+    likeliest = []
+    for error in errors:
+        place = error["loc"]
+        if place[:2] not in forms or meant[place[0]] == place[1]:
+            without_types = [part for part in place if not _FORM.fullmatch(str(part))]
+            likeliest.append({**error, "loc": without_types})
+    return likeliest
 
 
 def _sentence(owner: str, known: Mapping[str, Any], report: dict[str, Any]) -> str:
     field = shorten_text(".".join(str(part) for part in report["loc"]))  # it can have names from the input
-    rule, given = report.get("ctx") or {}, report.get("input")
+    rule = report.get("ctx") or {}
+    value = report.get("input")
+
     if report["type"] == "extra_forbidden":
         return str(UnknownNameError(f"{owner} parameter", field, known))
     if report["type"] == "missing":
@@ -283,24 +289,24 @@ def _sentence(owner: str, known: Mapping[str, Any], report: dict[str, Any]) -> s
         return _add_prefixes([owner, field] if field else [owner], str(rule["error"]))
     for bound, words in BOUNDS.items():
         if bound in rule:
-            return f"{owner}: {field}={quote_value(given)} must be {words} {rule[bound]}"
+            return f"{owner}: {field}={quote_value(value)} must be {words} {rule[bound]}"
     for bound, words in _LENGTHS.items():
         if bound in rule:
             return f"{owner}: {field} has {rule.get('actual_length')} entries and must have {words} {rule[bound]}"
-    if isinstance(given, str) and given.startswith("attribute("):
+    if isinstance(value, str) and value.startswith("attribute("):
         meaning = getattr(known.get(field), "description", None) or "see its description"
         return (
-            f"{owner}: {field}={quote_value(given)}: this parameter cannot read an attribute of the parties; give its "
+            f"{owner}: {field}={quote_value(value)}: this parameter cannot read an attribute of the parties; give its "
             f"value directly ({meaning})"
         )
     message = report["msg"]
-    return f"{owner}: {field}={quote_value(given)}: {message[:1].lower()}{message[1:]}"
+    return f"{owner}: {field}={quote_value(value)}: {message[:1].lower()}{message[1:]}"
 
 
 def _add_prefixes(prefixes: list[str], message: str) -> str:
     """Put prefixes before a message. If the message starts with prefixes itself, each prefix is written only once."""
     names = dict.fromkeys(prefixes)
-    while found := _PREFIX.match(message):
-        names[found[1]] = None
-        message = message[found.end() :]
+    while prefix := _PREFIX.match(message):
+        names[prefix[1]] = None
+        message = message[prefix.end() :]
     return ": ".join([*names, message])

@@ -44,12 +44,13 @@ def bounds(info: FieldInfo) -> list[str]:
     >>> bounds(Averaging.Scenario.model_fields["tolerance"])
     ['greater than 0']
     """
-    return [
-        f"{words} {getattr(rule, name)}"
-        for rule in info.metadata
-        for name, words in BOUNDS.items()
-        if getattr(rule, name, None) is not None
-    ]
+    phrases = []
+    for rule in info.metadata:
+        for name, words in BOUNDS.items():
+            bound = getattr(rule, name, None)
+            if bound is not None:
+                phrases.append(f"{words} {bound}")
+    return phrases
 
 
 def list_entry_names(info: FieldInfo) -> tuple[str, ...]:
@@ -61,8 +62,11 @@ def list_entry_names(info: FieldInfo) -> tuple[str, ...]:
     >>> list_entry_names(Averaging.Scenario.model_fields["rule"])[-3:]
     ('trimmed-mean', 'voter', 'w-msr')
     """
-    schemas = (rule.json_schema or {} for rule in info.metadata if isinstance(rule, WithJsonSchema))
-    return tuple(name for each in schemas for name in each.get("examples", ()))
+    names: list[str] = []
+    for rule in info.metadata:
+        if isinstance(rule, WithJsonSchema) and rule.json_schema:
+            names += rule.json_schema.get("examples", ())
+    return tuple(names)
 
 
 def explained(fields: Mapping[str, FieldInfo]) -> Iterator[tuple[str, str, str]]:
@@ -95,5 +99,6 @@ def form(annotation: Any) -> str:
     if origin is Annotated:
         return form(inner[0])
     if origin:
-        return f"{origin.__name__}[{', '.join('...' if each is ... else form(each) for each in inner)}]"
+        arguments = ["..." if argument is ... else form(argument) for argument in inner]
+        return f"{origin.__name__}[{', '.join(arguments)}]"
     return "None" if annotation is NoneType else str(getattr(annotation, "__name__", annotation))

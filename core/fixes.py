@@ -95,14 +95,16 @@ def propose_fixes(
     kind: type[ScenarioLike], name: str, value: Any, settings: Mapping[str, Any]
 ) -> Iterator[Fix]:
     """Yield the possible fixes of a mistake, the most likely one first."""
-    fields, word = kind.__pydantic_fields__, strip_affixes(name)
-    if TRAITOR_WORDS.fullmatch(word) or (word == "traitor" and name not in (word, *fields)):
+    fields = kind.__pydantic_fields__
+    word = strip_affixes(name)
+    counts_traitors = TRAITOR_WORDS.fullmatch(word) or (word == "traitor" and name not in (word, *fields))
+    side = _SIDE.fullmatch(word)
+
+    if counts_traitors:
         # in a chain, a share of the computing power belongs to a traitor only together with an attack
         attack = {"attack": "selfish"} if {"share", "attack"} <= fields.keys() - settings.keys() else {}
-        yield from (
-            fix._replace(settings=fix.settings | attack)
-            for fix in _propose_traitor_counts(kind, value, settings)
-        )
+        for fix in _propose_traitor_counts(kind, value, settings):
+            yield fix._replace(settings=fix.settings | attack)
     elif name in fields and fields[name].annotation in (float, float | None):
         yield Fix("", {name: read_share(value)}, f"{name} is a number")
     elif asks_for_loss(kind, name):
@@ -113,11 +115,12 @@ def propose_fixes(
                 yield fix._replace(meaning=f"the parameter of the {fix.owner}")
         for fix in _propose_party_counts(kind, value, settings, is_one_deal=word == "parties"):
             yield fix._replace(meaning="the number of parties")
-    elif (side := _SIDE.fullmatch(word)) and list_choosers(kind, value):
+    elif side and list_choosers(kind, value):
         yield from _propose_for_side(kind, side[1], value, settings)
     elif not find_sweep_argument(name):
         yield from _propose_parameters_in_use(kind, word, value, settings)
         yield from _propose_for_term(kind, name, value, settings)
+
         synonyms, choosers = list_synonyms(kind, name), list_choosers(kind, value)
         similar = get_close_matches(name, fields, cutoff=0.8)
         likely = [field for field in (*synonyms, *similar) if field in choosers]
@@ -190,26 +193,29 @@ def _propose_traitor_counts(
     kind: type[ScenarioLike], value: Any, settings: Mapping[str, Any]
 ) -> Iterator[Fix]:
     """Yield the number or the share of traitors, whichever the model needs."""
-    field = next(
-        (each for each in ("traitors", "liars", "share", "biased") if each in kind.__pydantic_fields__), None
-    )
+    fields = kind.__pydantic_fields__
+    field = next((name for name in ("traitors", "liars", "share", "biased") if name in fields), None)
     if field is None:
         return
-    share, wants_share = read_share(value), kind.__pydantic_fields__[field].annotation is not int
+
+    share = read_share(value)
+    wants_share = fields[field].annotation is not int
     scenario = try_build_scenario(kind, settings) or try_build_scenario(kind, {})
     parties = scenario.count_parties() if scenario else 0
+
     if isinstance(value, list | tuple):
         reason = (
             f"{field} is one number; accord.sweep compares several numbers, and placement chooses the parties"
         )
-        if "placement" in kind.__pydantic_fields__ and len(value) < _LISTED:
+        if "placement" in fields and len(value) < _LISTED:
             yield Fix("", {field: len(value), "placement": f"given(nodes={written(value)})"}, reason)
-    elif share is not None and field == "traitors" and "traitor_share" in kind.__pydantic_fields__:
+    elif share is not None and field == "traitors" and "traitor_share" in fields:
         target = "" if isinstance(value, str) else "traitor_share"
         yield Fix(target, {"traitor_share": share}, "traitors is a number of parties")
     elif share is not None and not wants_share:
         reason = f"{field} is a number of parties, and {100 * share:g}% of {parties} is {share * parties:g}"
-        yield from [Fix("", {field: max(1, int(share * parties + 0.5))}, reason)] if parties else []
+        if parties:
+            yield Fix("", {field: max(1, int(share * parties + 0.5))}, reason)
     elif wants_share and type(value) is int and value and parties:
         yield Fix("", {field: round(value / parties, 4)}, f"the model needs a share of its {parties} parties")
     elif isinstance(value, str) and share is not None:
@@ -230,9 +236,10 @@ def _propose_party_counts(
     elif "network" in fields:
         networks = [Fix("network.n", {"network.n": number})]
         chosen = find_part(kind, "network", settings)
-        if sized := hasattr(chosen, "sized") and chosen.sized(number):
+        sized = chosen.sized(number) if hasattr(chosen, "sized") else None
+        if sized:
             networks.append(Fix("", {"network": format_as_typed(sized)}))
-        networks += [Fix("network.n", {"network": each, "network.n": number}) for each in USUAL_ENTRIES[:2]]
+        networks += [Fix("network.n", {"network": entry, "network.n": number}) for entry in USUAL_ENTRIES[:2]]
         for fix in networks:
             shared = Fix("", fix.settings | {"domain.parties": number})
             yield from (shared, fix) if is_one_deal else (fix, shared)
@@ -240,14 +247,15 @@ def _propose_party_counts(
 
 def _propose_other_entries(kind: type[ScenarioLike], word: str, value: Any) -> Iterator[Fix]:
     """Yield the entries that have a parameter with this name. The catalogue with most of them comes first."""
-    found: list[list[Fix]] = []
+    by_field: list[list[Fix]] = []
     for field in kind.__pydantic_fields__:
-        names, target = kind.choices(field), f"{field}.{word}"
-        ordered = dict.fromkeys([*(each for each in USUAL_ENTRIES if each in names), *names])
+        names = kind.choices(field)
+        target = f"{field}.{word}"
+        ordered = dict.fromkeys([*(name for name in USUAL_ENTRIES if name in names), *names])
         possible = (Fix(target, {field: entry, target: value}, owner=field) for entry in ordered)
         parts = ((fix, find_part(kind, field, fix.settings)) for fix in possible)
-        found.append([fix for fix, part in parts if word in getattr(type(part), "model_fields", ())])
-    for fixes in sorted(found, key=len, reverse=True):
+        by_field.append([fix for fix, part in parts if word in getattr(type(part), "model_fields", ())])
+    for fixes in sorted(by_field, key=len, reverse=True):
         yield from fixes
 
 
@@ -286,19 +294,21 @@ def strip_affixes(name: str) -> str:
 
 def read_share(value: Any) -> float | None:
     """Return the share for which 0.2 or "20%" stands; None for other values."""
-    if isinstance(value, str) and (found := re.fullmatch(r"(\d{1,3}(?:\.\d+)?) ?%", value)):
-        return round(float(found[1]) / 100, 12)
+    percentage = re.fullmatch(r"(\d{1,3}(?:\.\d+)?) ?%", value) if isinstance(value, str) else None
+    if percentage:
+        return round(float(percentage[1]) / 100, 12)
     return float(value) if isinstance(value, float) and 0 < value < 1 else None
 
 
 def list_synonyms(kind: type[ScenarioLike], name: str) -> list[str]:
     """Return the parameters that a name can mean, the most likely one first."""
-    meant = [
-        each for words, names in _SYNONYMS.items() if strip_affixes(name) in words.split() for each in names
-    ]
-    return [
-        each for each in (strip_affixes(name), *meant) if each in kind.__pydantic_fields__ and each != name
-    ]
+    word = strip_affixes(name)
+    meant = [word]
+    for words, parameters in _SYNONYMS.items():
+        if word in words.split():
+            meant += parameters
+    other_fields = kind.__pydantic_fields__.keys() - {name}
+    return [parameter for parameter in meant if parameter in other_fields]
 
 
 def list_choosers(kind: type[ScenarioLike], value: Any) -> list[str]:
@@ -334,11 +344,11 @@ def try_build_scenario(kind: type[ScenarioLike], settings: Mapping[str, Any]) ->
 def find_part(kind: type[ScenarioLike], field: str, settings: Mapping[str, Any]) -> Any:
     """Return the part, such as the network, that some settings or the default choose; None if there is none."""
     info = kind.__pydantic_fields__[field]
-    own = {name: value for name, value in settings.items() if name.partition(".")[0] == field}
+    of_part = {name: value for name, value in settings.items() if name.partition(".")[0] == field}
     if list_entry_names(info):
-        for each in info.metadata:
-            if isinstance(each, BeforeValidator):
-                choose: Any = each.func
+        for rule in info.metadata:
+            if isinstance(rule, BeforeValidator):
+                choose: Any = rule.func
                 with suppress(InputError):
-                    return choose(kind.merge_dotted_parameters(own).get(field, info.default))
+                    return choose(kind.merge_dotted_parameters(of_part).get(field, info.default))
     return None

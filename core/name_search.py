@@ -42,7 +42,9 @@ def named_like(modules: Mapping[str, str], text: str) -> Iterator[str]:
     (['w-msr'], ['median'])
     """
     asked = _stems(text)
-    return (name for name in modules if asked and _stems(name) == asked)
+    if not asked:
+        return iter(())
+    return (name for name in modules if _stems(name) == asked)
 
 
 def also_known_as(modules: Mapping[str, str], text: str) -> Iterator[str]:
@@ -76,7 +78,8 @@ def listed_words(modules: Mapping[str, str]) -> set[str]:
     """
     lists = filter(None, (_NAMES.search(_docstring(modules[name])) for name in modules))
     words = {word for listed in lists for word in _words(listed[1])}
-    return {word for word in words if len(word) > 3 and not _FILLER.fullmatch(_ENDING.sub("", word))}
+    long_words = {word for word in words if len(word) > 3}
+    return {word for word in long_words if not _FILLER.fullmatch(_ENDING.sub("", word))}
 
 
 def _stems(text: str) -> list[str]:
@@ -86,7 +89,8 @@ def _stems(text: str) -> list[str]:
 
 def _words(text: str) -> list[str]:
     """Return the words of a text in lower case and without accents."""
-    plain = "".join(each for each in unicodedata.normalize("NFKD", text) if not unicodedata.combining(each))
+    decomposed = unicodedata.normalize("NFKD", text)
+    plain = "".join(letter for letter in decomposed if not unicodedata.combining(letter))
     return _WORD.findall(plain.casefold())
 
 

@@ -161,7 +161,8 @@ class Parameters(BaseModel):
         if type(self) is not type(other):
             return False
         fields = type(self).model_fields
-        mine, theirs = ({each: part.__dict__[each] for each in fields} for part in (self, other))
+        mine = {field: self.__dict__[field] for field in fields}
+        theirs = {field: other.__dict__[field] for field in fields}
         return mine == theirs and self.model_extra == other.model_extra
 
     def __str__(self) -> str:
@@ -302,12 +303,11 @@ def get_name_for_errors(kind: type) -> str:
 
 def list_changed_parameters(part: Parameters) -> set[str]:
     """Return the names of the parameters that differ from their defaults or have no default."""
-    differing = {
-        field
-        for field, info in type(part).model_fields.items()
+    differing = set()
+    for field, info in type(part).model_fields.items():
         # compared as text, because the default may be a text ("linear") that stands for an object
-        if info.is_required() or str(vars(part)[field]) != str(part.default_of(field))
-    }
+        if info.is_required() or str(vars(part)[field]) != str(part.default_of(field)):
+            differing.add(field)
     return differing | set(part.model_extra or ())  # a class can accept parameters that it does not declare
 
 
@@ -323,14 +323,17 @@ def spelled(part: Parameters, also: Mapping[str, Collection[str]] | None = None)
         never written.
     """
     calls = []
-    for each in part.joined:
-        if type(each).__str__ is not Parameters.__str__:  # an object made in Python has its own text form
-            calls.append(str(each))
+    for piece in part.joined:
+        if type(piece).__str__ is not Parameters.__str__:  # an object made in Python has its own text form
+            calls.append(str(piece))
             continue
-        name, given = get_public_name(type(each)), list_changed_parameters(each)
-        given |= {field for field in (also or {}).get(name, ()) if vars(each).get(field) is not None}
-        settings = [
-            f"{field}={written(vars(each)[field])}" for field in type(each).model_fields if field in given
-        ]
+
+        name = get_public_name(type(piece))
+        values = vars(piece)
+        shown = list_changed_parameters(piece)
+        if also:
+            shown |= {field for field in also.get(name, ()) if values.get(field) is not None}
+        fields = [field for field in type(piece).model_fields if field in shown]
+        settings = [f"{field}={written(values[field])}" for field in fields]
         calls.append(f"{name}({', '.join(settings)})" if settings else name)
     return " + ".join(calls)

@@ -22,7 +22,8 @@ def only_from(*folders: Path | str) -> Iterator[None]:
     restriction applies to all threads.
     """
     global _places
-    before, _places = _places, (*map(_absolute, folders), *_read_before)
+    before = _places
+    _places = (*map(_absolute, folders), *_read_before)
     try:
         yield
     finally:
@@ -36,9 +37,9 @@ def permitted(path: str) -> Path:
     file = _at_home(path)
     if _places is not None:
         # check the path itself first, because resolving links reads the file system
-        named = [each for each in _places if _absolute(path).is_relative_to(each)]
+        named = [place for place in _places if _absolute(path).is_relative_to(place)]
         try:
-            inside = any(file.resolve().is_relative_to(each.resolve()) for each in named)
+            inside = any(file.resolve().is_relative_to(place.resolve()) for place in named)
         except (OSError, RuntimeError):  # symbolic links that form a cycle
             inside = False
         if not inside:

@@ -96,7 +96,7 @@ def parse_text_form(text: str) -> tuple[str, list[Any], dict[str, Any]]:
 
 def _with_quotes(setting: str, later: list[str]) -> str:
     """Return advice for the case that the parts after a setting continue its text; empty if it has no bare text."""
-    key, _, value = (each.strip() for each in setting.partition("="))
+    key, _, value = (piece.strip() for piece in setting.partition("="))
     whole = ",".join([value, *takewhile(lambda part: "=" not in part, later)]).rstrip()
     if text_to_value(value) != value or len(whole) > LONGEST_ADVICE:
         return ""
@@ -129,18 +129,21 @@ def outermost(text: str, whole: str | None = None) -> str:
         If a bracket or a quote is missing. The message shows `whole`, of which the text is a part.
     """
     whole = text if whole is None else whole
-    depth, kept = 0, []
+    depth = 0
+    masked = []
     for char in _mask_quoted_texts(text):
-        depth += char in "([{"
-        kept.append("_" if depth else char)
-        depth -= char in ")]}"
+        if char in "([{":
+            depth += 1
+        masked.append("_" if depth else char)
+        if char in ")]}":
+            depth -= 1
         if depth < 0:
             raise InputError(
                 f"cannot read {quote_value(whole)}: {char!r} closes no bracket; remove it, or add the opening bracket"
             )
     if depth or _has_open_quote(text):
         raise InputError(f"cannot read {quote_value(whole)}: a bracket or quote is missing")
-    return "".join(kept)
+    return "".join(masked)
 
 
 def split_outside_brackets(inside: str, separator: str, whole: str | None = None) -> list[str]:
@@ -155,13 +158,14 @@ def split_outside_brackets(inside: str, separator: str, whole: str | None = None
         If a bracket or a quote is missing, or a part is empty.
     """
     whole = inside if whole is None else whole
-    start, parts = 0, []
+    start = 0
+    parts = []
     for piece in outermost(inside, whole).split(separator):
         parts.append(inside[start : start + len(piece)])
         start += len(piece) + 1
     if separator == "," and not parts[-1].strip():  # a trailing comma is allowed
         parts.pop()
-    if separator in inside and not all(each.strip() for each in parts):
+    if separator in inside and not all(part.strip() for part in parts):
         between = "before or after a comma" if separator == "," else f"on one side of {separator!r}"
         raise InputError(f"cannot read {quote_value(whole)}: a part is missing {between}")
     return parts
@@ -174,10 +178,10 @@ def _pair(entry: str) -> list[str]:
     (['ann', ' mine.py:Thief'], ['mine.py:Buyer', ' 0.5'], ['mine.py', 'a'])
     """
     parts = split_outside_brackets(entry, ":")
-    found = _PAIR.fullmatch(outermost(entry)) if len(parts) > 2 else None
-    if found is None:
+    match = _PAIR.fullmatch(outermost(entry)) if len(parts) > 2 else None
+    if match is None:
         return parts
-    return [entry[: found.end(1)], entry[found.start(2) :]]
+    return [entry[: match.end(1)], entry[match.start(2) :]]
 
 
 def text_to_value(text: str, *, is_path: bool = False) -> Any:
@@ -208,8 +212,10 @@ def text_to_value(text: str, *, is_path: bool = False) -> Any:
             text_to_value(part.strip(), is_path=is_path)
             for part in split_outside_brackets(text[1:-1], ",", text)
         ]
-    if (inside := _strip_quotes(text, is_path=is_path)) is not None:
+    inside = _strip_quotes(text, is_path=is_path)
+    if inside is not None:
         return inside
+
     try:
         if text[:1] == "{" and text[-1:] == "}":
             pairs = [_pair(part) for part in split_outside_brackets(text[1:-1], ",")]
@@ -220,9 +226,9 @@ def text_to_value(text: str, *, is_path: bool = False) -> Any:
                     )
                     for key, value in pairs
                 }
-        return (
-            text if "#" in _mask_quoted_texts(text) else ast.literal_eval(text)
-        )  # Python would ignore a comment
+        if "#" in _mask_quoted_texts(text):  # Python would ignore a comment
+            return text
+        return ast.literal_eval(text)
     # a TypeError if a list is a key; Python's parser raises the last two if brackets or signs are nested too deeply
     except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
         return text
@@ -240,9 +246,9 @@ def written(value: Any) -> str:
     if isinstance(value, str):
         return value if _BARE.match(value) and value.lower() not in _WORDS else repr(value)
     if isinstance(value, tuple | list):
-        return "[" + ", ".join(written(each) for each in value) + "]"
+        return "[" + ", ".join(written(item) for item in value) + "]"
     if isinstance(value, Mapping):
-        return "{" + ", ".join(f"{key!r}: {written(each)}" for key, each in value.items()) + "}"
+        return "{" + ", ".join(f"{key!r}: {written(item)}" for key, item in value.items()) + "}"
     return str(value)
 
 
@@ -252,12 +258,13 @@ def _mask_quoted_texts(text: str) -> str:
     >>> _mask_quoted_texts("role='a, b', path=Ann's.csv")
     "role=______, path=Ann's.csv"
     """
-    return _QUOTED.sub(lambda found: "_" * len(found[0]), text)
+    return _QUOTED.sub(lambda match: "_" * len(match[0]), text)
 
 
 def texts_in_quotes(text: str) -> list[str]:
     """Return all texts in quotes that a text form contains, without their quotes."""
-    return [each for found in _QUOTED.findall(text) if (each := _strip_quotes(found)) is not None]
+    texts = map(_strip_quotes, _QUOTED.findall(text))
+    return [inside for inside in texts if inside is not None]
 
 
 def _has_open_quote(text: str) -> bool:
@@ -285,14 +292,16 @@ def _strip_quotes(text: str, *, is_path: bool = False) -> str | None:
         return None
     if "\\" not in typed:
         return typed
-    literal = _SPECIAL.sub(lambda found: found[1] or f"\\x{ord(found[0]):02x}", typed)
+
+    literal = _SPECIAL.sub(lambda match: match[1] or f"\\x{ord(match[0]):02x}", typed)
     try:
         escaped: str = ast.literal_eval(f"'{literal}'")
     except (SyntaxError, ValueError):  # \U in C:\Users is no escape
         return typed
     if is_existing_permitted_file(escaped):
         return escaped
-    is_written = "\\" not in _DOUBLED.sub("", typed) or (
-        repr(escaped) == text and not _CONTROL.search(escaped)
-    )
-    return typed if is_existing_permitted_file(typed) or (is_path and not is_written) else escaped
+
+    has_only_doubled = "\\" not in _DOUBLED.sub("", typed)
+    is_repr = repr(escaped) == text and not _CONTROL.search(escaped)
+    is_typed_path = is_path and not (has_only_doubled or is_repr)
+    return typed if is_existing_permitted_file(typed) or is_typed_path else escaped
