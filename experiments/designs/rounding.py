@@ -45,24 +45,34 @@ def round_sample(
     """
     exact = design(columns)
     fields = model.Scenario.model_fields
-    drawn = {name: each for name, each in ranges.items() if each and name.partition(".")[0] in fields}
+    spans = {name: span for name, span in ranges.items() if span}
+    drawn = {name: span for name, span in spans.items() if name.partition(".")[0] in fields}
+    if not drawn:
+        return exact
+
     steps = {name: declared_step(find_field_of_factor(model, exact, name)) for name in drawn}
     declared = {name: Grain(step, f"multiples of {step}") for name, step in steps.items() if step}
+
     changed: dict[str, list[Any]] = {}
     notes: dict[str, str] = {}
-    for place in range(max(map(len, columns.values())) if drawn else 0):
+    for place in range(max(map(len, columns.values()))):
         point = {name: levels[place % len(levels)] for name, levels in columns.items()}
         grains = dict(declared)
         with suppress(InputError):  # the plan reports it, and names the point
             grains |= model.Scenario.sample_steps(point)
-        for name in (each for each in drawn if each in grains):
-            value = _multiple(point[name], grains[name], drawn[name])
-            if value != point[name]:
-                if name not in changed:
-                    changed[name] = list(columns[name])
-                    way = "" if grains[name].direction == "nearest" else f" {grains[name].direction}"
-                    notes[name] = f"{name}: the sampled values are rounded{way} to {grains[name].values}"
-                changed[name][place] = value
+        for name, span in drawn.items():
+            grain = grains.get(name)
+            if grain is None:
+                continue
+            value = _multiple(point[name], grain, span)
+            if value == point[name]:
+                continue
+            if name not in changed:
+                changed[name] = list(columns[name])
+                way = "" if grain.direction == "nearest" else f" {grain.direction}"
+                notes[name] = f"{name}: the sampled values are rounded{way} to {grain.values}"
+            changed[name][place] = value
+
     if not changed:
         return exact
     return replace(design({**columns, **changed}), unrounded=exact, notes=tuple(notes.values()))
@@ -79,7 +89,7 @@ def _multiple(value: float, grain: Grain, span: Range) -> float:
 
     The nearest multiple must be in the range. If the range has none, the value stays, and the model refuses it.
     """
-    steps, low, high = (each / grain.step for each in (value, span.low, span.high))
+    steps, low, high = (number / grain.step for number in (value, span.low, span.high))
     if not isfinite(high - low):
         return value
     if grain.direction == "nearest":

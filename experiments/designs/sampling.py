@@ -84,14 +84,15 @@ class Range:
         >>> Range(0, 4, is_whole=True).at(np.array([0, 0.19, 0.2, 0.99]))
         [0, 0, 1, 4]
         """
-        low, high = self.low, self.high + self.is_whole
+        low = self.low
+        high = self.high + 1 if self.is_whole else self.high
         numbers = low * (high / low) ** shares if self.is_log else low + shares * (high - low)
         if self.is_whole:
             # rounding errors must not lead out of the range
             whole: list[float] = np.floor(numbers).clip(self.low, self.high).astype(int).tolist()
             return whole
-        found: list[float] = numbers.clip(self.low, self.high).tolist()
-        return found
+        clipped: list[float] = numbers.clip(self.low, self.high).tolist()
+        return clipped
 
 
 def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range | None:
@@ -121,6 +122,7 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
         first, last, scale = given["from"], given.get("to"), given.get("scale") == "log"
     else:
         return None
+
     try:
         low, high = float(first), float(last)
     except (TypeError, ValueError):
@@ -134,13 +136,16 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
         raise InputError(f"{text}: the range has only one number; write {factor}={first}")
     if scale and low <= 0:
         raise InputError(f"{text}: a logarithmic scale needs a range above 0; begin with a positive number")
+
     if is_whole is None:
         is_whole = all("." not in str(end) and "e" not in str(end).lower() for end in (first, last))
     if is_whole and not (low.is_integer() and high.is_integer()):
         raise InputError(
             f"{text}: {factor} takes only whole numbers; give whole numbers as the ends of its range"
         )
-    return Range(int(low) if is_whole else low, int(high) if is_whole else high, bool(scale), is_whole)
+    if is_whole:
+        return Range(int(low), int(high), bool(scale), is_whole)
+    return Range(low, high, bool(scale), is_whole)
 
 
 def draw_sample(
@@ -165,27 +170,33 @@ def draw_sample(
         raise InputError(f"design={quote_value(method)} needs the number of points, such as points=64")
     if not isinstance(points, int | np.integer) or isinstance(points, bool) or not 1 <= points <= MOST_LEVELS:
         raise InputError(f"points={quote_value(points)} must be an integer from 1 to {MOST_LEVELS}")
+
     spaces = {
-        str(factor): read_range(factor, given, whole.get(factor)) or parse_levels(given, str(factor))
-        for factor, given in factors.items()
+        str(factor): read_range(factor, levels, whole.get(factor)) or parse_levels(levels, str(factor))
+        for factor, levels in factors.items()
     }
-    varied = {factor: each for factor, each in spaces.items() if isinstance(each, Range) or len(each) > 1}
+    varied = {factor: space for factor, space in spaces.items() if _count_levels(space) > 1}
     if not varied:
         raise InputError(
             f"design={quote_value(method)} needs a factor with a range or several levels, such as traitors=0..4"
         )
-    combinations = prod(each.size if isinstance(each, Range) else len(each) for each in varied.values())
+    combinations = prod(map(_count_levels, varied.values()))
     if combinations <= points:
         raise InputError(
             f"points={points}: the factors have only {combinations} combinations of levels; use design='grid' to run "
             "each of them once"
         )
+
     shares = METHODS[method](np.random.default_rng(seed), int(points), len(varied))
     columns = dict(zip(varied, shares.T, strict=True))
     return {
         factor: _levels_at(space, columns[factor]) if factor in varied else space  # type: ignore[misc]
         for factor, space in spaces.items()
     }
+
+
+def _count_levels(space: Range | tuple[Any, ...]) -> float:
+    return space.size if isinstance(space, Range) else len(space)
 
 
 def _levels_at(space: Range | tuple[Any, ...], shares: NDArray[np.float64]) -> tuple[Any, ...]:

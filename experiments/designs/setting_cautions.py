@@ -44,20 +44,18 @@ class SettingCautions:
 
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of the next point."""
-        called = (
-            scenario.list_called_hooks()
-            if has_own_code(scenario) and isinstance(scenario, PartyScenario)
-            else []
-        )
+        called: list[tuple[type, str]] = []
+        if has_own_code(scenario) and isinstance(scenario, PartyScenario):
+            called += scenario.list_called_hooks()
         self._calls |= dict.fromkeys(called)
         of_hooks = ignored_hooks(called)
         sentences = [sentence for sentence in scenario._list_idle_cautions() if sentence not in of_hooks]
-        for known, found in ((self._sentences, sentences), (self._cautions, scenario.cautions())):
-            for sentence in found:
-                first = known.setdefault(
-                    _NUMBER.sub("", sentence), Caution.of(sentence, CautionKind.DECISIVE_SETTING)
-                )
+        for known, of_point in ((self._sentences, sentences), (self._cautions, scenario.cautions())):
+            for sentence in of_point:
+                caution = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
+                first = known.setdefault(_NUMBER.sub("", sentence), caution)
                 self._points.setdefault(first, []).append(self._point_count)
+
         for attack in scenario.standard_attacks:
             if str(vars(scenario)["conduct"]) == attack:
                 self._attack_points.setdefault(attack, set()).add(self._point_count)
@@ -70,13 +68,16 @@ class SettingCautions:
         subjects = {caution.subject for caution in sentences}
         self._used |= set(scenario.sometimes_idle) - subjects
         self._needed |= set(scenario.idle_in_baselines) - subjects
+
         for count, number in scenario.count_traitors_by_parameter().items():
             self._most[count] = max(self._most.get(count, 0), number)
         if self._most.get("traitors") == 0 and not self._unmarked_column:
             self._unmarked_column = _find_unmarked_column(scenario)
+
         network = scenario.__dict__.get("network")
         if isinstance(network, Topology) and network.size is not None:
-            name, nodes = get_public_name(type(find_innermost_topology(network))), int(network.size[0])
+            name = get_public_name(type(find_innermost_topology(network)))
+            nodes = int(network.size[0])
             if network.has_default_size:
                 self._sizes[name] = nodes
             elif find_innermost_topology(network).size_parameters:
@@ -93,24 +94,20 @@ class SettingCautions:
     def accept_defaults_of_parts(self, stored: Iterable[Caution]) -> None:
         """Treat parameters such as `domain.steps` as chosen by the user, unless a stored caution is about them."""
         subjects = {caution.subject for caution in stored}
-        self._cautions = {
-            text: caution
-            for text, caution in self._cautions.items()
-            if "." not in caution.subject or caution.subject in subjects
-        }
+        for text, caution in list(self._cautions.items()):
+            if "." in caution.subject and caution.subject not in subjects:
+                del self._cautions[text]
 
     def of_default_sizes(self) -> list[Caution]:
         """Return a caution if a topology has its default size, and another topology has a different size."""
         defaults = {*self._sizes.values()}
-        others = {
-            name: each
-            for name, each in self._chosen.items()
-            if name not in self._sizes and not each & defaults
-        }
+        without_default = {name: nodes for name, nodes in self._chosen.items() if name not in self._sizes}
+        others = {name: nodes for name, nodes in without_default.items() if not nodes & defaults}
         if not defaults or (len(defaults) == 1 and not others):
             return []
         if len(defaults) == 1:
-            (name, nodes), (other, chosen) = next(iter(self._sizes.items())), next(iter(others.items()))
+            name, nodes = next(iter(self._sizes.items()))
+            other, chosen = next(iter(others.items()))
             return [
                 Caution(
                     f"{name} has its default of {nodes} nodes, but {other} has {min(chosen)}, so the results mix the "
@@ -145,7 +142,7 @@ class SettingCautions:
         set `shouts` for the one institution that needs them. Conducts and placements need some point with traitors.
         """
         named = {factor.partition(".")[0] for factor in levels}
-        varied = {factor.partition(".")[0] for factor, each in levels.items() if len(each) > 1}
+        varied = {factor.partition(".")[0] for factor, values in levels.items() if len(values) > 1}
         fixes = {count: f"add {count}=1" for count in TRAITOR_COUNTS.values()}
         if SHARE in named:
             fixes["traitors"] = f"use a larger {SHARE}"
@@ -154,17 +151,17 @@ class SettingCautions:
                 f"the column {quote_value(self._unmarked_column)} marks nobody, so mark the traitors there with 1, "
                 "yes, true or traitor"
             )
+
         silent = (self._used - varied) | self._needed
         idle = [caution for caution in self._sentences.values() if caution.subject not in silent]
-        return [
-            *ignored_hooks(self._calls),
-            *(caution for caution in idle if not self._is_about_standard_attack(caution)),
-            *(
-                Caution.idle(name, f"{name} has no effect, because all runs have {count}=0; {fixes[count]}")
-                for name, count in TRAITOR_COUNTS.items()
-                if name in named and self._most.get(count) == 0
-            ),
-        ]
+
+        sentences: list[str] = [*ignored_hooks(self._calls)]
+        sentences += [caution for caution in idle if not self._is_about_standard_attack(caution)]
+        for name, count in TRAITOR_COUNTS.items():
+            if name in named and self._most.get(count) == 0:
+                sentence = f"{name} has no effect, because all runs have {count}=0; {fixes[count]}"
+                sentences.append(Caution.idle(name, sentence))
+        return sentences
 
     def _is_about_standard_attack(self, caution: Caution) -> bool:
         """Return whether a caution blames a standard attack in a sweep that has them all, so that others can act."""
@@ -193,11 +190,14 @@ def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[s
         for level in levels:
             if isinstance(level, tuple) and str(level) in texts:
                 yield f"where: no level of {factor} is written as {str(level)!r}; write {levels_to_cells([level])[0]!r}"
-        if factor not in kind.model_fields or not any(isinstance(each, Parameters) for each in levels):
+        if factor not in kind.model_fields or not any(isinstance(level, Parameters) for level in levels):
             continue
         known = set(map(str, levels))
-        for text in (each for each in texts if each not in known and "(" in each):
-            if (meant := str(build_part(kind.model_fields[factor], text))) in known:
+        for text in texts:
+            if text in known or "(" not in text:
+                continue
+            meant = str(build_part(kind.model_fields[factor], text))
+            if meant in known:
                 yield f"where: no level of {factor} is written as {text!r}; write {meant!r}"
 
 

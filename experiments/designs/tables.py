@@ -44,11 +44,8 @@ def is_table(design: Any) -> bool:
     >>> is_table("points.csv"), is_table("file(path=points.xlsx, sheet=2)"), is_table("sobol")
     (True, True, False)
     """
-    if (
-        hasattr(design, "columns")
-        or isinstance(design, PathLike)
-        or (isinstance(design, Mapping) and "path" in design)
-    ):
+    has_path = isinstance(design, Mapping) and "path" in design
+    if hasattr(design, "columns") or isinstance(design, PathLike) or has_path:
         return True
     text = str(design)
     return text.lower().endswith(SUFFIXES) or text.startswith("file(") or is_existing_permitted_file(text)
@@ -111,40 +108,55 @@ def _points(sheet: Spreadsheet, objects: dict[str, list[Any]] | None, known: lis
         raise InputError(
             f"{name} has {len(sheet.rows)} points and can have at most {MOST_LEVELS}; split the sweep"
         )
-    unused = [each for each in sheet.columns if each.partition(".")[0] not in known]
+    unused = [column for column in sheet.columns if column.partition(".")[0] not in known]
     for column in unused:
         if not sheet.is_index(column) and column not in sheet.tested:
             close = find_similar_names(column, known)
+            hint = f"did you mean {quote_value(close[0])}? Otherwise " if close else ""
             raise InputError(
                 f"{name}: the column {quote_value(column)} is not a parameter of the model; "
-                + (f"did you mean {quote_value(close[0])}? Otherwise " if close else "")
-                + f"remove it, or rename it to one of {', '.join(known)}"
+                f"{hint}remove it, or rename it to one of {', '.join(known)}"
             )
     if not sheet.rows or len(unused) == len(sheet.columns):
         raise InputError(f"{name} has no points; add a row for each point, and a column for each factor")
+
     points = Points()
-    for column in (each for each in sheet.columns if each not in unused):
-        points[column] = _values(sheet, column) if objects is None else _plain(objects[column])
+    for column in sheet.columns:
+        if column not in unused:
+            points[column] = _values(sheet, column) if objects is None else _plain(objects[column])
+    _check_rows(sheet, points, name)
+
+    with_texts = [column for column, levels in points.items() if _has_text(levels)]
+    if notes := (*sheet.notes_with(unused), *sheet.notes_on_names(*with_texts)):
+        points.notes = (f"notes on {sheet.file.name}: {'; '.join(notes)}",)
+        getLogger(__name__).warning("%s", *points.notes)
+    return points
+
+
+def _has_text(levels: Iterable[Any]) -> bool:
+    return any(isinstance(level, str) for level in levels)
+
+
+def _check_rows(sheet: Spreadsheet, points: Points, name: str) -> None:
+    """Raise InputError if a row lacks a value, or repeats an earlier row."""
     seen: dict[tuple[str, ...], int] = {}
     for row, values in enumerate(zip(*points.values(), strict=True)):
         for column, value in zip(points, values, strict=True):
             if value is _MISSING:
-                if _ERROR.fullmatch(entry := sheet.entries(column)[row]):
+                entry = sheet.entries(column)[row]
+                if _ERROR.fullmatch(entry):
                     raise sheet.fault(
                         row,
                         f"{shorten_text(column)} is {quote_value(entry)}, the error of a formula; correct the formula",
                     )
                 raise sheet.fault(row, f"{shorten_text(column)} is missing; give a value in each row")
-        if (first := seen.setdefault(tuple(map(level_to_key, values)), row)) != row:
+
+        first = seen.setdefault(tuple(map(level_to_key, values)), row)
+        if first != row:
             raise InputError(
                 f"{name}, {sheet.place(row)} repeats {sheet.place(first)}, and would have equal results; remove it, "
                 "and use replicates"
             )
-    texts = [column for column, levels in points.items() if any(isinstance(each, str) for each in levels)]
-    if notes := (*sheet.notes_with(unused), *sheet.notes_on_names(*texts)):
-        points.notes = (f"notes on {sheet.file.name}: {'; '.join(notes)}",)
-        getLogger(__name__).warning("%s", *points.notes)
-    return points
 
 
 def _of_frame(
@@ -152,11 +164,14 @@ def _of_frame(
 ) -> tuple[Spreadsheet, dict[str, list[Any]]]:
     """Return the table of a data frame, and the objects in each of its columns."""
     labels = [*frame.index] if frame.index.is_unique else [*range(len(frame))]
-    stems = {each.lower() for each in known}
-    factors = [each for each in frame.index.names if str(each).partition(".")[0].lower() in stems]
-    if factors := [each for each in factors if each is not None and each not in frame.columns]:
+    stems = {factor.lower() for factor in known}
+    indices = [index for index in frame.index.names if index is not None]
+    factors = [index for index in indices if str(index).partition(".")[0].lower() in stems]
+    factors = [index for index in factors if index not in frame.columns]
+    if factors:
         frame = frame.reset_index(factors)
-    names = [str(each).strip() or f"Unnamed: {place}" for place, each in enumerate(frame.columns)]
+
+    names = [str(label).strip() or f"Unnamed: {place}" for place, label in enumerate(frame.columns)]
     frame = frame.set_axis(names, axis=1).reset_index(drop=True)
     sheet = Spreadsheet.of_frame(frame, known, name)
     objects = {column: frame.iloc[sheet.lines, place].tolist() for place, column in enumerate(sheet.columns)}
@@ -165,18 +180,13 @@ def _of_frame(
 
 def _plain(values: list[Any]) -> tuple[Any, ...]:
     """Return the levels in a column of a data frame. A None that the user wrote is a value, and NaN is not."""
-    texts = [each for each in values if isinstance(each, str)]
-    pairs = [
-        (text, each)
-        for text, each in zip(texts, with_points(texts, money=False), strict=True)
-        if is_amount(text)
-    ]
+    texts = [value for value in values if isinstance(value, str)]
+    pairs = zip(texts, with_points(texts, money=False), strict=True)
+    amounts = [(text, rewritten) for text, rewritten in pairs if is_amount(text)]
+    numbers = {}
     # the scenario reads plain numbers in texts itself
-    numbers = (
-        {}
-        if all(text == each for text, each in pairs)
-        else {text: text_to_value(each) for text, each in pairs if "," not in each}
-    )
+    if any(text != rewritten for text, rewritten in amounts):
+        numbers = {text: text_to_value(rewritten) for text, rewritten in amounts if "," not in rewritten}
 
     def plain(value: Any) -> Any:
         value = value.item() if isinstance(value, np.generic) else value
@@ -191,9 +201,9 @@ def _values(sheet: Spreadsheet, column: str) -> tuple[Any, ...]:
     """Return the levels in a column of a file. Among words, NA is a word, such as the code of Namibia."""
     texts = sheet.numbers(column, money=False)
     words = () if any(map(is_amount, texts)) else ("na", "null", ".")
-    return tuple(
-        _MISSING
-        if (is_missing(each) and each.lower() not in words) or _ERROR.fullmatch(each)
-        else text_to_value(each)
-        for each in texts
-    )
+
+    def read_level(text: str) -> Any:
+        is_empty = is_missing(text) and text.lower() not in words
+        return _MISSING if is_empty or _ERROR.fullmatch(text) else text_to_value(text)
+
+    return tuple(map(read_level, texts))

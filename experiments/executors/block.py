@@ -83,11 +83,8 @@ class Job:
     @property
     def side_by_side(self) -> bool:
         """Whether the model simulates many runs in one batch. If not, only brief runs share a block."""
-        loop = vars(AgreementModel)["run_many"]
-        return (
-            next(vars(kind)["run_many"] for kind in self.model.__mro__ if "run_many" in vars(kind))
-            is not loop
-        )
+        owner = next(kind for kind in self.model.__mro__ if "run_many" in vars(kind))
+        return vars(owner)["run_many"] is not vars(AgreementModel)["run_many"]
 
 
 def _job(
@@ -144,8 +141,8 @@ def join_blocks(blocks: Iterable[Block], size: int) -> Iterator[Block]:
     """Join blocks of single runs with speakers. A worker process computes the runs of a joined block in threads."""
     remaining = iter(blocks)
     while group := list(islice(remaining, size)):
-        values = _ByRun({each.runs[0]: each.values for each in group})
-        yield Block(values, tuple(values), tuple(each.seeds[0] for each in group))
+        values = _ByRun({block.runs[0]: block.values for block in group})
+        yield Block(values, tuple(values), tuple(block.seeds[0] for block in group))
 
 
 def perform(job: Job, block: Block) -> Packet | None:
@@ -190,7 +187,8 @@ def isolate_repeat() -> Iterator[None]:
 
 
 def _compute_packet(job: Job, block: Block) -> Packet:
-    start, values = perf_counter(), block.values
+    start = perf_counter()
+    values = block.values
     if len(block.runs) > 1 and isinstance(values, Scenario) and not job.model.involves_user_code(values):
         columns = job.model.run_columns(values, block.seeds, job.record)
         if columns is not None:
@@ -206,15 +204,19 @@ def _compute_packet(job: Job, block: Block) -> Packet:
 
 
 def _outcomes(job: Job, block: Block) -> list[Outcome]:
-    start, values = perf_counter(), block.values
+    start = perf_counter()
+    values = block.values
     if isinstance(values, _ByRun):
-        singles = [Block(values[each.runs[0]], each.runs, each.seeds) for each in block.split()]
+        singles = [Block(values[single.runs[0]], single.runs, single.seeds) for single in block.split()]
         with closing(in_threads(partial(_outcomes, job), singles, len(singles))) as finished:
-            return [outcome for each in finished for outcome in each]
+            return [outcome for outcomes in finished for outcome in outcomes]
+
     scenario = values if isinstance(values, Scenario) else job.model.Scenario(**values)
     if find_language_model_parts(scenario):
-        spoken = (_spoken(job, scenario, *each) for each in zip(block.runs, block.seeds, strict=True))
-        return [each for each in spoken if each is not None]
+        pairs = zip(block.runs, block.seeds, strict=True)
+        spoken = (_spoken(job, scenario, run, seed) for run, seed in pairs)
+        return [outcome for outcome in spoken if outcome is not None]
+
     records = job.model.run_many(scenario, block.seeds, job.record)
     records = [_add_count(record, scenario) for record in records]
     seconds = (perf_counter() - start) / len(block.runs)
@@ -263,9 +265,10 @@ def _spoken(job: Job, scenario: Scenario, run: int, seed: Seed) -> Outcome | Non
                 job.meter.stop(str(error))
                 return None
             return _build_failed_outcome(run, error, start, Block(scenario, (run,), (seed,)).record_count())
+
     record = _add_count(record, scenario)
     status = RunStatus(status_by_ending(record.run) or RunStatus.OK)
-    reasons = (one_line(each) for each in usage.stops if status_of(each) is status)
+    reasons = (one_line(stop) for stop in usage.stops if status_of(stop) is status)
     return Outcome(run, status, perf_counter() - start, record, next(reasons, None))
 
 

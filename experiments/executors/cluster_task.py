@@ -119,7 +119,8 @@ def compute(
     start = perf_counter()
     try:
         pool.prepare()
-        packets = [stored(each, order) for each in pool.packets(_within(patience, blocks), time_limit)]
+        computed = pool.packets(_within(patience, blocks), time_limit)
+        packets = [stored(packet, order) for packet in computed]
     except _Cancelled:
         pool.close()
         return [], 0.0, set()
@@ -161,8 +162,8 @@ class _Pool(Pool):
     """A pool with one process, which stops when Dask cancels the task."""
 
     def __init__(self, order: Order) -> None:
-        own = search_path()
-        path = [*own, *(folder for folder in order.path if folder not in own)]
+        local = search_path()
+        path = [*local, *(folder for folder in order.path if folder not in local)]
         current = order.current if Path(order.current).is_dir() else None
         super().__init__(pickle.dumps(path) + order.job, 1, current)
         self.program = order.program

@@ -81,22 +81,33 @@ class ModuleState:
         for root in roots:
             with suppress(Exception):  # the error is reported when the object itself is sent
                 _NotingPickler(search).dumps(root)
+
         modules: list[str] = []
-        members, checksums, pickles = dict[Key, Any](), dict[Key, str](), dict[Key, bytes]()
+        members: dict[Key, Any] = {}
+        checksums: dict[Key, str] = {}
+        pickles: dict[Key, bytes] = {}
         while new := sorted(search.modules().difference(modules)):
             modules += new
-            for key, value in (member for name in new for member in members_of(sys.modules[name], (name,))):
-                members[key], checksums[key] = value, member_checksum(value, search)
+            for name in new:
+                for key, value in members_of(sys.modules[name], (name,)):
+                    members[key] = value
+                    checksums[key] = member_checksum(value, search)
             if search.modules().difference(modules):  # pickles can refer to their members
                 continue
             shared = {id(value): key for key, value in reversed(members.items())}
             pickles = {}
             for key, value in members.items():
+                if key[-1] == DEFINITION:
+                    continue
                 pickler = _MemberPickler(search, shared, key, named)
                 with suppress(Exception):  # objects can raise any error if they are pickled
-                    if key[-1] != DEFINITION and len(sent := pickler.dumps(value)) <= largest:
+                    sent = pickler.dumps(value)
+                    if len(sent) <= largest:
                         pickles[key] = sent
-        holders = tuple(key for key, value in members.items() if named and _holds(value, named, key))
+
+        holders: tuple[Key, ...] = ()
+        if named:
+            holders = tuple(key for key, value in members.items() if _holds(value, named, key))
         variables = {name: _variable(name) for name in search.variables()}
         return cls(tuple(modules), checksums, pickles, holders, variables, search.caches)
 
@@ -105,21 +116,19 @@ class ModuleState:
         for name in self.modules:
             with suppress(Exception):  # if the runs need the module, they report the error
                 import_module(name)
-        own = {
-            key: value
-            for name in self.modules
-            if name in sys.modules
-            for key, value in members_of(sys.modules[name], (name,))
-        }
-        changed = {
-            key
-            for key, checksum in self.checksums.items()
-            if key not in own or member_checksum(own[key]) != checksum
-        }
+
+        local: dict[Key, Any] = {}
+        for name in self.modules:
+            if name in sys.modules:
+                local.update(members_of(sys.modules[name], (name,)))
+        changed = set()
+        for key, checksum in self.checksums.items():
+            if key not in local or member_checksum(local[key]) != checksum:
+                changed.add(key)
         # a worker keeps its generators, because all workers would otherwise draw the same numbers
-        kept = {key for key in changed if isinstance(own.get(key), _GENERATORS)}
-        equal = self.checksums.keys() - (changed - kept) - {*self.holders}
-        values = {key: own[key] for key in equal}
+        generators = {key for key in changed if isinstance(local.get(key), _GENERATORS)}
+        equal = self.checksums.keys() - (changed - generators) - {*self.holders}
+        values = {key: local[key] for key in equal}
 
         def loaded(key: Key) -> Any:
             if key not in values:
@@ -131,15 +140,19 @@ class ModuleState:
             for name, sent in self.variables.items()
             if _variable(name) != sent
         ]
-        differing += [".".join(key) for key in sorted(kept)]
-        has_changed = any(key[0] in sys.modules for key in changed - kept)
-        stale = sorted(name for name, reads_script in self.caches.items() if reads_script or has_changed)
+        differing += [".".join(key) for key in sorted(generators)]
+        has_changed = any(key[0] in sys.modules for key in changed - generators)
+        of_scripts = [name for name, reads_script in self.caches.items() if reads_script]
+        stale = sorted(self.caches) if has_changed else sorted(of_scripts)
         differing += [f"the cache of {name} (call {name}.cache_clear())" for name in stale]
-        for key in own.keys() - self.checksums.keys():
+
+        for key in local.keys() - self.checksums.keys():
             with suppress(Exception):  # its class is gone already
-                if not isinstance(own[key], ModuleType):  # such as a module of a package
+                if not isinstance(local[key], ModuleType):  # such as a module of a package
                     delattr(owner_of(key), key[-1])
-        for key in (key for key in self.checksums if key not in equal and key[0] in sys.modules):
+        for key in self.checksums:
+            if key in equal or key[0] not in sys.modules:
+                continue
             with suppress(Exception):  # it was not sent, cannot be loaded, or is read-only
                 setattr(owner_of(key), key[-1], loaded(key))
                 if member_checksum(values[key]) == self.checksums[key]:
@@ -181,7 +194,8 @@ class _MemberPickler(_NotingPickler):
         return not is_shared(cached.__module__) and super().imports(cached)
 
     def reducer_override(self, value: Any) -> Any:
-        if isinstance(value, FunctionType) and is_shared(home := value.__globals__.get("__name__", "")):
+        home = value.__globals__.get("__name__", "") if isinstance(value, FunctionType) else None
+        if home is not None and is_shared(home):
             self._search.add(sys.modules[home])
             names = ("__name__", "__qualname__", "__module__", "__defaults__", "__kwdefaults__")
             state = vars(value), {name: getattr(value, name) for name in names}
@@ -213,7 +227,7 @@ def _reads_script(cached: Any) -> bool:
         return False
     names = {name for code in nested_code(function.__code__) for name in code.co_names}
     used = [function.__globals__[name] for name in names & function.__globals__.keys()]
-    return any(each is not cached and not isinstance(each, ModuleType) for each in used)
+    return any(value is not cached and not isinstance(value, ModuleType) for value in used)
 
 
 def _function(code: CodeType, module: str, closure: Any) -> FunctionType:

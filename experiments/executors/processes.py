@@ -40,7 +40,7 @@ __all__ = ["Pool", "compute_in_workers", "packed", "search_path", "warn_of_diffe
 
 _PROGRAM = "from accord.experiments.executors.worker import main; main()"
 _THREADS = ("OMP", "OPENBLAS", "MKL", "NUMEXPR", "VECLIB_MAXIMUM", "BLIS")
-_FROM_OUTSIDE = tuple(-getattr(signal, each) for each in ("SIGKILL", "SIGTERM") if hasattr(signal, each))
+_FROM_OUTSIDE = tuple(-getattr(signal, name) for name in ("SIGKILL", "SIGTERM") if hasattr(signal, name))
 _LARGEST = 2**27  # size in bytes of the largest value of a user's module that workers receive
 _PATIENCE = 1.0  # longest wait in seconds; on Windows, Ctrl-C has no effect during a wait
 
@@ -137,10 +137,11 @@ class Pool:
 
     def packets(self, blocks: Iterable[Parcel], time_limit: float | None) -> Iterator[Packet]:
         """Yield packets until all blocks are finished. The workers then wait for the next call."""
-        self._blocks, self._time_limit = iter(blocks), time_limit
+        self._blocks = iter(blocks)
+        self._time_limit = time_limit
         self._repeated.clear()
         waiting = self._next()
-        while waiting is not None or any(each.block for each in self._workers):
+        while waiting is not None or any(worker.block for worker in self._workers):
             while waiting is not None and len(self._workers) < self._size:
                 process = _new_process(self._folder, quiet=bool(self._workers))
                 self._workers.append(_Worker(process, self._hello, self._events))
@@ -180,13 +181,14 @@ class Pool:
     def wait(self) -> "tuple[_Worker, Any] | None":
         """Return the next message, or None after a short wait. Kill the workers that exceed the time limit."""
         now = monotonic()
-        deadlines = [each.deadline for each in self._workers if each.deadline is not None]
+        time_left = [worker.deadline - now for worker in self._workers if worker.deadline is not None]
         try:
-            return self._events.get(timeout=max(min([_PATIENCE, *(each - now for each in deadlines)]), 0.0))
+            return self._events.get(timeout=max(min([_PATIENCE, *time_left]), 0.0))
         except Empty:
             for worker in self._workers:
                 if worker.deadline is not None and worker.deadline <= monotonic():
-                    worker.deadline, worker.late = None, True
+                    worker.deadline = None
+                    worker.late = True
                     worker.kill()
                 elif worker.has_died:
                     # its thread still waits for output, because a child of the dead process keeps the pipe open
@@ -203,7 +205,10 @@ class Pool:
             self.differing.update(message)
             worker.ready = True
             return None
-        block, worker.block, worker.deadline = worker.block, None, None
+
+        block = worker.block
+        worker.block = None
+        worker.deadline = None
         if message is None and block is not None:
             self._again.extend(block.split())
         return message  # type: ignore[no-any-return]
@@ -214,6 +219,7 @@ class Pool:
         code = worker.bury()
         if not worker.ready:
             raise InputError(f"a worker process ended during its start ({_cause(code)}); {_WAY_OUT}")
+
         block = worker.block
         if block is None or len(block.runs) > 1:
             self._again.extend(block.split() if block else ())
@@ -222,12 +228,15 @@ class Pool:
             self._repeated.add(block.runs[0])
             self._killed.append(block)
             return None
+
         seconds = monotonic() - worker.started
         if worker.late:
-            status, error = RunStatus.TIMEOUT, f"killed at the time limit of {self._time_limit:g} s"
+            status = RunStatus.TIMEOUT
+            error = f"killed at the time limit of {self._time_limit:g} s"
         else:
             twice = " twice" if block.runs[0] in self._repeated else ""
-            status, error = RunStatus.CRASHED, f"its process died{twice} ({_cause(code)})"
+            status = RunStatus.CRASHED
+            error = f"its process died{twice} ({_cause(code)})"
         return Packet.of([Outcome(block.runs[0], status, seconds, block.record, error=error)])
 
 
@@ -247,7 +256,8 @@ class _Worker:
         hello: bytes,
         events: "SimpleQueue[tuple[_Worker, Any]]",
     ) -> None:
-        self.ready = self.late = False
+        self.ready = False
+        self.late = False
         self.block: Parcel | None = None
         self._values: bytes | None = None
         self.started = 0.0
@@ -259,10 +269,12 @@ class _Worker:
 
     def start(self, block: Parcel, time_limit: float | None) -> None:
         """Send a block to the worker."""
-        self.block, self.started = block, monotonic()
+        self.block = block
+        self.started = monotonic()
         self.deadline = None if time_limit is None else self.started + time_limit
-        known, self._values = block.values is self._values, block.values
-        self._write(pickle.dumps(replace(block, values=None) if known else block))
+        has_values = block.values is self._values
+        self._values = block.values
+        self._write(pickle.dumps(replace(block, values=None) if has_values else block))
 
     @property
     def has_died(self) -> bool:
@@ -358,6 +370,7 @@ def packed(
     if is_own_module(module.__name__) or not any(finder.find_spec(package, None) for finder in sys.meta_path):
         # the module was loaded from a path or by a test runner, so the worker cannot import it
         cloudpickle.register_pickle_by_value(module)
+
     try:
         sent = Pickler(named).dumps(job)
     except Exception as error:

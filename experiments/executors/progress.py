@@ -6,7 +6,7 @@ of a cluster job, a line appears each minute.
 
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from html import escape
 from importlib import import_module
 from math import ceil
@@ -21,8 +21,14 @@ _BLINK = 0.2  # seconds between two pictures of the bar in a notebook
 _WARM_UP_SHARE = 0.05  # of the missing runs
 _MAX_WARM_UP_SECONDS = 30.0
 _MIN_MEASURED_SECONDS = 1.0  # several workers can deliver their runs at almost the same time
-_TROUBLE = {each: each for each in ("failed", "invalid", "refused", "filtered", "timeout", "crashed")}
-_TROUBLE["timeout"] = "timed out"
+_TROUBLE = {
+    "failed": "failed",
+    "invalid": "invalid",
+    "refused": "refused",
+    "filtered": "filtered",
+    "timeout": "timed out",
+    "crashed": "crashed",
+}
 
 
 class Clock:
@@ -38,11 +44,11 @@ class _Pace:
     The measurement begins at the time `start`, when `done_at_start` runs had finished.
     """
 
-    def __init__(self, total: int, found: int) -> None:
+    def __init__(self, total: int, done_before: int) -> None:
         self.start = monotonic()
-        self.done_at_start = found
+        self.done_at_start = done_before
         self._total = total
-        self._last_warm_up_run = found + _WARM_UP_SHARE * (total - found)
+        self._last_warm_up_run = done_before + _WARM_UP_SHARE * (total - done_before)
         self._warm_up_deadline = self.start + _MAX_WARM_UP_SECONDS
 
     def record_progress(self, done: int) -> None:
@@ -79,13 +85,12 @@ def open_progress_bar(
         with _in_notebook(name, total, found) as show_there:
             yield show_there
         return
+
     is_terminal = sys.stderr.isatty()
-    with (
-        _bar(name, total, found) if shown or is_terminal else nullcontext(lambda counts: None) as show_bar,
-        nullcontext(lambda counts: None)
-        if is_terminal
-        else _lines(name, total, found, clock or Clock()) as show_line,
-    ):
+    nothing: AbstractContextManager[Callable[[Mapping[str, int]], None]] = nullcontext(lambda counts: None)
+    bar = _bar(name, total, found) if shown or is_terminal else nothing
+    lines = nothing if is_terminal else _lines(name, total, found, clock or Clock())
+    with bar as show_bar, lines as show_line:
 
         def show(counts: Mapping[str, int]) -> None:
             show_bar(counts)
@@ -101,15 +106,15 @@ def _is_notebook() -> bool:
 
 
 @contextmanager
-def _in_notebook(name: str, total: int, found: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _in_notebook(name: str, total: int, done_before: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
     ipython: Any = import_module("IPython.display")
 
     def drawn(done: int, remark: str = "") -> Any:
         bar = f'<progress value="{done}" max="{total}"></progress>'
         return ipython.HTML(f"{escape(name)} {bar} {done:,}/{total:,} {escape(remark)}")
 
-    shown = ipython.display(drawn(found), display_id=True)
-    pace = _Pace(total, found)
+    shown = ipython.display(drawn(done_before), display_id=True)
+    pace = _Pace(total, done_before)
     latest = monotonic()
 
     def show(counts: Mapping[str, int]) -> None:
@@ -128,7 +133,7 @@ def _in_notebook(name: str, total: int, found: int) -> Iterator[Callable[[Mappin
 
 
 @contextmanager
-def _bar(name: str, total: int, found: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _bar(name: str, total: int, done_before: int) -> Iterator[Callable[[Mapping[str, int]], None]]:
     from rich.console import Console
     from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
@@ -141,8 +146,8 @@ def _bar(name: str, total: int, found: int) -> Iterator[Callable[[Mapping[str, i
         TextColumn("{task.fields[left]}"),
     )
     with Progress(*columns, console=Console(stderr=True)) as progress:
-        task = progress.add_task(name, total=total, completed=found, trouble="", left="")
-        pace = _Pace(total, found)
+        task = progress.add_task(name, total=total, completed=done_before, trouble="", left="")
+        pace = _Pace(total, done_before)
 
         def show(counts: Mapping[str, int]) -> None:
             done = sum(counts.values())
@@ -155,16 +160,19 @@ def _bar(name: str, total: int, found: int) -> Iterator[Callable[[Mapping[str, i
 
 
 @contextmanager
-def _lines(name: str, total: int, found: int, clock: Clock) -> Iterator[Callable[[Mapping[str, int]], None]]:
+def _lines(
+    name: str, total: int, done_before: int, clock: Clock
+) -> Iterator[Callable[[Mapping[str, int]], None]]:
     start = monotonic()
-    pace = _Pace(total, found)
+    pace = _Pace(total, done_before)
     ended = Event()
-    latest = {"ok": found}
+    latest = {"ok": done_before}
 
     def build_line() -> str:
         if sum(latest.values()) > pace.done_at_start:
             return line(name, total, pace.done_at_start, latest, monotonic() - pace.start)
-        return line(name, total, found, latest, monotonic() - start)  # no run has finished since the warm-up
+        # no run has finished since the warm-up
+        return line(name, total, done_before, latest, monotonic() - start)
 
     def write() -> None:
         while not ended.wait(max(clock.due - monotonic(), 0)):
@@ -208,8 +216,8 @@ def line(name: str, total: int, found: int, counts: Mapping[str, int], seconds: 
     return f"{name}: {done:,} of {total:,} runs finished{trouble}; {left}"
 
 
-def _estimate_seconds_left(total: int, found: int, done: int, elapsed: float) -> float:
-    return elapsed / (done - found) * (total - done)
+def _estimate_seconds_left(total: int, done_before: int, done: int, elapsed: float) -> float:
+    return elapsed / (done - done_before) * (total - done)
 
 
 def _describe_time_left(seconds: float) -> str:

@@ -37,12 +37,11 @@ def check_workers_suit_language_models(
             "runs with a language model or a person cannot use a cluster, because they share their answers through "
             "the results folder; remove the cluster, and raise ACCORD_LLM_PARALLEL for more simultaneous requests"
         )
-    alone = next(
-        (each for found in plan.points.speakers.values() for each in found if not each.in_threads), None
-    )
+    speakers = (speaker for of_point in plan.points.speakers.values() for speaker in of_point)
+    alone = next((speaker for speaker in speakers if not speaker.in_threads), None)
     if alone is not None and (workers > 1 or time_limit is not None):
-        given = f"workers={workers}" if workers > 1 else f"time_limit={time_limit:g}"
-        raise InputError(f"{given}: {alone} can only answer in the main process; remove {given}")
+        setting = f"workers={workers}" if workers > 1 else f"time_limit={time_limit:g}"
+        raise InputError(f"{setting}: {alone} can only answer in the main process; remove {setting}")
 
 
 def rehearse_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records]) -> dict[str, Answer]:
@@ -54,18 +53,21 @@ def rehearse_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records
     Raises InputError if an answer is missing, and there is no server, or the server refuses the test request.
     """
     sizes, tests = _sample_runs(plan, runs, records)
-    first, reported, factors = _Rehearsal(records), {}, []
+    first = _Rehearsal(records)
+    reported = {}
+    factors = []
     for name, (request, is_real) in tests.items():
         # later requests of a run contain stand-ins, so their answers are of no use
-        kept = first if is_real else _Rehearsal(records)
+        store = first if is_real else _Rehearsal(records)
         try:
-            with using(kept):
+            with using(store):
                 ask(request)
         except BudgetError:  # the sweep keeps the earlier answers, and then stops
             break
-        answer = kept.find(key_of(request)) or {}
+        answer = store.find(key_of(request)) or {}
         reported[name] = request["model"], str(answer.get("model", ""))
         factors.append(answer.get("tokens", 0) / _tokens(request) or 1)
+
     if reported:
         _LOG.warning(
             "%s answered a test request; %s",
@@ -84,12 +86,16 @@ def preview_requests(plan: Plan, runs: Sequence[int], records: Sequence[Records]
             f"Missing runs: {len(runs):,}. A rehearsal without a server found no request to a language model."
         )
     name, (request, _) = next(iter(tests.items()))
-    chat = "\n\n".join(f"[{each['role']}]\n{each['content']}" for each in request["messages"])
-    chat = "".join(each if each.isprintable() or each == "\n" else " " for each in chat)
+    chat = "\n\n".join(f"[{message['role']}]\n{message['content']}" for message in request["messages"])
+    chat = "\n".join(map(_blank_unprintable, chat.split("\n")))
     return (
         f"The first question to {name}:\n\n{chat}\n\n{_estimate(sizes)}. It counts four characters as one token; "
         "some models need three times as many tokens. Nothing was sent."
     )
+
+
+def _blank_unprintable(line: str) -> str:
+    return "".join(letter if letter.isprintable() else " " for letter in line)
 
 
 def _sample_runs(
@@ -100,24 +106,28 @@ def _sample_runs(
     Return the expected requests and tokens of each run, and a request for each model. The flag of a
     request says whether the sweep will really send it.
     """
-    models = {
-        point: {label({"model": each.model, "server": each.server}) for each in found if each.needs_server}
-        for point, found in plan.points.speakers.items()
-    }
+    models: dict[int, set[str]] = {}
+    for point, speakers in plan.points.speakers.items():
+        served = [speaker for speaker in speakers if speaker.needs_server]
+        models[point] = {label({"model": speaker.model, "server": speaker.server}) for speaker in served}
+
     runs = [run for run in runs if models.get(run // plan.replicates)]
     # random places, because regular ones can meet the same level of a factor every time
     order = [runs[place] for place in np.random.default_rng(0).permutation(len(runs))]
-    sizes, tests = [], dict[str, tuple[Request, bool]]()
+
+    sizes = []
+    tests: dict[str, tuple[Request, bool]] = {}
     stops: set[str] = set()
     for number, run in enumerate(order):
         if number >= _SAMPLE and (stops or models[run // plan.replicates] <= tests.keys()):
             continue
         missing = _missing(plan, run, records, stops)
-        asked = [each for each in missing if label(each) in models[run // plan.replicates]]
+        asked = [request for request in missing if label(request) in models[run // plan.replicates]]
         if number < _SAMPLE:
             sizes.append((len(asked), sum(map(_tokens, asked))))
         for request in asked:
             tests.setdefault(label(request), (request, request is missing[0]))
+
     if stops:
         _LOG.warning(
             "the rehearsal stopped before your code could %s, so the sweep may need more requests than it found",
@@ -127,7 +137,7 @@ def _sample_runs(
 
 
 def _estimate(sizes: Any) -> str:
-    requests, tokens = (f"{max(float(f'{each:.2g}'), 1):,.0f}" for each in sizes.sum(axis=0))
+    requests, tokens = (f"{max(float(f'{total:.2g}'), 1):,.0f}" for total in sizes.sum(axis=0))
     noun = "run" if len(sizes) == 1 else "runs"
     return (
         f"{len(sizes):,} {noun} will need about {requests} requests with {tokens} tokens (a "
@@ -137,21 +147,23 @@ def _estimate(sizes: Any) -> str:
 
 def _tell_models(reported: dict[str, tuple[str, str]]) -> None:
     """Log the models that the servers report under other names. Each entry has the requested and the reported name."""
-    for name, (asked, found) in reported.items():
-        if found and not is_same_model(asked, found):
+    for name, (asked, answering) in reported.items():
+        if answering and not is_same_model(asked, answering):
             _LOG.warning(
                 "the server answers for %s with another model, %s; the results would have a wrong label, unless these "
                 "are two names of one model",
-                *(name, quote_value(found)),
+                *(name, quote_value(answering)),
             )
-        elif found not in ("", asked):
-            _LOG.warning("the server reports %s as %s", name, quote_value(found))
-    for found in sorted({found for _, found in reported.values() if found}):
-        if len(names := sorted({asked for asked, each in reported.values() if each == found})) > 1:
+        elif answering not in ("", asked):
+            _LOG.warning("the server reports %s as %s", name, quote_value(answering))
+
+    for model in sorted({answering for _, answering in reported.values() if answering}):
+        names = sorted({asked for asked, answering in reported.values() if answering == model})
+        if len(names) > 1:
             _LOG.warning(
                 "%s get the same model, %s, so the sweep cannot compare them",
                 " and ".join(names),
-                quote_value(found),
+                quote_value(model),
             )
 
 
@@ -165,8 +177,8 @@ class _Rehearsal(InMemory):
 
     def find(self, key: str) -> Answer | None:
         with suppress(InputError):
-            found = (each.find(key) for each in self._records)
-            return super().find(key) or next(filter(None, found), None)
+            answers = (records.find(key) for records in self._records)
+            return super().find(key) or next(filter(None, answers), None)
         return None
 
     def __str__(self) -> str:
@@ -186,7 +198,7 @@ def _missing(plan: Plan, run: int, records: Sequence[Records], stops: set[str]) 
                 plan.start(run).run()
         except SideEffectError as error:
             stops.add(error.find_action(str(error)))
-    return [_request_of(each) for each in stand_ins.answers.values()]
+    return [_request_of(answer) for answer in stand_ins.answers.values()]
 
 
 def _request_of(answer: Answer) -> Request:
@@ -203,11 +215,12 @@ def _stand_in(request: Request) -> str:
     def going_on(part: dict[str, Any]) -> dict[str, Any]:
         if not isinstance(part.get("enum"), list):
             return part
-        return {**part, "enum": [each for each in part["enum"] if each not in _ENDINGS] or part["enum"]}
+        moves = [move for move in part["enum"] if move not in _ENDINGS]
+        return {**part, "enum": moves or part["enum"]}
 
     return any_valid(json.loads(json.dumps(request), object_hook=going_on))
 
 
 def _tokens(request: Request) -> int:
     """Return the tokens of a request and its answer, if a token has four characters."""
-    return (sum(len(each["content"]) for each in request["messages"]) + len(_stand_in(request))) // 4
+    return (sum(len(message["content"]) for message in request["messages"]) + len(_stand_in(request))) // 4

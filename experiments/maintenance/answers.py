@@ -25,12 +25,13 @@ def find_lost_answers(folder: Path, manifest: Mapping[str, Any]) -> list[tuple[s
             damaged[name] += 1
         else:
             keys.add(line.partition(b" ")[0])
-    found = [(f"{ANSWERS}/{name}", "damaged", number) for name, number in damaged.items()]
+
+    lost = [(f"{ANSWERS}/{name}", "damaged", number) for name, number in damaged.items()]
     listed = manifest.get("answers")
-    if not found and isinstance(listed, int) and listed > len(keys):
+    if not lost and isinstance(listed, int) and listed > len(keys):
         name = f"{ANSWERS}/{PACKED}"
         return [(name, "damaged" if (folder / name).exists() else "missing", listed - len(keys))]
-    return found
+    return lost
 
 
 def packed(folder: Path, others: Sequence[Path] = ()) -> dict[str, int]:
@@ -38,7 +39,7 @@ def packed(folder: Path, others: Sequence[Path] = ()) -> dict[str, int]:
 
     The caller has the lock of the folder.
     """
-    if not any((each / ANSWERS).is_dir() for each in (folder, *others)):
+    if not any((source / ANSWERS).is_dir() for source in (folder, *others)):
         return {}
     return {"answers": AnswerFiles(folder).pack(map(AnswerFiles, others))}
 
@@ -66,8 +67,10 @@ def _check_same_prompts(folders: Sequence[Path]) -> None:
     """Raise InputError if one folder has an earlier set of prompts as its default, and another used a later set."""
     earliest = min(folders, key=lambda folder: AnswerFiles(folder).edition)
     known = SETS[: AnswerFiles(earliest).edition]
-    for folder in (folder for folder in folders if AnswerFiles(folder).edition > len(known)):
+    for folder in folders:
         answers = AnswerFiles(folder)
+        if answers.edition <= len(known):
+            continue
         sets = {(answers.find(key) or {}).get(PROMPT_SET) for key, _ in answers.intact()}
         if sets - {*known, ""}:  # the speaker of a user names no set
             raise InputError(

@@ -52,11 +52,14 @@ def grow(folder: Path, plan: Plan) -> bool:
     places = locate_points_in_larger_plan(folder, plan)
     if places is None:
         return False
+
     manifest, layout = read_manifest_and_layout(folder)
-    recorded, identity = manifest["identity"], json.loads(json.dumps(plan.identity()))
+    recorded = manifest["identity"]
     stored = get_stored_files(folder, manifest)
-    identity = stored.with_recorded_checksums(identity)
-    files = {path: stored.recorded_checksum(path, found) for path, found in plan.inputs.hash_files().items()}
+    identity = stored.with_recorded_checksums(json.loads(json.dumps(plan.identity())))
+    checksums = plan.inputs.hash_files()
+    files = {path: stored.recorded_checksum(path, checksum) for path, checksum in checksums.items()}
+
     numbers = np.arange(layout.total)
     numbers = places[numbers // layout.replicates] * plan.replicates + numbers % layout.replicates
     mend(folder, manifest, layout)
@@ -68,9 +71,10 @@ def grow(folder: Path, plan: Plan) -> bool:
             len(finished),
             plan.layout.total,
         )
+
     sessions = [
-        {**each, "runs": renumbered(each["runs"], numbers)}
-        for each in list_sessions_with_their_runs(manifest, finished)
+        {**session, "runs": renumbered(session["runs"], numbers)}
+        for session in list_sessions_with_their_runs(manifest, finished)
     ]
     described = json.loads(json.dumps(plan.description(), default=str))
     # other versions of accord can have other defaults, and all runs use those of the first session
@@ -89,6 +93,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     if not np.array_equal(places, np.arange(len(plan.design))):
         larger.pop("cautions", None)  # the store writes those of the new points
     larger.pop(EXPECTED_CAUTIONS_KEY, None)  # the larger sweep needs its own study to declare them
+
     old = shard_numbers(folder)
     named = replace(
         plan.layout,
@@ -107,7 +112,8 @@ def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] 
     The folder does not change. If it could grow, but a file of the user has changed, it is refused.
     """
     manifest, layout = read_manifest_and_layout(folder)
-    recorded, stored = manifest["identity"], get_stored_files(folder, manifest)
+    recorded = manifest["identity"]
+    stored = get_stored_files(folder, manifest)
     identity = stored.with_recorded_checksums(json.loads(json.dumps(plan.identity())))
     is_same = (
         not describe_identity_difference(recorded, identity)
@@ -119,6 +125,7 @@ def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] 
         return None
     if plan.listed_seeds[: layout.replicates] != layout.listed_seeds:
         return None
+
     paths = set(find_path_objects(plan.design.levels.values()))
     levels = unify_paths([recorded["factors"], identity["factors"]], paths)
     if "trade-range" not in manifest.get("corrections", ()):  # such runs never derived a range or a k
@@ -172,13 +179,14 @@ def _places(
     if "institution" in before and None not in old_levels.get("network", [None]):
         chosen = [_place_of_pairs(level, new_levels["institution"]) for level in old_levels["institution"]]
         before["institution"] = np.where(before["institution"] < 0, chosen, before["institution"])
-    if any((each < 0).any() for each in before.values()):
+    if any((indices < 0).any() for indices in before.values()):
         return None
+
     points = np.concatenate([_points(old, before), _points(new, after)], axis=1)
     _, codes = np.unique(points, axis=1, return_inverse=True)
     parts = np.split(codes.ravel(), [len(old)])
     # paired levels can have the same point several times
-    wanted, known = (each * len(codes) + _occurrence(each) for each in parts)
+    wanted, known = (part * len(codes) + _occurrence(part) for part in parts)
     order = np.argsort(known)
     places = order[np.minimum(np.searchsorted(known, wanted, sorter=order), len(known) - 1)]
     return places if np.array_equal(known[places], wanted) else None
@@ -196,7 +204,7 @@ def _points(design: Design, same: Mapping[str, NDArray[np.int64]]) -> NDArray[np
     """Return the place of each factor's level at each point. `same` has the first of several equal levels."""
     places = design.find_level_indices(np.arange(len(design)))
     constant = np.zeros(len(design), dtype=np.int64)  # for a design without factors
-    return np.stack([constant, *(same[factor][each] for factor, each in places.items())])
+    return np.stack([constant, *(same[factor][indices] for factor, indices in places.items())])
 
 
 def _same_levels(levels: Sequence[tuple[Any, Any]], among: Sequence[tuple[Any, Any]]) -> NDArray[np.int64]:
@@ -207,18 +215,16 @@ def _same_levels(levels: Sequence[tuple[Any, Any]], among: Sequence[tuple[Any, A
     known: dict[str, int] = {}
     for place, (value, _) in enumerate(among):
         known.setdefault(level_text(value), place)
-    found = [known.get(level_text(value), -1) for value, _ in levels]
+    places = [known.get(level_text(value), -1) for value, _ in levels]
     for place, (value, label) in enumerate(levels):
         # another version of accord can have more parameters
-        if found[place] < 0 and isinstance(value, Mapping):
-            same = (
-                number
-                for number, (other, name) in enumerate(among)
-                if unify_label(label) == unify_label(name)
-                and not difference(common(value, other), common(other, value))
-            )
-            found[place] = next(same, -1)
-    return np.array(found, dtype=np.int64)
+        if places[place] < 0 and isinstance(value, Mapping):
+            for number, (other, name) in enumerate(among):
+                has_same_label = unify_label(label) == unify_label(name)
+                if has_same_label and not difference(common(value, other), common(other, value)):
+                    places[place] = number
+                    break
+    return np.array(places, dtype=np.int64)
 
 
 def _occurrence(codes: NDArray[np.int64]) -> NDArray[np.int64]:
@@ -244,6 +250,8 @@ def _with_new_numbers(
         if frame != "runs":
             renamed[frame] = table.set_column(table.column_names.index("run"), "run", pa.array(runs))
             continue
-        own = table.drop_columns([name for name in old.settings_of(runs[:0]) if name in table.column_names])
-        renamed[frame] = pa.table({**new.settings_of(runs), **{name: own[name] for name in own.column_names}})
+        old_settings = [name for name in old.settings_of(runs[:0]) if name in table.column_names]
+        results = table.drop_columns(old_settings)
+        columns = {name: results[name] for name in results.column_names}
+        renamed[frame] = pa.table({**new.settings_of(runs), **columns})
     return renamed

@@ -32,11 +32,9 @@ def are_read_differently(folder: Path, layout: Layout, plan: Plan) -> bool:
         return False
     recorded = layout.columns["runs"]
     # a column can have got another meaning for other reasons
-    names = [
-        name
-        for name, column in plan.model.outcomes.items()
-        if name in recorded and recorded[name].meaning == column.meaning
-    ]
+    known = {name: column for name, column in plan.model.outcomes.items() if name in recorded}
+    names = [name for name, column in known.items() if recorded[name].meaning == column.meaning]
+
     for row, values in _samples(folder, layout, plan):
         with suppress(InputError):  # the sweep reports such errors itself
             scenario = plan.model.Scenario(**plan.constants, **values)
@@ -62,23 +60,24 @@ def _samples(folder: Path, layout: Layout, plan: Plan) -> Iterator[tuple[Mapping
     """Yield the first finished run with each input, and its levels as objects."""
     with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
         runs = read_frame(folder, "runs", layout)
-        factors = [each for each in plan.design.levels if each in layout.design.levels]
+        factors = [factor for factor in plan.design.levels if factor in layout.design.levels]
         labels = plan.layout.design.levels
-        levels = {
-            each: dict(zip(map(str, labels[each]), plan.design.levels[each], strict=True)) for each in factors
-        }
-        inputs = [each for each in plan.inputs.factors if each in factors]
+        levels = {}
+        for factor in factors:
+            levels[factor] = dict(zip(map(str, labels[factor]), plan.design.levels[factor], strict=True))
+
+        inputs = [factor for factor in plan.inputs.factors if factor in factors]
         firsts = runs[runs["status"] == "ok"].drop_duplicates(inputs or ["status"]).head(_MOST)
         for row in firsts.to_dict("records"):
             point = layout.design.point(row["run"] // layout.replicates)
-            if all(str(point[each]) in levels[each] for each in factors):
-                yield row, {each: levels[each][str(point[each])] for each in factors}
+            if all(str(point[factor]) in levels[factor] for factor in factors):
+                yield row, {factor: levels[factor][str(point[factor])] for factor in factors}
 
 
-def _differ(recorded: Any, found: Any) -> bool:
+def _differ(recorded: Any, repeated: Any) -> bool:
     """Return whether two values are different numbers."""
-    if not (isinstance(recorded, Real) and isinstance(found, Real)):
+    if not (isinstance(recorded, Real) and isinstance(repeated, Real)):
         return False
-    if math.isnan(recorded) or math.isnan(found):
-        return math.isnan(recorded) != math.isnan(found)
-    return not math.isclose(recorded, found, rel_tol=_CLOSE, abs_tol=_CLOSE)
+    if math.isnan(recorded) or math.isnan(repeated):
+        return math.isnan(recorded) != math.isnan(repeated)
+    return not math.isclose(recorded, repeated, rel_tol=_CLOSE, abs_tol=_CLOSE)

@@ -32,37 +32,32 @@ def read_column_meanings(folder: Path) -> dict[str, str]:
         columns = read_manifest_and_layout(folder)[1].columns
     except InputError:
         return {}
-    return {name: each.meaning for frame in ("runs", "steps") for name, each in columns[frame].items()}
+    return {name: column.meaning for frame in ("runs", "steps") for name, column in columns[frame].items()}
 
 
 def describe_changed_meanings(recorded: Mapping[str, str], plan: Plan) -> Iterator[str]:
     """Yield how the values in a folder differ from those of new runs. `recorded` has the meanings in the folder."""
-    if (
-        issubclass(plan.model, MesaModel)
-        and plan.record
-        and "between two steps" not in recorded.get("step", "")
-    ):
+    records_mesa_data = issubclass(plan.model, MesaModel) and plan.record
+    if records_mesa_data and "between two steps" not in recorded.get("step", ""):
         yield (
             "if the model collects data between two steps, or makes steps in its constructor, they number this data "
             "differently"
         )
     if "prices that traders quoted" in recorded.get("quotes", ""):
         yield "their traders estimated excess demand and did not exchange bids, so the prices differ if traders lie"
-    if (
-        "deals" in plan.record
-        and "outcome_count" in recorded
-        and "issue_NAME" not in recorded.get("deal", "issue_NAME")
-    ):
+
+    is_negotiation = "outcome_count" in recorded
+    deals_lack_issues = "issue_NAME" not in recorded.get("deal", "issue_NAME")
+    if is_negotiation and "deals" in plan.record and deals_lack_issues:
         yield "their deals have the issues only in the column outcome, and not in the columns issue_NAME"
-    if "outcome_count" in recorded and "first_party_gain" not in recorded:
+    if is_negotiation and "first_party_gain" not in recorded:
         yield "they lack first_party_gain, other_parties_gain and issue_NAME, so the means of these leave them out"
-    listed = (plan.model.witness_column if name == "witnesses" else name for name in PARTIES)
-    lists = [name for name in listed if name in recorded and "names" not in recorded[name]]
-    if (
-        "caught_quorum" in recorded
-        and "buyer 1" not in recorded["traitor_nodes"]
-        and _has_names(plan, "buyer 1")
-    ):
+
+    columns = (plan.model.witness_column if name == "witnesses" else name for name in PARTIES)
+    stored = [name for name in columns if name in recorded]
+    lists = [name for name in stored if "names" not in recorded[name]]
+    is_old_settlement = "caught_quorum" in recorded and "buyer 1" not in recorded["traitor_nodes"]
+    if is_old_settlement and _has_names(plan, "buyer 1"):
         lists = ["traitor_nodes", "witnesses"]  # the traders of a settlement got their names later
     if lists and _has_names(plan):
         yield f"they have node ids instead of names in {', '.join(lists)}"
@@ -76,7 +71,7 @@ def _has_names(plan: Plan, example: str | None = None) -> bool:
     places = plan.design.find_level_indices(np.arange(len(plan.design)))
     points = {0}
     for factor, levels in plan.design.levels.items():
-        if any(isinstance(each, Parameters) for each in levels):
+        if any(isinstance(level, Parameters) for level in levels):
             points |= {*np.unique(places[factor], return_index=True)[1].tolist()}
     with suppress(Exception):  # a run that cannot start has no names
         for point in sorted(points):

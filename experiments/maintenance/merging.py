@@ -75,16 +75,18 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
         raise InputError(
             f"{folder} has no parts of a sweep, such as {Part(1, 2).folder}; name their folders, or run a part first"
         )
+
     recover_folder(folder)
     known = [folder] if (folder / MANIFEST).exists() or shard_files(folder) else []
-    found = {source: read_manifest_and_layout(source) for source in known + sources}
-    (first, (manifest, layout)), *others = found.items()
+    contents = {source: read_manifest_and_layout(source) for source in known + sources}
+    (first, (manifest, layout)), *others = contents.items()
     for source, (other, _) in others:
         _check_same_sweep(first, manifest, source, other)
         warn_of_retyped_part(first, manifest, source, other)
     for source in sources:
         refuse_symbolic_links(source)  # their files are copied
-        check_intact(source, *found[source])
+        check_intact(source, *contents[source])
+
     lost = find_lost_answers(folder, manifest if known else {})
     if lost:
         name, problem, _ = lost[0]
@@ -93,46 +95,56 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
             f"restore it, or repair it with {format_shell_command('accord', 'resume', folder)}"
         )
     check_same_answers([folder, *sources])
+
     names = get_stored_files(first, manifest).name_levels_without_absolute_paths(layout.design)
     layout = replace(layout, names=names)
     folder.mkdir(parents=True, exist_ok=True)
     with Lock(folder):
         if known:
             mend(folder, manifest, layout)
+
         finished = np.zeros(layout.total, dtype=np.bool_)
         sessions: list[dict[str, Any]] = []
         counts: Counter[str] = Counter()
         with rewritten(folder, ()) as shards:
-            for source, (other, _) in found.items():
+            for source, (other, _) in contents.items():
                 numbers = np.where(finished, -1, np.arange(layout.total))
                 if source == folder:
                     runs, statuses = read_run_numbers_and_statuses(source, layout)
                 else:
                     runs, statuses = _add_runs(source, layout, finished, shards)
                     _add_files(source, folder)
-                own = [
-                    {**each, "runs": renumbered(each["runs"], numbers)}
-                    for each in list_sessions_with_their_runs(other, runs)
+                of_source = [
+                    {**session, "runs": renumbered(session["runs"], numbers)}
+                    for session in list_sessions_with_their_runs(other, runs)
                 ]
-                sessions += own if source == first else [each for each in own if each["runs"]]
+                if source != first:
+                    of_source = [session for session in of_source if session["runs"]]
+                sessions += of_source
                 counts.update(
                     status for status, is_new in zip(statuses, ~finished[runs], strict=True) if is_new
                 )
                 finished[runs] = True
-            whole = {name: each for name, each in manifest.items() if name != "part"}
+
+            whole = {name: value for name, value in manifest.items() if name != "part"}
             whole |= packed(folder, sources)
             if classes := read_given_classes(manifest, first):
                 whole["classes"] = [given.to_json(folder) for given in classes]
-            # the corrections that all parts include
-            whole["corrections"] = [
-                name
-                for name in manifest.get("corrections", ())
-                if all(name in other.get("corrections", ()) for other, _ in found.values())
-            ]
+            whole["corrections"] = _list_shared_corrections([other for other, _ in contents.values()])
             write_manifest(folder, {**whole, "sessions": sessions, "counts": dict(counts)}, shards.folder)
-    sizes = {each.part.of_how_many for _, each in found.values() if isinstance(each.part, Part)}
+
+    parts_of_sweep = [of_folder.part for _, of_folder in contents.values()]
+    sizes = {part.of_how_many for part in parts_of_sweep if isinstance(part, Part)}
     _report_missing(layout, finished, sizes)
     return Result(folder)
+
+
+def _list_shared_corrections(manifests: list[Any]) -> list[str]:
+    """Return the corrections that all parts include, in the order of the first part."""
+    shared = list(manifests[0].get("corrections", ()))
+    for manifest in manifests[1:]:
+        shared = [name for name in shared if name in manifest.get("corrections", ())]
+    return shared
 
 
 def _started_parts(folder: Path) -> list[Path]:
@@ -149,24 +161,22 @@ def _started_parts(folder: Path) -> list[Path]:
     return started
 
 
-def _check_same_sweep(one: Path, manifest: Any, source: Path, other: Any) -> None:
+def _check_same_sweep(first: Path, manifest: Any, source: Path, other: Any) -> None:
     """Raise InputError if two folders have runs of different sweeps."""
-    pairs = (one, manifest), (source, other)
+    pairs = (first, manifest), (source, other)
     identities = [
-        get_stored_files(folder, each).with_unix_checksums(each["identity"]) for folder, each in pairs
+        get_stored_files(folder, recorded).with_unix_checksums(recorded["identity"])
+        for folder, recorded in pairs
     ]
     identities = unify_paths(identities)
-    other_run, levels = (
-        describe_identity_difference(*identities),
-        [identity["factors"] for identity in identities],
-    )
+    other_run = describe_identity_difference(*identities)
+    levels = [identity["factors"] for identity in identities]
     can_derive = all("trade-range" in recorded.get("corrections", ()) for recorded in (manifest, other))
     if can_derive and not other_run and not difference(*with_former_defaults(levels)):
         other_run = difference(levels[0], levels[1], "factors")  # a given value differs from a derived one
+
     # without comparable checksums of the loaded code, the files decide
-    files = [
-        (each.get("source"), [part["source"] for part in each.get("parts", {}).values()]) for _, each in pairs
-    ]
+    files = [_list_code_checksums(manifest), _list_code_checksums(other)]
     is_script = manifest["plan"]["model"].startswith("__main__:")  # its other code can change
     are_files_edited = not (have_comparable_code_checksums(*identities) or is_script) and files[0] != files[1]
     if not other_run and (list_edited_user_code_names(identities) or are_files_edited):
@@ -175,15 +185,21 @@ def _check_same_sweep(one: Path, manifest: Any, source: Path, other: Any) -> Non
         other_run = f"{names[0]} differs, and your code reads it"
     if other_run:
         raise InputError(
-            f"{source} has runs of another sweep than {one}: {other_run}; merge the parts of one sweep"
+            f"{source} has runs of another sweep than {first}: {other_run}; merge the parts of one sweep"
         )
+
+
+def _list_code_checksums(manifest: Any) -> list[Any]:
+    """Return the checksums of the files with the user's model, and of those with the user's parts."""
+    return [manifest.get("source"), *(part["source"] for part in manifest.get("parts", {}).values())]
 
 
 def _add_runs(
     source: Path, layout: Layout, finished: NDArray[np.bool_], shards: NewShards
 ) -> tuple[NDArray[np.int64], list[str]]:
     """Add the runs of a folder that are not finished yet. Return the numbers and statuses of all its runs."""
-    runs, statuses = [np.zeros(0, dtype=np.int64)], []
+    runs = [np.zeros(0, dtype=np.int64)]
+    statuses = []
     for tables in read_shards(source, shard_numbers(source), layout):
         if "runs" in tables:
             runs.append(tables["runs"]["run"].to_numpy())
@@ -200,9 +216,10 @@ def _add_runs(
 
 def _add_files(source: Path, folder: Path) -> None:
     """Copy the copies of the user's files and networks from one folder to another."""
-    for path in sorted(each for name in ("files", NETWORKS) for each in (source / name).rglob("*")):
+    for path in sorted(file for name in ("files", NETWORKS) for file in (source / name).rglob("*")):
         if path.is_file() and not is_left_over(path.name):
-            copy, content = folder / path.relative_to(source), path.read_bytes()
+            copy = folder / path.relative_to(source)
+            content = path.read_bytes()
             if not copy.exists() or copy.read_bytes() != content:
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 write_file_atomically(copy, lambda file, content=content: file.write(content))  # type: ignore[misc]
@@ -216,10 +233,11 @@ def _report_missing(layout: Layout, finished: NDArray[np.bool_], sizes: set[int]
     if len(sizes) == 1:
         (total,) = sizes
         parts = [Part(number, total) for number in range(1, total + 1)]
-        open_ = [
+        unfinished = [
             str(part)
             for part in parts
             if not finished[part.runs(len(layout.design), layout.replicates)].all()
         ]
-        missing += f"; they belong to {'part' if len(open_) == 1 else 'the parts'} {', '.join(open_)}"
+        noun = "part" if len(unfinished) == 1 else "the parts"
+        missing += f"; they belong to {noun} {', '.join(unfinished)}"
     _LOG.warning(missing)

@@ -61,17 +61,20 @@ def check_same_corrections(
     """
     manifest, layout = read_manifest_and_layout(folder)
     is_mesa = issubclass(plan.model, MesaModel)
-    missing, is_unseated = _missing(manifest, plan), has_lost_control_seats(manifest)
+    missing = _missing(manifest, plan)
+    is_unseated = has_lost_control_seats(manifest)
     try:
         statuses = read_run_numbers_and_statuses(folder, layout)[1] if missing or is_unseated else []
     except InputError as error:
         reason, _, remedy = str(error).partition("; ")
         raise CannotContinueError(reason, remedy, folder) from error
-    kept = sum(status not in retry for status in statuses)
-    is_complete = kept >= plan.layout.wanted.sum()
+
+    kept_runs = sum(status not in retry for status in statuses)
+    is_complete = kept_runs >= plan.layout.wanted.sum()
     # only repeated runs show whether the recorded objects differ from the given ones by a harmless cache
-    if not kept or (is_complete and not overwrite and not plan.history.filled_copies):
+    if not kept_runs or (is_complete and not overwrite and not plan.history.filled_copies):
         return
+
     if is_unseated:
         raise _refusal(folder, CORRECTIONS["control-seats"])
     if has_ignored_entries(manifest):
@@ -83,23 +86,29 @@ def check_same_corrections(
     if needed:
         raise _refusal(folder, CORRECTIONS[min(needed)])
     warn_of_old_seeds(folder, layout, plan)
+
     missing = [correction for correction in missing if correction.model != OWN_CODE]
     if is_mesa and all(correction.model == MESA for correction in missing):
         if missing and (columns := collections_in(folder, layout)):
             _LOG.warning(
                 "%s has runs from before a correction of accord, which stored %s as text; only in new runs, %s; to "
                 "compute all runs again, repeat the sweep with another folder",
-                *(folder, ", ".join(columns), "; ".join(each.meaning for each in missing)),
+                *(folder, ", ".join(columns), "; ".join(correction.meaning for correction in missing)),
             )
         return
+
     scenarios = list(scenarios_of(plan))
-    for each in (correction for correction in missing if correction.model != MESA):
-        if (
-            are_read_differently(folder, layout, plan)
-            if each.model == ANY
-            else any(map(each.concerns, scenarios)) and may_show_symptom(folder, layout, each)
-        ):
-            raise _refusal(folder, each)
+    for correction in missing:
+        if correction.model == MESA:
+            continue
+        if correction.model == ANY:
+            is_affected = are_read_differently(folder, layout, plan)
+        else:
+            is_concerned = any(map(correction.concerns, scenarios))
+            is_affected = is_concerned and may_show_symptom(folder, layout, correction)
+        if is_affected:
+            raise _refusal(folder, correction)
+
     if "model_source" not in manifest["identity"]["code"]:  # all later commits record this key
         _LOG.warning(
             "%s has runs of the first commit of accord 0.1.0, whose errors accord cannot all detect; docs/upgrading.md "
@@ -130,40 +139,38 @@ def _refusal(folder: Path, correction: Correction[Any]) -> CannotContinueError:
 
 def _missing(manifest: Mapping[str, Any], plan: Plan) -> list[Correction[Any]]:
     """Return the corrections of a plan's model and frames that the runs in a folder lack."""
-    models = (
-        [OWN_CODE, MESA]
-        if issubclass(plan.model, MesaModel)
-        else [OWN_CODE, get_public_name(plan.model), ANY, FILES]
-    )
+    if issubclass(plan.model, MesaModel):
+        models = [OWN_CODE, MESA]
+    else:
+        models = [OWN_CODE, get_public_name(plan.model), ANY, FILES]
     if issubclass(plan.model, SocietyRun):
         models.append(SOCIETY)
     kind: type = getattr(plan.model, "mesa_class", plan.model)
     if sum("stop_from_outside" in vars(base) for base in kind.__mro__) > 1:
         models.append(NESTED)
-    given = {*plan.constants, *plan.design.levels}
-    if MESA in models and inspect_constructor(kind).depends_on_default_scenario(given):
+    parameters = {*plan.constants, *plan.design.levels}
+    if MESA in models and inspect_constructor(kind).depends_on_default_scenario(parameters):
         models.append(DEFAULT_SCENARIO)
-    return [
-        correction
-        for name, correction in CORRECTIONS.items()
-        if name not in manifest.get("corrections", ())
-        and correction.covers_any(models)
-        and correction.frame in ("", *plan.record)
-    ]
+
+    included = manifest.get("corrections", ())
+    lacking = [correction for name, correction in CORRECTIONS.items() if name not in included]
+    of_model = [correction for correction in lacking if correction.covers_any(models)]
+    return [correction for correction in of_model if correction.frame in ("", *plan.record)]
 
 
 def collections_in(folder: Path, layout: Layout) -> list[str]:
     """Return the reporters whose texts look like collections, and "tables" if a table has such texts."""
-    found = set()
+    names = set()
     with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
         for tables in read_shards(folder, shard_numbers(folder), layout):
             for frame, table in tables.items():
                 if frame == "tables":
-                    found |= {frame} if _has(table["columns"], _COLLECTION_IN_TABLE) else set()
+                    if _has(table["columns"], _COLLECTION_IN_TABLE):
+                        names.add(frame)
                     continue
                 reporters = {*table.column_names} - layout.columns[frame].keys()
-                found |= {name for name in reporters if _has(table[name], _COLLECTION)}
-    return sorted(found)
+                names |= {name for name in reporters if _has(table[name], _COLLECTION)}
+    return sorted(names)
 
 
 def _has(column: pa.ChunkedArray, pattern: str) -> bool:
@@ -176,12 +183,11 @@ def scenarios_of(plan: Plan) -> Iterator[Any]:
     if len(points) > _MOST:
         places = plan.design.find_level_indices(points)
         varied = [
-            each
-            for each, levels in plan.design.levels.items()
+            factor
+            for factor, levels in plan.design.levels.items()
             if isinstance(levels[0], Parameters | str | None)
         ]
-        points = np.unique(
-            np.concatenate([[0], *(np.unique(places[each], return_index=True)[1] for each in varied)])
-        )
+        firsts = [np.unique(places[factor], return_index=True)[1] for factor in varied]
+        points = np.unique(np.concatenate([[0], *firsts]))
     for point in points.tolist():
         yield plan.model.Scenario(**plan.constants, **plan.design.point(point))

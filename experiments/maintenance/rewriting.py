@@ -78,22 +78,23 @@ class NewShards:
         if "runs" not in tables:
             return
         self._waiting.append(tables)
-        runs = sum(len(each["runs"]) for each in self._waiting)
-        size = sum(table.nbytes for each in self._waiting for table in each.values())
+        runs = sum(len(added["runs"]) for added in self._waiting)
+        size = sum(table.nbytes for added in self._waiting for table in added.values())
         if runs >= SHARD_RUNS or size >= _SHARD_BYTES:
             self.write()
 
     def write(self) -> None:
         """Write a shard with the runs that were added since the last one."""
-        if self._waiting:
-            frames = [frame for frame in FRAMES if any(frame in each for each in self._waiting)]
-            write_tables(
-                self.folder,
-                self._number,
-                {frame: joined([each[frame] for each in self._waiting if frame in each]) for frame in frames},
-            )
-            self._number += 1
-            self._waiting = []
+        if not self._waiting:
+            return
+        tables = {}
+        for frame in FRAMES:
+            pieces = [added[frame] for added in self._waiting if frame in added]
+            if pieces:
+                tables[frame] = joined(pieces)
+        write_tables(self.folder, self._number, tables)
+        self._number += 1
+        self._waiting = []
 
 
 @contextmanager
@@ -111,11 +112,15 @@ def rewritten(folder: Path, replaced: Collection[int]) -> Iterator[NewShards]:
         shards = NewShards(draft, max(shard_files(folder), default=-1) + 1)
         yield shards
         shards.write()
+
         names = [journal_file(number) for number in replaced]
         names += [shard_file(frame, number) for frame in FRAMES for number in replaced]
-        kept = {name: each for name, each in recorded_checksums(folder).items() if name not in names}
-        write_checksums(draft, {**kept, **recorded_checksums(draft)})
-        order = "\n".join([*(f"{_digest(each)}  {each.name}" for each in _new_files(draft)), *names])
+        recorded = recorded_checksums(folder)
+        remaining = {name: checksum for name, checksum in recorded.items() if name not in names}
+        write_checksums(draft, {**remaining, **recorded_checksums(draft)})
+
+        new_files = [f"{_digest(path)}  {path.name}" for path in _new_files(draft)]
+        order = "\n".join([*new_files, *names])
         text = f"{_checksum(order)}\n{order}"
         for name in _REPLACED:
             write_file_atomically(draft / name, lambda file: file.write(text.encode()))
@@ -128,7 +133,7 @@ def rewritten(folder: Path, replaced: Collection[int]) -> Iterator[NewShards]:
 
 def write_checksums(folder: Path, checksums: Mapping[str, str]) -> None:
     """Replace the recorded checksums of a folder."""
-    text = "".join(f"{each}  {name}\n" for name, each in checksums.items())
+    text = "".join(f"{checksum}  {name}\n" for name, checksum in checksums.items())
     write_file_atomically(folder / CHECKSUMS, lambda file: file.write(text.encode()))
 
 
@@ -144,17 +149,18 @@ def compact(folder: Path, layout: "Layout") -> None:
             for name in names - {journal_file(number)}:
                 files[name.partition("-")[0]][number] = pq.read_metadata(folder / name)
                 sizes[number] += (folder / name).stat().st_size
-    small = {
-        number
-        for number, each in files["runs"].items()
-        if sizes[number] < _SMALL and each.num_rows < SHARD_RUNS // 2
-    }
+
+    small = set()
+    for number, metadata in files["runs"].items():
+        if sizes[number] < _SMALL and metadata.num_rows < SHARD_RUNS // 2:
+            small.add(number)
     chosen = small if len(small) >= _MANY else set()
     empty = {}
-    for frame, found in files.items():
-        schemas = {number: each.schema.to_arrow_schema() for number, each in found.items()}
-        empty[frame] = joined([each.empty_table() for each in schemas.values()])
-        chosen |= {number for number, each in schemas.items() if each != empty[frame].schema}
+    for frame, by_number in files.items():
+        schemas = {number: metadata.schema.to_arrow_schema() for number, metadata in by_number.items()}
+        empty[frame] = joined([schema.empty_table() for schema in schemas.values()])
+        chosen |= {number for number, schema in schemas.items() if schema != empty[frame].schema}
+
     if chosen:
         with rewritten(folder, chosen) as shards:
             for tables in read_shards(folder, sorted(chosen), layout):
@@ -164,9 +170,9 @@ def compact(folder: Path, layout: "Layout") -> None:
 def forget_runs(folder: Path, statuses: Collection[str], layout: "Layout") -> None:
     """Remove the runs with the given statuses, so that they are repeated. The caller has the lock of the folder."""
     numbers = [
-        each
-        for each in shard_numbers(folder)
-        if not set(statuses).isdisjoint(read_runs(folder, each, layout)[1])
+        number
+        for number in shard_numbers(folder)
+        if not set(statuses).isdisjoint(read_runs(folder, number, layout)[1])
     ]
     if not numbers:
         return
@@ -174,11 +180,11 @@ def forget_runs(folder: Path, statuses: Collection[str], layout: "Layout") -> No
         for tables in read_shards(folder, numbers, layout):
             runs = tables["runs"]
             forgotten = runs.filter(pc.is_in(runs["status"], pa.array(sorted(statuses), pa.string())))["run"]
-            kept = {
+            remaining = {
                 frame: table.filter(pc.invert(pc.is_in(table["run"], forgotten)))
                 for frame, table in tables.items()
             }
-            shards.add({frame: table for frame, table in kept.items() if len(table)})
+            shards.add({frame: table for frame, table in remaining.items() if len(table)})
 
 
 def complete(folder: Path) -> None:
@@ -211,8 +217,8 @@ def _replace(folder: Path) -> None:
 
 def _new_files(draft: Path) -> list[Path]:
     """Return the files that replace others, with the checksums first. Files of other names are never moved."""
-    paths = sorted(draft.iterdir(), key=lambda each: (each.name != CHECKSUMS, each.name))
-    return [each for each in paths if _is_replaceable(each.name)]
+    paths = sorted(draft.iterdir(), key=lambda path: (path.name != CHECKSUMS, path.name))
+    return [path for path in paths if _is_replaceable(path.name)]
 
 
 def _is_replaceable(name: str) -> bool:
@@ -227,22 +233,26 @@ def _order(ready: Path) -> tuple[dict[str, str], list[str]] | None:
         if (ready / name).is_file()
     ]
     parts = [text.partition("\n") for text in texts]
-    order = next((each for checksum, _, each in parts if checksum == _checksum(each)), None)
+    order = next((rest for checksum, _, rest in parts if checksum == _checksum(rest)), None)
     if order is None:
         if len(texts) != 1 or len(parts[0][0]) == len(_checksum("")):
             return None
         order = texts[0]  # earlier versions wrote one file without a checksum
+
     lines = order.split("\n")
     pairs = (line.split("  ", 1) for line in lines if "  " in line)
     # the folder may be of unknown origin, so only names of shards are deleted
     replaced = [line for line in lines if shard_number(line) is not None]
-    return {name: each for each, name in pairs if _is_replaceable(name)}, replaced
+    return {name: checksum for checksum, name in pairs if _is_replaceable(name)}, replaced
 
 
 def _is_intact(ready: Path) -> bool:
     """Return whether all new files are complete and unchanged."""
     order = _order(ready)
-    return order is not None and all(_is_unchanged(ready / name, each) for name, each in order[0].items())
+    if order is None:
+        return False
+    checksums, _ = order
+    return all(_is_unchanged(ready / name, checksum) for name, checksum in checksums.items())
 
 
 def _is_unchanged(path: Path, checksum: str) -> bool:

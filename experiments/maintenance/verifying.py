@@ -117,57 +117,57 @@ def verify(folder: Path | str) -> list[Fault]:
     """
     folder = Path(folder)
     is_many = is_question(folder)
-    found, has_runs = _verify_question(folder) if is_many else _verify_sweep(folder)
-    if not found and not has_runs:
+    problems, has_runs = _verify_question(folder) if is_many else _verify_sweep(folder)
+    if not problems and not has_runs:
         way_out = (
             "the call that made this folder" if is_many else format_shell_command("accord", "resume", folder)
         )
         raise InputError(
             f"{folder} has no finished runs, so there is nothing to verify; compute them with {way_out}"
         )
+
     if without := unchecked_files(folder):
+        more = f" and {len(without) - 3} more files" if len(without) > 3 else ""
         _LOG.warning(
             "%s: accord can read %s%s, but cannot check the values, because earlier versions wrote no checksums",
-            *(
-                folder,
-                ", ".join(without[:3]),
-                f" and {len(without) - 3} more files" if len(without) > 3 else "",
-            ),
+            *(folder, ", ".join(without[:3]), more),
         )
-    return found
+    return problems
 
 
 def _verify_sweep(folder: Path) -> tuple[list[Fault], bool]:
     """Return the faults of a sweep, and whether it has finished runs. The runs are only read if there is no fault."""
     manifest, layout = read_manifest_and_layout(folder)
-    found = [
+    problems = [
         *faults(folder, manifest, layout),
         *_faulty_answers(folder, manifest),
         *_faulty_copies(folder, manifest),
     ]
     report_stray_shard_files(folder)
-    return found, not found and len(read_run_numbers_and_statuses(folder, layout)[0]) > 0
+    return problems, not problems and len(read_run_numbers_and_statuses(folder, layout)[0]) > 0
 
 
 def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
     """Return the faults of a question and of its sweeps, and whether one of them has finished runs."""
-    found, has_runs = _faults_of_question(folder), False
+    problems = _faults_of_question(folder)
+    has_runs = False
     for name in sweeps_in(folder):
         try:
-            own, is_started = _verify_sweep(folder / name)
+            of_sweep, is_started = _verify_sweep(folder / name)
         except InputError as error:  # the other sweeps are still checked
             _LOG.warning("%s", error)
-            own, is_started = [Fault(-1, "", "damaged")], False
+            is_started = False
+            of_sweep = [Fault(-1, "", "damaged")]
             if not (folder / name / MANIFEST).exists():
-                own = [Fault(-1, MANIFEST, "missing")]
-        found += [replace(each, file=f"{name}/{each.file}", sweep=name) for each in own]
+                of_sweep = [Fault(-1, MANIFEST, "missing")]
+        problems += [replace(fault, file=f"{name}/{fault.file}", sweep=name) for fault in of_sweep]
         has_runs |= is_started
-    return found, has_runs
+    return problems, has_runs
 
 
 def _faults_of_question(folder: Path) -> list[Fault]:
     """Return the faulty JSON files of a question, and the sweeps that are missing before later ones."""
-    found = [] if (folder / QUESTION).exists() else [Fault(-1, QUESTION, "missing")]
+    problems = [] if (folder / QUESTION).exists() else [Fault(-1, QUESTION, "missing")]
     proposals = sorted(
         path for path in folder.glob("search/*.json") if re.fullmatch(r"\d+-\d+(-deadlocks)?", path.stem)
     )
@@ -177,16 +177,23 @@ def _faults_of_question(folder: Path) -> list[Fault]:
         except InputError:
             is_intact = False
         if not is_intact:
-            found.append(Fault(-1, path.relative_to(folder).as_posix(), "damaged"))
+            problems.append(Fault(-1, path.relative_to(folder).as_posix(), "damaged"))
+
     names = sweeps_in(folder)
-    rounds = {int(each[1]) for name in names if (each := re.match(r"rounds/(\d+)", name))}
-    missing = [f"rounds/{number - 1:03}*" for number in sorted(rounds) if number and number - 1 not in rounds]
+    matches = (re.match(r"rounds/(\d+)", name) for name in names)
+    rounds = {int(match[1]) for match in matches if match}
+    previous = {number - 1 for number in rounds if number}
+    missing = [f"rounds/{number:03}*" for number in sorted(previous - rounds)]
+
     # an attack writes its proposals before it simulates them, and its stages follow each other
-    batches = [f"search/{each.stem}" for each in proposals]
+    batches = [f"search/{path.stem}" for path in proposals]
     stages = {re.split("[-/]", name)[0] for name in names}
-    missing += [name for name in batches[: None if "selection" in stages else -1] if name not in names]
-    missing += [f"{one}*" for one, later in pairwise(_STAGES) if later in stages and one not in stages]
-    return found + [Fault(-1, name, "missing") for name in missing]
+    simulated = batches if "selection" in stages else batches[:-1]
+    missing += [name for name in simulated if name not in names]
+    for stage, later in pairwise(_STAGES):
+        if later in stages and stage not in stages:
+            missing.append(f"{stage}*")
+    return problems + [Fault(-1, name, "missing") for name in missing]
 
 
 def check_question(folder: Path) -> None:
@@ -204,8 +211,9 @@ def check_question(folder: Path) -> None:
 def unchecked_files(folder: Path) -> list[str]:
     """Return the files of shards that have no recorded checksum, also those in the sweeps of a question."""
     if is_question(folder):
-        return [f"{name}/{each}" for name in sweeps_in(folder) for each in unchecked_files(folder / name)]
-    names = {name for each in shard_files(folder).values() for name in each if name.endswith(".parquet")}
+        return [f"{name}/{file}" for name in sweeps_in(folder) for file in unchecked_files(folder / name)]
+    files = (name for of_shard in shard_files(folder).values() for name in of_shard)
+    names = {name for name in files if name.endswith(".parquet")}
     return sorted(names - recorded_checksums(folder).keys())
 
 
@@ -217,14 +225,14 @@ def check_runs(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> Non
 def check_intact(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     """Raise InputError if a shard or journal is faulty, or if a copy of a user's file is damaged."""
     check_runs(folder, manifest, layout)
-    _refuse(folder, [each for each in _faulty_copies(folder, manifest) if each.problem == "damaged"])
+    _refuse(folder, [fault for fault in _faulty_copies(folder, manifest) if fault.problem == "damaged"])
 
 
-def _refuse(folder: Path, found: Sequence[Fault]) -> None:
-    if found:
-        more = f", and {len(found) - 1} more files are faulty" if len(found) > 1 else ""
+def _refuse(folder: Path, problems: Sequence[Fault]) -> None:
+    if problems:
+        more = f", and {len(problems) - 1} more files are faulty" if len(problems) > 1 else ""
         raise InputError(
-            f"{folder / found[0].file} is {found[0].problem}{more}; repair it with "
+            f"{folder / problems[0].file} is {problems[0].problem}{more}; repair it with "
             f"{format_shell_command('accord', 'resume', folder)}"
         )
 
@@ -235,12 +243,13 @@ def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
     The logger "accord" names them. The caller has the lock of the folder.
     """
     report_stray_shard_files(folder)
-    found = faults(folder, manifest, layout)
-    for fault in found:
+    problems = faults(folder, manifest, layout)
+    for fault in problems:
         what = fault.lost or "the runs of this shard"
         _LOG.warning("%s is %s; %s must be repeated", folder / fault.file, fault.problem, what)
+
     removed = set()
-    for fault in found:
+    for fault in problems:
         journal = folder / journal_file(fault.number)
         if fault.problem == "duplicated":
             retry_while_in_use(journal.unlink, missing_ok=True)
@@ -255,15 +264,15 @@ def mend(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> None:
 
 def _remove(folder: Path, numbers: Collection[int]) -> None:
     """Delete the files of shards, and their checksums."""
-    names = [name for number, each in shard_files(folder).items() if number in numbers for name in each]
+    shards = [of_shard for number, of_shard in shard_files(folder).items() if number in numbers]
+    names = [name for of_shard in shards for name in of_shard]
     # a shard without its file of runs is not valid, so delete this file first
-    for name in sorted(names, key=lambda each: not each.startswith("runs-")):
+    for name in sorted(names, key=lambda name: not name.startswith("runs-")):
         if name.endswith(".parquet"):  # if the journal still exists, it has the runs
             retry_while_in_use((folder / name).unlink)
     recorded = recorded_checksums(folder)
-    write_checksums(
-        folder, {name: each for name, each in recorded.items() if shard_number(name) not in numbers}
-    )
+    remaining = {name: checksum for name, checksum in recorded.items() if shard_number(name) not in numbers}
+    write_checksums(folder, remaining)
 
 
 def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fault]:
@@ -272,35 +281,37 @@ def faults(folder: Path, manifest: Mapping[str, Any], layout: Layout) -> list[Fa
     files = shard_files(folder)
     for name in recorded:
         files.setdefault(shard_number(name) or 0, set()).add(name)
-    frames = sorted({each if each in FRAMES else "parties" for each in manifest["plan"]["record"]})
+    frames = sorted({frame if frame in FRAMES else "parties" for frame in manifest["plan"]["record"]})
+
     seen = np.zeros(layout.total, dtype=np.bool_)  # for each run, whether a shard or journal has it
-    found = []
+    problems = []
     # if a shard and its copy have the same runs, the shard with a checksum is the original
-    for number in sorted(files, key=lambda each: (shard_file("runs", each) not in recorded, each)):
+    for number in sorted(files, key=lambda shard: (shard_file("runs", shard) not in recorded, shard)):
         name = shard_file("runs", number)
         if journal_file(number) in files[number] and not (folder / name).exists():
             name = journal_file(number)
             pieces = list(examined(folder / name))
             damaged = [piece for piece, is_intact in pieces if not is_intact]
             if damaged:
-                found.append(Fault(number, name, "damaged", _lost_runs(damaged)))
+                problems.append(Fault(number, name, "damaged", _lost_runs(damaged)))
             runs, _ = runs_in([piece for piece, is_intact in pieces if is_intact], folder / name, layout)
         elif fault := _fault(folder, number, files[number]):
-            found.append(fault)
+            problems.append(fault)
             continue
         else:
             runs, _ = read_runs(folder, number, layout)
-            needed = (shard_file(each, number) for each in frames if has_rows(folder, each, number, layout))
-            missing = next((each for each in needed if not (folder / each).exists()), None)
+            with_rows = (frame for frame in frames if has_rows(folder, frame, number, layout))
+            needed = (shard_file(frame, number) for frame in with_rows)
+            missing = next((file for file in needed if not (folder / file).exists()), None)
             if missing and not seen[runs].any():
-                found.append(Fault(number, missing, "missing"))
+                problems.append(Fault(number, missing, "missing"))
                 continue
         if seen[runs].any():
-            found.append(Fault(number, name, "duplicated"))
+            problems.append(Fault(number, name, "duplicated"))
         seen[runs] = True
-    if not found:
-        found += _lost(folder, manifest, int(seen.sum()))
-    return sorted(found, key=lambda each: each.number)
+    if not problems:
+        problems += _lost(folder, manifest, int(seen.sum()))
+    return sorted(problems, key=lambda fault: fault.number)
 
 
 def _lost(folder: Path, manifest: Mapping[str, Any], number: int) -> Iterator[Fault]:
@@ -310,7 +321,7 @@ def _lost(folder: Path, manifest: Mapping[str, Any], number: int) -> Iterator[Fa
         yield Fault(-1, "runs-*.parquet", "missing", f"{listed - number} finished runs")
     # a session has a journal until it ends, and the next session lists the runs of a killed one
     last = manifest["sessions"][-1] if manifest["sessions"] else {"runs": ()}
-    has_journal = any(journal_file(each) in names for each, names in shard_files(folder).items())
+    has_journal = any(journal_file(shard) in names for shard, names in shard_files(folder).items())
     if last.get("finished") is None and "runs" not in last and not has_journal:
         yield Fault(-1, "journal-*", "missing", "an unknown number of runs")
 
@@ -328,8 +339,8 @@ def _fault(folder: Path, number: int, names: Collection[str]) -> Fault | None:
 
 def _lost_runs(pieces: Iterable[bytes]) -> str:
     """Return how many runs were in the damaged pieces of a journal, if their headers show it."""
-    counts = [count_runs(each) for each in pieces]
-    number = sum(each or 0 for each in counts)
+    counts = [count_runs(piece) for piece in pieces]
+    number = sum(count or 0 for count in counts)
     if None in counts:
         return f"at least {number} runs" if number else "an unknown number of runs"
     return "1 run" if number == 1 else f"{number} runs"
@@ -348,19 +359,17 @@ def _faulty_copies(folder: Path, manifest: Mapping[str, Any]) -> Iterator[Fault]
     expected = {}
     if "files" in manifest:  # 4da5140 made no copies
         for path, checksum in stored.checksums.items():
-            original = Path(path).expanduser()
+            copy = stored.copy(path)
             # large files have no copy
-            if (
-                stored.copy(path).exists()
-                or not has_checksum(path, checksum)
-                or original.stat().st_size <= LIMIT
-            ):
-                expected[stored.copy(path)] = checksum
+            needs_copy = copy.exists() or not has_checksum(path, checksum)
+            if needs_copy or Path(path).expanduser().stat().st_size <= LIMIT:
+                expected[copy] = checksum
+
     parts = [*manifest.get("parts", {}).values(), *manifest.get("classes", ())]
-    for source in (manifest.get("source") or {}, *(each["source"] for each in parts)):
-        expected |= {
-            locate_source_copies(folder.absolute(), source) / key: each for key, each in source.items()
-        }
+    for source in (manifest.get("source") or {}, *(part["source"] for part in parts)):
+        for key, checksum in source.items():
+            expected[locate_source_copies(folder.absolute(), source) / key] = checksum
+
     for copy, checksum in sorted(expected.items()):
         if not has_checksum(str(copy), checksum):
             name = copy.relative_to(folder.absolute()).as_posix()

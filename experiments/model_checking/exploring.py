@@ -42,7 +42,7 @@ from .exploration import Answer, Exploration
 
 __all__ = ["Answer", "Exploration", "explore"]
 
-_NAMES = tuple(each.name for each in PROPERTIES)
+_NAMES = tuple(promise.name for promise in PROPERTIES)
 _LIVE = "termination"
 _OF_LOCKS = ("agreement", "progress", "fairness")
 _MOST_PARTIES = 100
@@ -111,13 +111,13 @@ def explore(
     for name, limit in (("max_states", max_states), ("time_limit", time_limit)):
         if limit is not None and not limit > 0:
             raise InputError(f"{name}={limit} must be greater than 0; leave it out for the default")
+
     budget = Budget(max_states, inf if time_limit is None else time_limit)
     protocol, conduct, placement = import_classes_and_rename_levels((protocol, conduct, placement))
-    entry = (
-        OWN.get(name := parse_text_form(protocol)[0], locks.get(name))
-        if isinstance(protocol, str)
-        else protocol
-    )
+    entry: Any = protocol
+    if isinstance(protocol, str):
+        name = parse_text_form(protocol)[0]
+        entry = OWN.get(name, locks.get(name))
     if isinstance(entry, type) and issubclass(entry, Lock):
         protocol = locks.choose(protocol)
     if isinstance(protocol, Lock):
@@ -125,22 +125,22 @@ def explore(
             raise InputError(
                 f"{protocol} is a lock, and its threads have no inputs and no faults; give only the number of threads"
             )
-        return _by_operations(
-            protocol, 2 if n is None else n, _choose_properties(properties, _OF_LOCKS), budget
-        )
+        threads = 2 if n is None else n
+        return _by_operations(protocol, threads, _choose_properties(properties, _OF_LOCKS), budget)
+
     chosen = _choose_properties(properties, _NAMES)
     named = inputs if isinstance(inputs, str) else None
     if named not in (None, "all"):
         raise InputError(f"inputs={quote_value(inputs)} must be one number for each party, or all")
-    given = None if inputs is None or isinstance(inputs, str) else tuple(inputs)
+    given_inputs = None if inputs is None or isinstance(inputs, str) else tuple(inputs)
     if n is None:
-        n = 3 if given is None else len(given)
+        n = 3 if given_inputs is None else len(given_inputs)
     if not 1 <= n <= _MOST_PARTIES:
         bound = "at least 1" if n < 1 else f"at most {_MOST_PARTIES}"
         raise InputError(f"n={n} must be {bound}; use a small number of parties, such as n=3")
-    if given is not None and len(given) != n:
+    if given_inputs is not None and len(given_inputs) != n:
         raise InputError(
-            f"inputs={list(given)}: there are {len(given)} inputs for n={n} parties; give {n} inputs"
+            f"inputs={list(given_inputs)}: there are {len(given_inputs)} inputs for n={n} parties; give {n} inputs"
         )
     if not 0 <= crashes < n:
         raise InputError(
@@ -150,29 +150,30 @@ def explore(
         raise InputError(
             f"crashes={crashes}, traitors={traitors}: a traitor can also stop; use only traitors"
         )
-    made: Protocol = protocols.choose(protocol)
-    if isinstance(made, Agents):
+
+    algorithm: Protocol = protocols.choose(protocol)
+    if isinstance(algorithm, Agents):
         raise InputError(
-            f"{made} is a class of agents, whose states accord cannot compare; sweep it in the model generals, or "
+            f"{algorithm} is a class of agents, whose states accord cannot compare; sweep it in the model generals, or "
             "derive a class from accord.agents.Protocol"
         )
 
     set_up = max(crashes, traitors) if f is None else f
     faults = _describe_faults(crashes, traitors, conduct, placement)
-    timing = "within a round" if made.timing is Timing.SYNCHRONOUS else "at any time"
+    timing = "within a round" if algorithm.timing is Timing.SYNCHRONOUS else "at any time"
     conditions = f"{n} parties, {faults}, f={set_up}, messages arrive {timing}"
 
     def explored(vector: tuple[Value, ...], budget: Budget) -> Exploration:
         model = Generals(
             network=f"complete(n={n})",
-            protocol=made,
+            protocol=algorithm,
             initial=f"given(values={list(vector)})",
             traitors=traitors,
             conduct=conduct if traitors else "crash(at=1)",
             placement=placement,
             f=set_up,
             # if only liveness relies on a bound for delays, safety is explored without a bound
-            channel="exponential" if made.timing is Timing.EVENTUAL else "constant",
+            channel="exponential" if algorithm.timing is Timing.EVENTUAL else "constant",
             allow_below_bound=True,
             rng=0,
         )
@@ -180,21 +181,21 @@ def explore(
             raise InputError(
                 f"conduct={conduct}: the explorer needs traitors from the start; use another conduct"
             )
-        if has_rounds(made) and not traitors and crashes <= model.scenario.tolerated(n):
-            found = _by_rounds(model, chosen, budget)
+        if has_rounds(algorithm) and not traitors and crashes <= model.scenario.tolerated(n):
+            exploration = _by_rounds(model, chosen, budget)
         else:
-            found = _by_events(model, chosen, crashes, budget)
+            exploration = _by_events(model, chosen, crashes, budget)
         answers = {
-            name: replace(each, inputs=() if each.result == "proved" else vector)
-            for name, each in found.items()
+            name: replace(answer, inputs=() if answer.result == "proved" else vector)
+            for name, answer in exploration.items()
         }
-        return replace(found, answers=answers, inputs=(vector,), conditions=conditions)
+        return replace(exploration, answers=answers, inputs=(vector,), conditions=conditions)
 
-    if given is not None:
-        return explored(given, budget)
+    if given_inputs is not None:
+        return explored(given_inputs, budget)
     # in a broadcast, only the input of party 0 matters
-    count = 1 if made.problem is Problem.BROADCAST else n
-    vectors = ((*each, *(1,) * (n - count)) for each in product((0, 1), repeat=count))
+    count = 1 if algorithm.problem is Problem.BROADCAST else n
+    vectors = ((*bits, *(1,) * (n - count)) for bits in product((0, 1), repeat=count))
     with catch_warnings():
         filterwarnings("ignore", "initial=", NoEffectWarning)  # the user did not choose these inputs
         return _with_many_inputs((0, *(1,) * (n - 1)), vectors, explored, budget, whole=bool(named))
@@ -212,29 +213,34 @@ def _with_many_inputs(
 
     If not `whole`, the other vectors only count if the search visits all their states within `_STATES` states.
     """
-    end, parts = monotonic() + budget.seconds, [explored(first, budget)]
+    end = monotonic() + budget.seconds
+    parts = [explored(first, budget)]
+
+    def has_failed(name: str) -> bool:
+        return any(part[name].result in ("violated", "infinite run") for part in parts)
+
     for vector in vectors:
-        answers = [[part[name].result in ("violated", "infinite run") for part in parts] for name in parts[0]]
-        if all(map(any, answers)) or parts[-1].stopped:
+        if all(map(has_failed, parts[0])) or parts[-1].stopped:
             break  # other inputs can change no answer, or there is no budget
         if vector == first:
             continue
-        left = (budget.states if whole else min(budget.states, _STATES)) - sum(part.states for part in parts)
+        most_states = budget.states if whole else min(budget.states, _STATES)
+        left = most_states - sum(part.states for part in parts)
         seconds = end - monotonic()
-        found = explored(vector, Budget(left, seconds)) if min(left, seconds) > 0 else None
-        if found is None or (found.stopped and not whole):
+        exploration = explored(vector, Budget(left, seconds)) if min(left, seconds) > 0 else None
+        if exploration is None or (exploration.stopped and not whole):
             break
-        parts.append(found)
+        parts.append(exploration)
     else:
         return Exploration.joined(parts, all_inputs=True)
     return Exploration.joined(parts, all_inputs=False)
 
 
-def _choose_properties(given: Collection[str] | str | None, known: tuple[str, ...]) -> tuple[str, ...]:
+def _choose_properties(properties: Collection[str] | str | None, known: tuple[str, ...]) -> tuple[str, ...]:
     """Return the names of the properties to explore."""
-    if given is None:
+    if properties is None:
         return known
-    names = (given,) if isinstance(given, str) else tuple(given)
+    names = (properties,) if isinstance(properties, str) else tuple(properties)
     for name in names:
         if name not in known:
             raise UnknownNameError("property", name, known)
@@ -245,7 +251,8 @@ def _choose_properties(given: Collection[str] | str | None, known: tuple[str, ..
 
 
 def _by_events(model: Generals, properties: tuple[str, ...], crashes: int, budget: Budget) -> Exploration:
-    setup, scenario = model.party_setup, model.scenario
+    setup = model.party_setup
+    scenario = model.scenario
     system = System(
         setup.machines(),
         setup.traitors,
@@ -264,6 +271,7 @@ def _by_events(model: Generals, properties: tuple[str, ...], crashes: int, budge
         return len(first) == len(properties)
 
     done = search(system, is_enough, is_enough, budget)
+
     answers = {}
     for name in properties:
         if name in first:
@@ -291,14 +299,16 @@ def _run(model: Generals, system: System, path: Sequence[int], until: str | None
     """Return the finished run through the given states; None if fewer than two parties survive, as `Generals` needs."""
     if len(system.crashed(path[-1])) > system.n - 2:
         return None
-    moves = [
-        next(move for move in system.moves(before) if move.after == after) for before, after in pairwise(path)
-    ]
+    moves = []
+    for before, after in pairwise(path):
+        moves.append(next(move for move in system.moves(before) if move.after == after))
+
     crashed = system.crashed(path[-1])
     scenario = model.scenario
     if crashed:
         scenario = scenario.but(traitors=len(crashed), placement=f"given(nodes={list(crashed)})")
     crashing = Generals(scenario, rng=model.seed)
+
     choices: list[Choice | Coin] = []
     for move in moves:
         if move.choice is not None:
@@ -307,9 +317,10 @@ def _run(model: Generals, system: System, path: Sequence[int], until: str | None
             machine = crashing.party_setup.machines()[move.crashed]
             assert isinstance(machine, Puppet)
             timer = machine.own("crash")
-            now = max(each.time for each in choices if isinstance(each, Choice))
+            now = max(choice.time for choice in choices if isinstance(choice, Choice))
             choices.append(Choice(move.crashed, TIMER, timer, now))
-    acting = {each.node for each in choices}
+
+    acting = {choice.node for choice in choices}
     starts = [Choice(node, START, None) for node in system.early if node in acting]
     schedule = Schedule((*starts, *choices), prompt=system.prompt, until=until, cut=until is None)
     run = schedule.replay(crashing)
@@ -320,7 +331,7 @@ def _run(model: Generals, system: System, path: Sequence[int], until: str | None
 
 
 def _has_started(choices: Sequence[Choice | Coin], move: Move) -> bool:
-    return any(each.node == move.crashed for each in choices)
+    return any(choice.node == move.crashed for choice in choices)
 
 
 # By rounds ----------------------------------------------------------------------------------------------
@@ -331,16 +342,19 @@ def _by_rounds(model: Generals, properties: tuple[str, ...], budget: Budget) -> 
 
     Crashes are not separate events. In each phase, a party may miss the messages of f others, as if they had crashed.
     """
-    scenario, inputs = model.scenario, model.inputs
+    scenario = model.scenario
+    inputs = model.inputs
     graph = RoundGraph(
         scenario.protocol, [inputs], scenario.tolerated(len(inputs)), alike=True, budget=budget
     )
-    start, answers = graph.initial(inputs), {}
-    made = {state: [party.decisions for party in state] for state in graph.phases}
+    start = graph.initial(inputs)
+    by_state = {state: [party.decisions for party in state] for state in graph.phases}
+
+    answers = {}
     for name in properties:
         bad = (
             state
-            for state, decisions in made.items()
+            for state, decisions in by_state.items()
             if name in violations(model.party_setup, decisions, (), over=graph.is_over(state))
         )
         state = next(bad, None)
@@ -348,19 +362,24 @@ def _by_rounds(model: Generals, properties: tuple[str, ...], budget: Budget) -> 
             answers[name] = Answer("violated", _replay_path(model, graph, graph.path(start, state), name))
         else:
             answers[name] = Answer("incomplete" if graph.stopped else "proved")
+
     if _LIVE in properties and not graph.stopped and answers[_LIVE].run is None:
         endless_path = graph.endless(start)
         if endless_path is not None:
             cycle = endless_path[endless_path.index(endless_path[-1]) + 1 :]
             run = _replay_path(model, graph, [*endless_path, *cycle * (_CYCLES - 1)], None)
             answers[_LIVE] = Answer("infinite run", run)
+
+    of_parties = (of_party for decisions in by_state.values() for of_party in decisions)
+    decided = frozenset(value for of_party in of_parties for value in of_party)
+    rounds = None if graph.stopped else graph.expected_rounds()[start]
     return Exploration(
         answers,
         len(graph.phases),
         graph.stopped,
         inf if graph.stopped else len(graph.phases),
-        frozenset(value for decisions in made.values() for each in decisions for value in each),
-        None if graph.stopped else graph.expected_rounds()[start],
+        decided,
+        rounds,
         lambda: round_graph(graph),
     )
 
@@ -388,20 +407,23 @@ def _by_operations(lock: Lock, threads: int, properties: tuple[str, ...], budget
                 Answer(unknown) if state is None else Answer("violated", operations=done.path(state))
             )
     if "fairness" in properties:
-        found = done.starving()
-        if found is None:
+        starvation = done.starving()
+        if starvation is None:
             answers["fairness"] = Answer("incomplete" if lock.counts else unknown, promised=lock.fair)
         else:
-            first, repeated = found
+            first, repeated = starvation
             answers["fairness"] = Answer("infinite run", None, done.path(first), repeated, lock.fair)
     states = len(done.numbers)
+    conditions = f"{threads} threads"
+    if lock.counts:
+        conditions += f"; each run ends after {TURNS} turns of a thread"
     return Exploration(
         answers,
         states,
         done.stopped,
         inf if done.stopped else states,
         graph=done.graph,
-        conditions=f"{threads} threads" + f"; each run ends after {TURNS} turns of a thread" * lock.counts,
+        conditions=conditions,
     )
 
 

@@ -160,12 +160,12 @@ def readme(result: Result, manifest: Mapping[str, Any], packages: Iterable[str])
         text += _RESUME.format(command=format_shell_command("accord", "resume", ".", *options))
 
     toml = format_study(manifest)
-    consent = (
-        ".\nIt runs code of the authors, so first remove the `#` before `model`"
-        if "\n# model" in toml
-        else ""
-    )
-    return text + _EXTEND.format(consent=consent) if toml else text
+    if not toml:
+        return text
+    consent = ""
+    if "\n# model" in toml:
+        consent = ".\nIt runs code of the authors, so first remove the `#` before `model`"
+    return text + _EXTEND.format(consent=consent)
 
 
 def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
@@ -180,39 +180,41 @@ def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
 
 def _list_code_options(result: Result, manifest: Mapping[str, Any], sweep: Path) -> list[str] | None:
     """Return the options that name the authors' scripts; None if the files of the archive cannot repeat the runs."""
-    classes = [given for given in read_given_classes(manifest) if given.obstacle]
-    if list_unlisted_code(manifest) or not all(_is_in_guarded_script(given, result) for given in classes):
+    classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
+    if list_unlisted_code(manifest):
+        return None
+    if not all(_is_in_guarded_script(given_class, result) for given_class in classes):
         return None
     return _name_files(classes, sweep)
 
 
 def _name_files(classes: Iterable[GivenClass], sweep: Path) -> list[str]:
-    files = dict.fromkeys((sweep / given.file).as_posix() for given in classes)
+    files = dict.fromkeys((sweep / given_class.file).as_posix() for given_class in classes)
     return [word for file in files for word in ("--code", file)]
 
 
-def _is_in_guarded_script(given: GivenClass, result: Result) -> bool:
+def _is_in_guarded_script(given_class: GivenClass, result: Result) -> bool:
     """Return whether a script defines a class before the part that runs only in the main program."""
-    copy = result.folder / given.file
-    if given.form == "object" or "<locals>" in given.address or not copy.is_file():
+    copy = result.folder / given_class.file
+    if given_class.form == "object" or "<locals>" in given_class.address or not copy.is_file():
         return False
-    pattern = rf"^(class|def) {re.escape(given.name)}\b.*^if __name__ == .__main__.:"
+    pattern = rf"^(class|def) {re.escape(given_class.name)}\b.*^if __name__ == .__main__.:"
     return re.search(pattern, copy.read_text(encoding="utf-8", errors="replace"), re.M | re.S) is not None
 
 
 def _explain_obstacles(manifest: Mapping[str, Any], sweep: Path, *, has_commands: bool) -> str:
     """Return the section on the classes from scripts and notebooks; empty if there are none."""
-    classes = [given for given in read_given_classes(manifest) if given.obstacle]
+    classes = [given_class for given_class in read_given_classes(manifest) if given_class.obstacle]
     reasons = [f"- The code of `{name}` is missing." for name in list_unlisted_code(manifest)]
-    for given in classes:
-        place = f"in `{(sweep / given.file).as_posix()}`" if given.source else "missing"
-        reasons.append(f"- `{given.name}` {given.obstacle}. Its code is {place}.")
+    for given_class in classes:
+        place = f"in `{(sweep / given_class.file).as_posix()}`" if given_class.source else "missing"
+        reasons.append(f"- `{given_class.name}` {given_class.obstacle}. Its code is {place}.")
     if not reasons:
         return ""
 
     if has_commands:
         advice = "The option `--code` in the commands below imports this code, so read it first."
-    elif classes and all(given.form != "object" for given in classes):
+    elif classes and all(given_class.form != "object" for given_class in classes):
         advice = (
             "To replay or resume the runs, copy these definitions with their imports into a file without a sweep,\n"
             "and name this file with the option `--code`."
@@ -251,7 +253,7 @@ def _beginning(
 ) -> str:
     """Return the sections that all READMEs have. `words` fill the gaps of the first section."""
     place, first = next(iter(sweeps.items()))
-    counts = sum((Counter(each.counts) for each in sweeps.values()), Counter[str]())
+    counts = sum((Counter(result.counts) for result in sweeps.values()), Counter[str]())
     text = _README.format(
         **words,
         runs=", ".join(f"{count:,} {status}" for status, count in counts.items()),
@@ -286,9 +288,9 @@ def _choose_run(result: Result) -> int:
     uses = np.zeros(len(runs), dtype=int)
     for factor, places in result._layout.design.find_level_indices(points).items():
         levels = result.manifest["identity"]["factors"][factor]
-        own = [place for place, level in enumerate(levels) if select_named_parts(parts, {factor: level})]
-        own += [place for given in classes for place in given.levels.get(factor, ())]
-        uses += np.isin(places, own)
+        of_files = [place for place, level in enumerate(levels) if select_named_parts(parts, {factor: level})]
+        of_objects = [place for given_class in classes for place in given_class.levels.get(factor, ())]
+        uses += np.isin(places, [*of_files, *of_objects])
 
     uses[result.runs["status"] != "ok"] = -1
     return int(runs[uses.argmax()])
@@ -304,11 +306,11 @@ def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, 
     run = _choose_run(result)
 
     text = ""
-    if has_commands and not all(given.obstacle for given in classes):
+    if has_commands and not all(given_class.obstacle for given_class in classes):
         named = ["--model", model] if ".py:" in model else []
         named += _name_files(classes, inside)
         commands.append(format_shell_command("accord", "replay", sweep, run, *named))
-    elif ":" in model and not any(given.form == "model" for given in classes):
+    elif ":" in model and not any(given_class.form == "model" for given_class in classes):
         code = locate_source_copies(inside, manifest.get("source", {})).as_posix()
         command = format_shell_command("accord", "replay", sweep, run, "--model", model)
         if ".py:" in model:
@@ -326,12 +328,13 @@ def _explain_naming(result: Result, manifest: Mapping[str, Any], sweep: str, *, 
 def _origin(result: Result) -> Iterator[str]:
     """Yield the lines of a list that says which versions computed the runs."""
     session = find_main_session(result)
-    versions, commit = session["versions"], session["git"]
+    versions = session["versions"]
+    commit = session["git"]
     yield f"- **Python**: {versions['python']}"
     dirty = ", with uncommitted changes" if commit and commit["dirty"] else ""
     yield f"- **accord**: {versions['accord']}" + (f", commit `{commit['commit']}`{dirty}" if commit else "")
-    others = dict.fromkeys(
-        describe_differing_versions([each for each in result.sessions if each["runs"]] or [session])
-    )
+
+    with_runs = [other for other in result.sessions if other["runs"]]
+    others = dict.fromkeys(describe_differing_versions(with_runs or [session]))
     if len(others) > 1:
         yield f"- **Different versions** computed the runs: {'; '.join(others)}"

@@ -85,21 +85,26 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
     folder = Path(folder)
     name = folder.resolve().name or "results"
     out = folder.resolve().with_name(f"{name}.zip") if out is None else Path(out)
+
     refuse_symbolic_links(folder)
     is_many = is_question(folder)
     if is_many:
         check_question(folder)
-    results = [Result.open(folder / each) for each in sweeps_in(folder)] if is_many else [Result.open(folder)]
+        results = [Result.open(folder / sweep) for sweep in sweeps_in(folder)]
+    else:
+        results = [Result.open(folder)]
     if out.suffix != ".zip":
         raise InputError(f"{out}: an archive must end in .zip; use {out.with_suffix('.zip')}")
     if out.exists():
         raise InputError(f"{out} already exists; delete it, or give another file")
     for result in results:
         check_runs(result.folder, *read_manifest_and_layout(result.folder))
+
     contents = [_Content(result, folder) for result in results]
     files = _question_files(folder, contents) if is_many else _sweep_files(contents[0])
     out.parent.mkdir(parents=True, exist_ok=True)
     write_file_atomically(out, lambda file: _write(file, file_name(name), files))
+
     _warn_of_names(contents[0].code)
     _warn_of_missing_code(results)
     if omitted := list_omitted_data_files(results):
@@ -108,7 +113,7 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
         )
     if not is_many:
         _warn_of_old_report(results[0])
-    if answers := sum(len(each.answers) for each in contents):
+    if answers := sum(len(content.answers) for content in contents):
         _LOG.warning(
             "the archive publishes %s recorded answers with their prompts and roles; read %s/%s before you share it",
             *(f"{answers:,}", ANSWERS, PACKED),
@@ -143,7 +148,8 @@ def _warn_of_old_report(result: Result) -> None:
 
 def _sweep_files(content: "_Content") -> Files:
     """Yield the files of the archive of a sweep."""
-    manifest, packages = content.new_manifest(), list_imported_packages(content.code)
+    manifest = content.new_manifest()
+    packages = list_imported_packages(content.code)
     yield "README.md", readme(content.result, manifest, packages).encode()
     yield "constraints.txt", format_constraints(content.result, packages).encode()
     if text := format_study(manifest):
@@ -154,33 +160,35 @@ def _sweep_files(content: "_Content") -> Files:
 
 def _question_files(folder: Path, contents: "list[_Content]") -> Files:
     """Yield the files of the archive of an attack, a fit or a threshold."""
-    places = [each.result.folder.relative_to(folder).as_posix() for each in contents]
-    packages = list_imported_packages({key: code for each in contents for key, code in each.code.items()})
+    places = [content.result.folder.relative_to(folder).as_posix() for content in contents]
+    code = {path: text for content in contents for path, text in content.code.items()}
+    packages = list_imported_packages(code)
     first = contents[0]
-    sweeps = {place: each.result for place, each in zip(places, contents, strict=True)}
+    sweeps = {place: content.result for place, content in zip(places, contents, strict=True)}
     yield "README.md", question_readme(folder, sweeps, first.new_manifest(), packages).encode()
     yield "constraints.txt", format_constraints(first.result, packages).encode()
     yield ATTRIBUTES, UNCONVERTED
+
     for name, path in _found(folder, (QUESTION, "search/*.json")).items():
         yield name, json.dumps(first.without_paths(read_search_file(path)), indent=2).encode()
     for place, content in zip(places, contents, strict=True):
-        yield from ((f"{place}/{name}", each) for name, each in content.files())
+        yield from ((f"{place}/{name}", file) for name, file in content.files())
     # the run file of an attack is a run of its sweep "check", which can have code that the first sweep lacks
-    last = max(zip(places, contents, strict=True), key=lambda each: each[0].startswith("check"))
-    yield from last[1].reports(folder, f"{last[0]}/")
+    place, content = max(zip(places, contents, strict=True), key=lambda pair: pair[0].startswith("check"))
+    yield from content.reports(folder, f"{place}/")
 
 
 def _found(folder: Path, patterns: Iterable[str]) -> dict[str, Path]:
     """Return the files of a folder that match patterns, by their paths in an archive. All systems allow these."""
     taken: dict[Path, list[str]] = defaultdict(list)
-    found = {}
+    files = {}
     for pattern in patterns:
         for path in sorted(folder.glob(pattern)):
             if path.is_file() and not is_left_over(path.name):
                 name = with_same_suffix(path.name, taken[path.parent])
                 taken[path.parent].append(name)
-                found[path.with_name(name).relative_to(folder).as_posix()] = path
-    return found
+                files[path.with_name(name).relative_to(folder).as_posix()] = path
+    return files
 
 
 def _warn_of_names(code: Iterable[str]) -> None:
@@ -188,7 +196,7 @@ def _warn_of_names(code: Iterable[str]) -> None:
     taken: dict[str, list[str]] = defaultdict(list)
     for path in code:
         place, _, name = path.rpartition("/")
-        is_legal = all(file_name(each) == each for each in place.split("/"))
+        is_legal = all(file_name(folder) == folder for folder in place.split("/"))
         if not is_legal or with_same_suffix(name, taken[place]) != name:
             _LOG.warning("Windows cannot unpack %s; rename this file of your code, and repeat the runs", path)
         taken[place].append(name)
@@ -236,31 +244,35 @@ class _Content:
         self.inputs: dict[str, str] = {}
         self._sources: dict[str, bytes | Path] = {}
         for path, checksum in stored.checksums.items():
-            place, found = stored.place(path), stored.intact(path)
+            place = stored.place(path)
+            file = stored.intact(path)
             if place not in self._sources:  # two files with the same content can differ only in capitals
                 inside = f"{place.rpartition('/')[0]}/"
-                place = stored.place(path, [each.removeprefix(inside) for each in self._sources])
-            if found is None:
+                place = stored.place(path, [taken.removeprefix(inside) for taken in self._sources])
+            if file is None:
                 raise InputError(
                     f"{path} has changed or is missing, and {folder} has no copy of it; restore the file with the "
                     f"SHA-256 checksum {checksum}"
                 )
             self.inputs[path] = place
-            is_converted = digest(found) != checksum
-            self._sources[place] = (is_converted and as_recorded(found.read_bytes(), checksum)) or found
+            is_converted = digest(file) != checksum
+            original = as_recorded(file.read_bytes(), checksum) if is_converted else None
+            self._sources[place] = original or file
+
         self.answers = dict(AnswerFiles(folder).intact())
         self.code: dict[str, bytes] = {}
         self.addresses: dict[str, str] = {}
         if ":" in self._layout.model:
             self._add_code(self._layout.model, self._manifest.get("source"))
-        for each in self._manifest.get("parts", {}).values():
-            self._add_code(make_address_absolute(each["address"], folder), each["source"])
+        for part in self._manifest.get("parts", {}).values():
+            self._add_code(make_address_absolute(part["address"], folder), part["source"])
         for given in read_given_classes(self._manifest, folder):
             if given.source:
                 self._add_given_class(given)
+
         # the names of these folders can contain blanks, so that no pattern finds where they end
         known = [Path.home(), Path.cwd(), packed.resolve().parent]
-        known += [Path(each.rpartition(":")[0]).parent for each in self.addresses if ".py:" in each]
+        known += [Path(address.rpartition(":")[0]).parent for address in self.addresses if ".py:" in address]
         places = sorted({str(place) for place in known if place.name}, key=len, reverse=True)
         self._places = [build_folder_pattern(place) for place in places]
 
@@ -281,11 +293,10 @@ class _Content:
 
     def reports(self, folder: Path, down: str = "") -> Files:
         """Yield the reports and run files in a folder, without the paths of the author. `down` leads to the sweep."""
-        found = _found(folder, _REPORTS)
-        links = {
-            old: new for new, path in found.items() if (old := path.relative_to(folder).as_posix()) != new
-        }
-        for name, path in found.items():
+        files = _found(folder, _REPORTS)
+        names = {path.relative_to(folder).as_posix(): name for name, path in files.items()}
+        links = {old: new for old, new in names.items() if old != new}
+        for name, path in files.items():
             if path.suffix == ".json":
                 yield name, self._run_file(path, "../" * name.count("/") + down).encode()
             elif path.suffix in _TEXTS:
@@ -297,9 +308,9 @@ class _Content:
     def without_paths(self, content: Any) -> Any:
         """Return JSON values in whose texts the user's files have no folders."""
         if isinstance(content, dict):
-            return {key: self.without_paths(each) for key, each in content.items()}
+            return {key: self.without_paths(value) for key, value in content.items()}
         if isinstance(content, list):
-            return [self.without_paths(each) for each in content]
+            return [self.without_paths(value) for value in content]
         return self._text(content) if isinstance(content, str) else content
 
     def _add_code(self, address: str, checksums: Mapping[str, str] | None) -> None:
@@ -308,17 +319,18 @@ class _Content:
         sums = ModelSource.of(address).checksums if checksums is None else checksums
         code = locate_source_copies(self._folder, sums)
         # the results can be of unknown origin, so no other file may get into the archive under the name of a copy
-        inside = [key for key in sums if is_folder_name(key) and has_checksum(str(code / key), sums[key])]
-        found = {key: as_recorded((code / key).read_bytes(), sums[key]) or b"" for key in inside}
-        if len(found) < len(sums):
-            found = dict(ModelSource.of(address).like(sums).contents)
-        same = {key: sha256(content).hexdigest() for key, content in found.items()} == sums
-        if not same or (place.endswith(".py") and not found):
+        inside = [key for key in filter(is_folder_name, sums) if has_checksum(str(code / key), sums[key])]
+        contents = {key: as_recorded((code / key).read_bytes(), sums[key]) or b"" for key in inside}
+        if len(contents) < len(sums):
+            contents = dict(ModelSource.of(address).like(sums).contents)
+
+        same = {key: sha256(content).hexdigest() for key, content in contents.items()} == sums
+        if not same or (place.endswith(".py") and not contents):
             raise InputError(
                 f"{address} has changed or is missing, and {self._folder} has no copy of it; restore the file"
             )
         here = code.relative_to(self._folder).as_posix()
-        self.code |= {f"{here}/{key}": content for key, content in found.items()}
+        self.code |= {f"{here}/{key}": content for key, content in contents.items()}
         self.addresses[address] = f"{here}/{Path(place).name}:{name}" if place.endswith(".py") else address
 
     def _add_given_class(self, given: GivenClass) -> None:
@@ -339,41 +351,45 @@ class _Content:
         """Return the manifest with the new paths."""
         old = self._manifest
         names = {path: HERE + new for path, new in self.inputs.items()}
-        plan, identity = old["plan"], old["identity"]
+        plan = old["plan"]
+        identity = old["identity"]
+        # earlier versions recorded commands with absolute paths
+        sessions = [
+            {**session, "command": self._without_folders(session["command"])} for session in old["sessions"]
+        ]
+
         new = {
             **old,
             "identity": {**identity, "factors": renamed(identity["factors"], names)},
             "files": renamed(get_stored_files(self._folder, old).checksums, names),
-            # earlier versions recorded commands with absolute paths
-            "sessions": [
-                {**each, "command": self._without_folders(each["command"])} for each in old["sessions"]
-            ],
+            "sessions": sessions,
             "plan": {
                 **plan,
                 "model": self.addresses.get(plan["model"], plan["model"]),
                 "model_name": Path(plan["model_name"]).name,
-                "factors": {
-                    factor: [self._new_level(each, names) for each in levels]
-                    for factor, levels in plan["factors"].items()
-                },
+                "factors": self._move_levels(plan["factors"], names),
             },
         }
+
         if "typed" in plan:
-            new["plan"]["typed"] = {
-                factor: [self._new_level(form, names) for form in forms]
-                for factor, forms in plan["typed"].items()
-            }
+            new["plan"]["typed"] = self._move_levels(plan["typed"], names)
         if self.answers:
             new["answers"] = len(self.answers)
         if "wording" in old:
             new["wording"] = {
-                factor: self._move_wording(own, names) for factor, own in old["wording"].items()
+                factor: self._move_wording(words, names) for factor, words in old["wording"].items()
             }
         if "classes" in old:
             new["classes"] = self._move_classes(old, self._folder, "")
         if "parts" in old:
             new["parts"] = self._new_parts(old["parts"], self._folder, "")
         return new
+
+    def _move_levels(self, factors: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, list[Any]]:
+        """Return the levels of each factor with the new paths."""
+        return {
+            factor: [self._new_level(level, names) for level in levels] for factor, levels in factors.items()
+        }
 
     def _move_wording(self, wording: Mapping[str, Any], names: Mapping[str, str]) -> dict[str, Any]:
         """Return the user's words for the levels of a factor, with the new paths and without the user's folders."""
@@ -392,8 +408,8 @@ class _Content:
     def _new_parts(self, parts: Mapping[str, Any], folder: Path, up: str) -> dict[str, Any]:
         """Return the entry `parts` of a manifest or run file in a folder. `up` leads from there to the results."""
         return {
-            name: {**each, "address": up + self.addresses[make_address_absolute(each["address"], folder)]}
-            for name, each in parts.items()
+            name: {**part, "address": up + self.addresses[make_address_absolute(part["address"], folder)]}
+            for name, part in parts.items()
         }
 
     def _shards(self) -> Iterator[tuple[str, bytes]]:
@@ -411,13 +427,15 @@ class _Content:
 
     def _shard(self, path: Path) -> bytes:
         """Return a file of a shard without the folders of the author in levels and errors."""
-        table, changed = pq.read_table(path), False
+        table = pq.read_table(path)
+        changed = False
         for name in {*self._layout.design.levels, "error", "traceback"} & {*table.column_names}:
             texts = table[name].unique().to_pylist() if pa.types.is_string(table[name].type) else []
             new = {text: text and self._text(text) for text in texts}
-            if any(text != each for text, each in new.items()):
+            if any(text != shortened for text, shortened in new.items()):
                 column = pa.array([new[text] for text in table[name].to_pylist()], pa.string())
-                table, changed = table.set_column(table.column_names.index(name), name, column), True
+                table = table.set_column(table.column_names.index(name), name, column)
+                changed = True
         if not changed:
             return path.read_bytes()
         buffer = BytesIO()

@@ -50,8 +50,9 @@ def exact_differences(
     """Return a row for each setting at which values of matching runs differ. `point` is the setting of each pair."""
     import pandas as pd
 
-    one, other = (each.iloc[place].reset_index(drop=True) for each, place in zip(columns, pairs, strict=True))
-    numeric = [pd.api.types.is_numeric_dtype(each) for each in (one, other)]
+    one = columns[0].iloc[pairs[0]].reset_index(drop=True)
+    other = columns[1].iloc[pairs[1]].reset_index(drop=True)
+    numeric = [pd.api.types.is_numeric_dtype(column) for column in (one, other)]
     if numeric[0] != numeric[1]:
         one, other = one.astype(object), other.astype(object)
     if has_lists(one) or has_lists(other):
@@ -60,28 +61,30 @@ def exact_differences(
         equal = (one == other).fillna(False).astype(bool) | (one.isna() & other.isna())
     if equal.all():
         return pd.DataFrame()
+
     gaps = (other.astype(float) - one.astype(float)).abs() if all(numeric) else pd.Series(np.nan, one.index)
     where = np.flatnonzero(~equal)
     # the first run of each setting is then the one with the largest difference
     where = where[np.lexsort((-gaps.fillna(0).to_numpy()[where], point[where]))]
     points, place, counts = np.unique(point[where], return_index=True, return_counts=True)
     chosen = where[place]
+
     compared = np.bincount(point, minlength=1 + max(points, default=0))[points]
     table = pd.DataFrame({"column": name, "runs": compared, "differing": counts}, index=points)
     for run, frame, pair in zip(("run_a", "run_b"), runs, pairs, strict=True):
         table[run] = pd.array(frame["run"].to_numpy()[pair][chosen], "Int64")
-    table["a"], table["b"] = (each.iloc[chosen].astype(object).to_numpy() for each in (one, other))
+    table["a"] = one.iloc[chosen].astype(object).to_numpy()
+    table["b"] = other.iloc[chosen].astype(object).to_numpy()
     return table.assign(largest=gaps.iloc[chosen].to_numpy())
 
 
 def _quantity(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
     """Return a column as numbers. For verdicts and the status, they are 1 for success and 0 for failure."""
     try:
-        column = (
-            has_status(runs[name], RunStatus.OK)
-            if name == "status"
-            else outcome_values(with_failed_negotiations(runs), name)
-        )
+        if name == "status":
+            column = has_status(runs[name], RunStatus.OK)
+        else:
+            column = outcome_values(with_failed_negotiations(runs), name)
     except InputError:  # the column has texts, or only the other result has it
         return np.full(len(runs), np.nan)
     return column.to_numpy(dtype=float, na_value=np.nan)
@@ -113,9 +116,8 @@ def mean_differences(
         frame = pd.DataFrame({"mean_a": values[0], "mean_b": values[1], "difference": values[1] - values[0]})
         known = frame.notna().all(axis=1)
         table = frame[known].groupby(points[0][known]).mean()
-        changes = describe_samples(frame["difference"], points[0], CHANGE if can_pad else None).loc[
-            table.index
-        ]
+        changes = describe_samples(frame["difference"], points[0], CHANGE if can_pad else None)
+        changes = changes.loc[table.index]
         is_padded = changes["is_padded"]
         centre = changes["mean"]
         error = changes["sem"]
@@ -140,6 +142,7 @@ def mean_differences(
         ends = np.where(is_unbounded, ends, np.clip(ends, -1, 1))
     table["low"], table["high"] = ends
     table["is_padded"] = is_padded & table["low"].notna()
+
     counts = {
         f"{gap}_{side}": pd.Series(marks.to_numpy()[place]).groupby(point).sum()
         for side, frame, point, place in zip("ab", runs, points, places, strict=True)

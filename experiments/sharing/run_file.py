@@ -57,12 +57,11 @@ if TYPE_CHECKING:
 __all__ = ["read_run", "run_text", "write_run"]
 
 _LARGEST = 2**30  # bytes; a run file has copies of the user's files and networks
-_PLAIN, _WITH_FILES, _WITH_PARTS, _WITH_ANSWERS = (
-    1,
-    2,
-    3,
-    4,
-)  # earlier versions can only read the first formats
+# the formats of run files; earlier versions can only read the first ones
+_PLAIN = 1
+_WITH_FILES = 2
+_WITH_PARTS = 3
+_WITH_ANSWERS = 4
 
 
 def write_run(model: AgreementModel, path: Path | str) -> Path:
@@ -77,43 +76,40 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     schedule = getattr(model, "schedule", None) or Schedule.of(model)
     scenario = model.scenario
     made_by = _identity(type(model), scenario, model.seed.number)
+
     copies = {
         path: b64encode(content).decode()
         for path, content in contents(collect_file_checksums(made_by["factors"])).items()
     }
-    tables = [each.frame for each in find_table_parts(scenario) if isinstance(each, FromFrame)]
+    tables = [part.frame for part in find_table_parts(scenario) if isinstance(part, FromFrame)]
     networks = stored.serialise_networks([*list_given_networks(scenario), *tables])
     parts = collect_part_origins(made_by["factors"], Path(path).parent)
     levels = {field: [getattr(scenario, field)] for field in scenario.collect_given_parameters()}
     classes = []
-    for given, source in collect_given_classes(None, levels):
-        classes.append(given.to_json(Path(path).parent))
+    for given_class, source in collect_given_classes(None, levels):
+        classes.append(given_class.to_json(Path(path).parent))
         source.remember()
+
     answers = model.recorded_answers
     without_answers = _WITH_FILES if copies or networks else _PLAIN
     if parts:
         without_answers = _WITH_PARTS
-    head = {
+    levels_as_text = {field: _format_level(getattr(scenario, field)) for field in type(scenario).model_fields}
+    head: dict[str, Any] = {
         "format": _WITH_ANSWERS if answers else without_answers,
         "model": relative(get_model_address(type(model)), Path(path).parent),
-        "scenario": {field: _format_level(getattr(scenario, field)) for field in type(scenario).model_fields},
+        "scenario": levels_as_text,
         "seed": model.seed.number,
         "replicate": model.seed.replicate,
         "verdict": {name: judgement.status.value for name, judgement in model.verdict.items()},
         "made_by": made_by,
-        **({"parts": parts} if parts else {}),
-        **({"classes": classes} if classes else {}),
-        **({"files": copies} if copies else {}),
-        **(
-            {"networks": {name: b64encode(each).decode() for name, each in networks.items()}}
-            if networks
-            else {}
-        ),
-        "until": schedule.until,
-        "prompt": schedule.prompt,
-        "cut": schedule.cut,
     }
-    choices = [_choice_to_json(each, schedule.written) for each in schedule.choices]
+    encoded_networks = {name: b64encode(content).decode() for name, content in networks.items()}
+    optional = {"parts": parts, "classes": classes, "files": copies, "networks": encoded_networks}
+    head |= {key: entries for key, entries in optional.items() if entries}
+    head |= {"until": schedule.until, "prompt": schedule.prompt, "cut": schedule.cut}
+
+    choices = [_choice_to_json(choice, schedule.written) for choice in schedule.choices]
     path = Path(path)
     head = with_relative_paths(head, path.parent) | ({"answers": answers} if answers else {})
     text = run_text({**head, "choices": choices})
@@ -131,7 +127,7 @@ def _format_level(level: Any) -> Any:
 
 def run_text(content: Mapping[str, Any]) -> str:
     """Return the text of a run file. Each choice has its own line, so that people can edit the schedule."""
-    head = {key: each for key, each in content.items() if key != "choices"}
+    head = {key: value for key, value in content.items() if key != "choices"}
     choices = ",\n  ".join(map(json.dumps, content["choices"]))
     return json.dumps(head, indent=1).removesuffix("\n}") + f',\n "choices": [\n  {choices}\n ]\n}}\n'
 
@@ -197,15 +193,16 @@ def read_run(
         raise
     except (OSError, ValueError, TypeError, RecursionError) as error:
         raise InputError(f"{path} is not a run file ({error}); accord shrink writes run files") from None
+
     if model is None and ":" in run.model:
         named = make_address_absolute(run.model, path.parent)
         raise InputError(f"{path} needs the code of {named}, which is not part of accord; {way_out(named)}")
-    import_trusted_parts({name: dict(each) for name, each in run.parts.items()}, path.parent)
+    import_trusted_parts({name: dict(part) for name, part in run.parts.items()}, path.parent)
     kind = load_model(model or run.model)
     register_code(path.parent, code)
     loader = ClassLoader({"classes": run.classes}, path.parent)
     settings = dict(files.replace_changed_files_by_copies(run.scenario))
-    for field in {field for given in loader.classes for field in given.levels} & settings.keys():
+    for field in {field for given_class in loader.classes for field in given_class.levels} & settings.keys():
         (recorded,) = run.made_by.factors[field]
         settings[field] = loader.rebuild_level(kind, field, 0, settings[field], recorded)
     scenario = kind.Scenario(**settings)
@@ -214,25 +211,27 @@ def read_run(
             f"{path}: {get_public_name(kind)} has no schedule, because no scheduler orders its events; "
             "use another model"
         )
+
     identity = files.restore_original_paths(_identity(kind, scenario, run.seed))
     made_by = run.made_by.model_dump()
     changed = describe_identity_difference(made_by, identity)
     if changed:
         raise InputError(f"{path} cannot be replayed: {changed}; shrink the run again")
-    properties = [each.name for each in kind.properties]
+    properties = [promise.name for promise in kind.properties]
     if run.until not in (None, *properties):
         raise UnknownNameError("property", run.until, properties)
-    choices = tuple(each.choice for each in run.choices)
+
+    choices = tuple(listed.choice for listed in run.choices)
     schedule = Schedule(choices, run.prompt, run.until, written=True, cut=run.cut)
     with kept_in(run.answers):
-        found = kind(scenario, rng=Seed(run.seed, run.replicate), schedule=schedule)
-    beyond = max((max(each.party, each.sender or 0) for each in run.choices), default=0)
-    if beyond >= found.party_setup.parties:
+        replayed = kind(scenario, rng=Seed(run.seed, run.replicate), schedule=schedule)
+    beyond = max((max(listed.party, listed.sender or 0) for listed in run.choices), default=0)
+    if beyond >= replayed.party_setup.parties:
         raise InputError(
             f"{path} is not a valid run file: its choices name party {beyond}, but the parties have the numbers 0 to "
-            f"{found.party_setup.parties - 1}"
+            f"{replayed.party_setup.parties - 1}"
         )
-    return replay_and_compare_run(found.run, str(path), made_by, identity, lambda: run.verdict)
+    return replay_and_compare_run(replayed.run, str(path), made_by, identity, lambda: run.verdict)
 
 
 def _has_scheduler(kind: type[AgreementModel]) -> TypeGuard[type["MessageModel"]]:
@@ -253,17 +252,17 @@ def _identity(model: type[AgreementModel], scenario: Scenario, seed: int) -> Any
     return json.loads(json.dumps(Plan.of(model, factors, 1, seed, ()).identity()))
 
 
-def _choice_to_json(each: Choice | Coin, written: bool) -> dict[str, Any]:
+def _choice_to_json(choice: Choice | Coin, written: bool) -> dict[str, Any]:
     """Return a choice of a schedule as plain JSON values."""
     form = str if written else spelled
-    if isinstance(each, Coin):
-        return {"party": each.node, "event": "coin", "what": form(each.key), "value": form(each.value)}
-    kind = {START: "start", TIMER: "timer"}.get(each.sender, "message")
-    line: dict[str, Any] = {"time": each.time, "party": each.node, "event": kind}
+    if isinstance(choice, Coin):
+        return {"party": choice.node, "event": "coin", "what": form(choice.key), "value": form(choice.value)}
+    kind = {START: "start", TIMER: "timer"}.get(choice.sender, "message")
+    line: dict[str, Any] = {"time": choice.time, "party": choice.node, "event": kind}
     if kind == "message":
-        line["from"] = each.sender
+        line["from"] = choice.sender
     if kind != "start":
-        line["what"] = form(each.what)
+        line["what"] = form(choice.what)
     return line
 
 
@@ -281,9 +280,9 @@ class _Listed(BaseModel):
 
     @model_validator(mode="after")
     def _whole(self) -> "_Listed":
-        given = {name for name in ("sender", "what", "value") if getattr(self, name) is not None}
+        present = {name for name in ("sender", "what", "value") if getattr(self, name) is not None}
         wanted = {"start": set(), "timer": {"what"}, "message": {"sender", "what"}, "coin": {"what", "value"}}
-        if given != wanted[self.event]:
+        if present != wanted[self.event]:
             needs = ", ".join(["party", *sorted(wanted[self.event])]).replace("sender", "from")
             raise ValueError(f"a {self.event} must have exactly these keys, besides event and time: {needs}")
         return self

@@ -34,10 +34,11 @@ def _breach(*options: str) -> str:
 
 def attacks(market: str, rule: str, traitors: int) -> list[Attack]:
     """Return the attacks that the search tries. It leaves out options that the rule cannot notice."""
-    periods, name = _MARKETS[market]["periods"], "rename=0" if market == "free names" else ""
+    periods = _MARKETS[market]["periods"]
+    name = "rename=0" if market == "free names" else ""
     preys = ["", "prey=true"] if rule in ("quota", "both", "forgetful") else [""]
     starts = [f"start={periods // 2}", f"start={periods * 4 // 5}"]
-    thefts = [_breach(each, name) for each in (*preys, *starts)]
+    thefts = [_breach(option, name) for option in (*preys, *starts)]
     if rule == "quota" and market != "long":  # long runs take too long for more attacks
         thefts += [_breach(start, "prey=true", name) for start in starts]
     conducts = [
@@ -46,18 +47,22 @@ def attacks(market: str, rule: str, traitors: int) -> list[Attack]:
         _breach("above=2", name),
         f"breach({name})" if name else "breach",
     ]
+
     if "accusers" in _RULES[rule]["reputation"]:
         slanders = ("slander", "slander(patient=true)")
         conducts += [f"{theft} + {slander}" for theft, slander in product(thefts, slanders)]
-        conducts += () if name else slanders
+        if not name:
+            conducts += slanders
         conducts += [f"{_breach(starts[1], 'careful=true', name)} + slander(quiet=true)"]
         drains = [_breach(f"start={periods * fifths // 5}", "drain=true", name) for fifths in (1, 2, 3)]
-        conducts += [f"slander + {drain}" for drain in drains if len(preys) > 1]
+        if len(preys) > 1:
+            conducts += [f"slander + {drain}" for drain in drains]
         # roles: only some traitors steal, or only some slander
         shares = [share for share in (0.25, 0.5, 0.75) if 1 <= share * traitors <= traitors - 1]
         for prey, share in product(preys, shares):
             conducts.append(f"{_breach(prey, name, f'share={share}')} + slander(share={1 - share})")
             conducts.append(f"{_breach(prey, name)} + slander(share={share})")
+
     # the buyers have the first nodes, and an only seller is honest
     places = {"one seller": ["first"], "fixed values": ["last", "first", "first(after=20)", "random"]}
     return [*product(conducts, places.get(market, ["last", "first", "random"]))]
@@ -96,9 +101,9 @@ def main() -> None:
             continue
         for traitors in counts:
             if traitors:
-                found = search(market, rule, traitors, _LONG if market == "long" else _ROUNDS)
-                share = measure_kept_share(market, rule, traitors, found, 3)
-                sys.stdout.write(f"{(market, rule, [traitors], *found)},  # {share:.0%}\n")
+                attack = search(market, rule, traitors, _LONG if market == "long" else _ROUNDS)
+                share = measure_kept_share(market, rule, traitors, attack, 3)
+                sys.stdout.write(f"{(market, rule, [traitors], *attack)},  # {share:.0%}\n")
                 sys.stdout.flush()
 
 

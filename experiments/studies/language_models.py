@@ -25,9 +25,8 @@ if TYPE_CHECKING:
 __all__ = ["language_models"]
 
 _BASELINES = ["time-dependent", "micro", "equilibrium"]
-_PROPOSERS = [
-    f"time-dependent(k={k})" for k in (0.1, 0.2, 0.3, 0.4, 0.5)
-]  # their first offers are 1 to 5 of 10
+# their first offers are 1 to 5 of 10
+_PROPOSERS = [f"time-dependent(k={k})" for k in (0.1, 0.2, 0.3, 0.4, 0.5)]
 # With one round, the division of the pie is the ultimatum game. All baselines would offer nothing in it.
 _WHERE = (
     "(deadline == 1) == domain.str.startswith('pie') and ("
@@ -46,8 +45,8 @@ class _WithLanguageModel(Study):
         from ..designs.levels import expand_levels
 
         names = tuple(LanguageModel.model_fields)
-        own = {name: expand_levels(self.factors[name], name) for name in names if name in self.factors}
-        if "model" not in own:
+        of_speaker = {name: expand_levels(self.factors[name], name) for name in names if name in self.factors}
+        if "model" not in of_speaker:
             raise InputError(
                 f"study {self.name} needs the name of a language model; use --set model=NAME, or --small for a test "
                 "with a scripted server"
@@ -56,12 +55,14 @@ class _WithLanguageModel(Study):
             raise InputError(
                 f"study {self.name} uses tactics to place the language model; set tactic and rivals"
             )
-        is_scripted = SCRIPTED in own["model"]
-        if is_scripted and len(own["model"]) > 1:
+        is_scripted = SCRIPTED in of_speaker["model"]
+        if is_scripted and len(of_speaker["model"]) > 1:
             raise InputError(f"model={SCRIPTED} has its own server; run it without other models")
-        speakers = [LanguageModel(**dict(zip(own, each, strict=True))) for each in product(*own.values())]
-        factors = {name: given for name, given in self.factors.items() if name not in own}
-        factors["tactics"] = [{party: each} for each in speakers for party in ("0", "1")]
+
+        combinations = product(*of_speaker.values())
+        speakers = [LanguageModel(**dict(zip(of_speaker, values, strict=True))) for values in combinations]
+        factors = {name: levels for name, levels in self.factors.items() if name not in of_speaker}
+        factors["tactics"] = [{party: speaker} for speaker in speakers for party in ("0", "1")]
         with scripted_server() if is_scripted else nullcontext():
             return Study(**{**dict(self), "factors": factors}).run(**options)
 
