@@ -426,15 +426,10 @@ class Catalogue(Mapping[str, T], Generic[T]):
 
         Users type None as ``none``.
         """
-
-        def choose_or_none(choice: Any) -> Any:
-            return None if _is_none(choice) else self.choose(choice)
-
-        return (
-            BeforeValidator(choose_or_none),
-            PlainSerializer(lambda chosen: None if chosen is None else chosen.canonical()),
-            WithJsonSchema({"type": "string", "title": self.noun, "examples": ["none", *self]}),
-        )
+        validator = BeforeValidator(lambda choice: None if _is_none(choice) else self.choose(choice))
+        serializer = PlainSerializer(lambda chosen: None if chosen is None else chosen.canonical())
+        schema = WithJsonSchema({"type": "string", "title": self.noun, "examples": ["none", *self]})
+        return validator, serializer, schema
 
 
 class FileCatalogue(Catalogue[T]):

@@ -58,7 +58,7 @@ class ConductSpace:
         if isinstance(level, Mapping) and "name" in level:  # a factor such as "conduct.share" changed a text
             level = f"{level['name']}({', '.join(f'{key}={level[key]}' for key in level if key != 'name')})"
         joined = level.joined if isinstance(level, Parameters) else split_outside_brackets(str(level), "+")
-        self._parts = [_Part.read(each) for each in joined]
+        self._parts = [_Part.read(piece) for piece in joined]
         for field, text in (ranges or {}).items():
             known = [name for part in self._parts for name in part.kind.model_fields]
             if field not in known:
@@ -81,18 +81,18 @@ class ConductSpace:
 
     def suggest(self, trial: Any, name: str) -> Conduct:
         """Return the conduct that an Optuna trial suggests. `name` precedes the names of its parameters."""
-        return reduce(add, [part.suggest(trial, each) for each, part in self._named(name)])
+        return reduce(add, [part.suggest(trial, prefix) for prefix, part in self._named(name)])
 
     def starts(self, name: str) -> list[dict[str, Any]]:
         """Return the parameters of Optuna trials with known attacks; usually none. See `suggest` for `name`."""
-        found: list[dict[str, Any]] = []
+        trials: list[dict[str, Any]] = []
         for start in STARTS:
             planned: dict[str, Any] = {}
-            for each, part in self._named(name):
-                planned |= part.planned(start, each)
-            if any(planned.values()) and planned not in found:
-                found.append(planned)
-        return found
+            for prefix, part in self._named(name):
+                planned |= part.planned(start, prefix)
+            if any(planned.values()) and planned not in trials:
+                trials.append(planned)
+        return trials
 
     def _named(self, name: str) -> list[tuple[str, "_Part"]]:
         return [(f"{name}.{place}" if place else name, part) for place, part in enumerate(self._parts)]
@@ -104,7 +104,11 @@ class ConductSpace:
         Ranges that the user chose do not count.
         """
         pairs = zip(self._parts, conduct.joined, strict=False)
-        return [wider for part, each in pairs if part.kind is type(each) for wider in part.beyond(each)]
+        wider: list[str] = []
+        for part, piece in pairs:
+            if part.kind is type(piece):
+                wider += part.beyond(piece)
+        return wider
 
 
 @dataclass(frozen=True)
@@ -132,16 +136,21 @@ class _Part:
     def read(cls, level: Any) -> Self:
         """Return the space of a conduct or of its text form."""
         if isinstance(level, Conduct):
-            return cls(
-                type(level), {name: getattr(level, name) for name in list_changed_parameters(level)}, {}, {}
-            )
+            changed = {name: getattr(level, name) for name in list_changed_parameters(level)}
+            return cls(type(level), changed, {}, {})
+
         name, values, named = parse_text_form(level)
         kind: Any = OWN[name] if name in OWN else conducts[name]
         named |= dict(zip(kind.model_fields, values, strict=False))
-        ranges = {
-            field: found for field, value in named.items() if (found := _range(kind, field, value, named))
-        }
-        return cls(kind, {field: value for field, value in named.items() if field not in ranges}, ranges, {})
+        fixed = {}
+        ranges = {}
+        for field, value in named.items():
+            ends = _range(kind, field, value, named)
+            if ends is None:
+                fixed[field] = value
+            else:
+                ranges[field] = ends
+        return cls(kind, fixed, ranges, {})
 
     def within(self, field: str, text: str) -> Self:
         """Return the space in which a parameter has a range, if the conduct has this parameter."""
@@ -154,8 +163,8 @@ class _Part:
 
     def having(self, options: Options) -> Self:
         """Return the space in which the options of this conduct have the given values."""
-        own = {field: values for (kind, field), values in options.items() if issubclass(self.kind, kind)}
-        return replace(self, listed=own)
+        listed = {field: values for (kind, field), values in options.items() if issubclass(self.kind, kind)}
+        return replace(self, listed=listed)
 
     def planned(self, start: Mapping[str, float], name: str) -> Iterator[tuple[str, Any]]:
         """Yield the parameters of a trial in which `_among` returns the values of a start, and otherwise defaults."""
@@ -195,11 +204,16 @@ class _Part:
     def beyond(self, conduct: Parameters) -> Iterator[str]:
         """Yield the conduct with a wider range for each parameter that is close to the end of the searched range."""
         for field, info in self.kind.model_fields.items():
-            value, far, (low, high) = getattr(conduct, field), _far(info), _bounds(info)
+            value = getattr(conduct, field)
             is_given = field in self.fixed or field in self.ranges or self._is_listed(field)
             if is_given or not isinstance(value, int | float):
                 continue
-            if (value > 0.9 * far and far < high) or (-value > 0.9 * far and far < -low):
+
+            far = _far(info)
+            low, high = _bounds(info)
+            is_near_top = value > 0.9 * far and far < high
+            is_near_bottom = -value > 0.9 * far and far < -low
+            if is_near_top or is_near_bottom:
                 wider = f"0..{10 * far:g}" if value > 0 else f"{-10 * far:g}..0"
                 yield f"{get_public_name(self.kind)}({field}={wider})"
 
@@ -229,9 +243,9 @@ def _range(
         raise InputError(
             f"{get_public_name(kind)}: {field}={value} must be two numbers, the smaller one first, such as {field}=0..5"
         )
-    required = {
-        name: named[name] for name, info in kind.model_fields.items() if info.is_required() and name in named
-    }
+
+    names = [name for name, info in kind.model_fields.items() if info.is_required()]
+    required = {name: named[name] for name in names if name in named}
     for end in (low, high):  # an end outside the field's bounds raises an error
         kind(**required | {field: int(end) if end.is_integer() else end})
     return low, high
@@ -250,27 +264,20 @@ def _suggest_value(
     """Return a value for a parameter. A parameter that is neither a number nor a choice keeps its default."""
     default = info.get_default(call_default_factory=True)
     if info.annotation is Conduct:
-        inner = [
-            each
-            for each in list_entry_names(info)
-            if (kind := conducts[each]) is not owner
-            and not kind.needs_briefing
-            and not kind.defines("accuses")
-        ]
+        inner = [entry for entry in list_entry_names(info) if _can_be_inner(conducts[entry], owner)]
         chosen = trial.suggest_categorical(name, inner)
         return _Part.read(chosen).suggest(trial, f"{name}.{chosen}")
+
     forms = set(_forms(info.annotation))
-    options = [each for each in forms if not isinstance(each, type)]
+    options = [form for form in forms if not isinstance(form, type)]
     if options:
         return trial.suggest_categorical(name, sorted(options, key=str))
     if not forms & {int, float}:
         return default
-    if (
-        NoneType in forms
-        and limits is None
-        and not trial.suggest_categorical(f"{name} is set", [False, True])
-    ):
+    may_be_unset = NoneType in forms and limits is None
+    if may_be_unset and not trial.suggest_categorical(f"{name} is set", [False, True]):
         return None
+
     low, high = _limits(info) if limits is None else limits
     if float not in forms:
         return trial.suggest_int(name, ceil(low), floor(high))
@@ -278,11 +285,16 @@ def _suggest_value(
     return float(f"{trial.suggest_float(name, low, high):.3g}")
 
 
+def _can_be_inner(kind: type[Conduct], owner: type[Conduct]) -> bool:
+    """Return whether the search tries a conduct as a parameter of another one."""
+    return kind is not owner and not kind.needs_briefing and not kind.defines("accuses")
+
+
 def _forms(annotation: Any) -> Collection[Any]:
     """Return the types that an annotation accepts. Choices are returned as values."""
     origin, inner = get_origin(annotation), get_args(annotation)
     if origin in (Union, UnionType):
-        return [form for each in inner for form in _forms(each)]
+        return [form for member in inner for form in _forms(member)]
     if origin is Annotated:
         return _forms(inner[0])
     if origin is Literal:
@@ -292,16 +304,31 @@ def _forms(annotation: Any) -> Collection[Any]:
 
 def _limits(info: FieldInfo) -> tuple[float, float]:
     """Return the smallest and the largest value that is searched for a number."""
-    (least, most), far = _bounds(info), _far(info)
-    low, high = max(least, -far), min(most, far)
+    least, most = _bounds(info)
+    far = _far(info)
+    low = float(max(least, -far))
+    high = float(min(most, far))
+
     step = (high - low) / 1000  # from bounds that are not allowed themselves
-    is_open = {name for rule in info.metadata for name in ("gt", "lt") if hasattr(rule, name)}
-    return low + step * ("gt" in is_open and low == least), high - step * ("lt" in is_open and high == most)
+    rules = _collect_bounds(info)
+    if "gt" in rules and low == least:
+        low += step
+    if "lt" in rules and high == most:
+        high -= step
+    return low, high
+
+
+def _collect_bounds(info: FieldInfo) -> dict[str, Any]:
+    """Return the bounds that a field declares, by names such as "ge"."""
+    rules = {}
+    for rule in info.metadata:
+        rules.update({name: getattr(rule, name) for name in BOUNDS if hasattr(rule, name)})
+    return rules
 
 
 def _bounds(info: FieldInfo) -> tuple[float, float]:
     """Return the bounds of a number."""
-    rules = {name: getattr(rule, name) for rule in info.metadata for name in BOUNDS if hasattr(rule, name)}
+    rules = _collect_bounds(info)
     low = max(rules.get("ge", -np.inf), rules.get("gt", -np.inf))
     return low, min(rules.get("le", np.inf), rules.get("lt", np.inf))
 

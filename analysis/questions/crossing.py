@@ -83,21 +83,26 @@ class Crossing:
     """
 
     def __init__(self, levels: int, target: float, confidence: float = 0.95) -> None:
-        self.successes, self.runs = np.zeros(levels), np.zeros(levels)
+        self.successes = np.zeros(levels)
+        self.runs = np.zeros(levels)
         self.skipped = np.zeros(levels)
-        self.target, self._limit, self._choices = target, -log(1 - confidence), 0
+        self.target = target
+        self._limit = -log(1 - confidence)
+        self._choices = 0
+
         # logarithm of the capital against each place, if the share falls (row 0) or rises (row 1) with the level
         self._capital = np.zeros((2, levels + 1))
         # an answer against which the capital has reached the limit never returns
         self._remaining = np.ones((2, levels + 1), dtype=bool)
+
         thresholds = np.linspace(-1, levels, min(2 * levels + 3, _THRESHOLDS))
         widths = np.geomspace(_STEEPEST, max(levels / 2, 1), _SLOPES)
-        threshold, width = (
-            each.ravel() for each in np.meshgrid(thresholds, [*widths, *-widths], indexing="ij")
-        )
+        grids = np.meshgrid(thresholds, [*widths, *-widths], indexing="ij")
+        threshold, width = (grid.ravel() for grid in grids)
         curves = expit((threshold[:, None] - np.arange(levels)) / width[:, None] + logit(target))
         self._curves = _SURPRISE + (1 - 2 * _SURPRISE) * curves
-        self._threshold, self._falling = threshold, width > 0
+        self._threshold = threshold
+        self._falling = width > 0
         self._evidence = np.zeros(len(threshold))
         self._entropies = _entropy(self._curves)
         gain = rel_entr(self._curves, target) + rel_entr(1 - self._curves, 1 - target)
@@ -110,9 +115,10 @@ class Crossing:
 
         It can have more places if only levels without results could tell them apart.
         """
-        places, given_up = self.places(), self._given_up
+        places = self.places()
+        given_up = self._given_up
         if len(places) and given_up.any():
-            above, below = (each.sum(axis=0) for each in self._claims())
+            above, below = (claims.sum(axis=0) for claims in self._claims())
             is_disputed = (above > 0) & (below > 0) & ~given_up
             return not is_disputed.any() and not self._doubtful().any()
         return len(places) == 0 or (len(places) == 1 and not self._doubtful().any())
@@ -131,6 +137,7 @@ class Crossing:
             distance = np.abs(np.arange(len(self.runs))[:, None] - tried).min(axis=1)
             if distance.any():
                 return int(distance.argmax())
+
         above, below = self._claims()
         belief = self._belief
         is_early = self._choices <= _EXPLORATION
@@ -161,15 +168,17 @@ class Crossing:
         falls, rises = (after, before) if expected < target else (before, after)
         self._capital[0, falls] += won
         self._capital[1, rises] += won
+
         self._remaining &= self._capital < self._limit
         self._evidence += np.log(at_level if success else 1 - at_level)
-        self.successes[level] += success
+        if success:
+            self.successes[level] += 1
         self.runs[level] += 1
 
     @property
     def falls(self) -> bool | None:
         """Whether the share falls with the level; None if the confidence set has both directions, or no crossing."""
-        falls, rises = (bool(each.any()) for each in self._remaining[:, 1:-1])
+        falls, rises = (bool(answers.any()) for answers in self._remaining[:, 1:-1])
         return None if falls == rises else falls
 
     def places(self) -> NDArray[np.intp]:
@@ -179,7 +188,7 @@ class Crossing:
         contains only places without a crossing, 0 stands for shares below the target, and `levels` for shares above it.
         """
         remaining = self._remaining
-        directions = [bool(each.any()) for each in remaining[:, 1:-1]]
+        directions = [bool(answers.any()) for answers in remaining[:, 1:-1]]
         if not any(directions):  # both directions have the same two answers without a crossing
             directions[0] = True
         return np.flatnonzero(remaining[directions].any(axis=0))
@@ -210,7 +219,7 @@ class Crossing:
 
     def _doubtful(self) -> NDArray[np.bool_]:
         """Mark the levels at which most runs so far contradict all remaining answers."""
-        above, below = (each.sum(axis=0) for each in self._claims())
+        above, below = (claims.sum(axis=0) for claims in self._claims())
         surplus = self.successes - self.target * self.runs
         return np.asarray(((above == 0) & (surplus > 0)) | ((below == 0) & (surplus < 0)))
 

@@ -122,7 +122,7 @@ class Sobol(Method):
 
         if np.ptp(responses) == 0:
             return dict.fromkeys(self.names, Index(*np.zeros((2, points.shape[1]))))
-        found = sobol.analyze(
+        analysis = sobol.analyze(
             _problem(points.shape[1]),
             responses,
             calc_second_order=False,
@@ -130,7 +130,7 @@ class Sobol(Method):
             conf_level=_CONFIDENCE,
             seed=rng,
         )
-        return {name: Index(found[name], found[f"{name}_conf"]) for name in self.names}
+        return {name: Index(analysis[name], analysis[f"{name}_conf"]) for name in self.names}
 
 
 class Morris(Method):
@@ -175,7 +175,7 @@ class Morris(Method):
         from SALib.analyze import morris
 
         parameters = points.shape[1]
-        found = morris.analyze(
+        analysis = morris.analyze(
             _problem(parameters),
             points,
             responses,
@@ -185,13 +185,12 @@ class Morris(Method):
             seed=rng,
         )
         # SALib divides by the step of the grid, but a parameter with few values makes other steps
-        steps = (
-            np.abs(np.diff(points.reshape(-1, parameters + 1, parameters), axis=1)).sum(axis=1).mean(axis=0)
-        )
+        paths = points.reshape(-1, parameters + 1, parameters)
+        steps = np.abs(np.diff(paths, axis=1)).sum(axis=1).mean(axis=0)
         scale = self.grid / (2 * (self.grid - 1)) / steps
-        mean, margin, sigma = (
-            scale * np.asarray(found[each]) for each in ("mu_star", "mu_star_conf", "sigma")
-        )
+        mean = scale * np.asarray(analysis["mu_star"])
+        margin = scale * np.asarray(analysis["mu_star_conf"])
+        sigma = scale * np.asarray(analysis["sigma"])
         return {"mu_star": Index(mean, margin), "sigma": Index(sigma, np.full(parameters, nan))}
 
 
@@ -231,16 +230,17 @@ class Pawn(Method):
         # the dummy is always the same, so that the jackknife sees only the effect of the replicates
         points = np.column_stack([points, np.random.default_rng(0).random(n)])
         drawn = rng.integers(n, size=(resamples, n))  # SALib has no intervals for this method
-        again = [self._distances(points[each], responses[each]) for each in drawn]
-        value, margin = self._distances(points, responses), _WIDTH * np.std(again, axis=0, ddof=1)
-        dummy = Index(*(np.full(len(each) - 1, each[-1]) for each in (value, margin)))
+        again = [self._distances(points[rows], responses[rows]) for rows in drawn]
+        value = self._distances(points, responses)
+        margin = _WIDTH * np.std(again, axis=0, ddof=1)
+        dummy = Index(np.full(len(value) - 1, value[-1]), np.full(len(margin) - 1, margin[-1]))
         return {"PAWN": Index(value[:-1], margin[:-1]), "dummy": dummy}
 
     def _distances(self, points: Floats, responses: Floats) -> Floats:
         from SALib.analyze import pawn
 
-        found = pawn.analyze(_problem(points.shape[1]), points, responses, S=self.intervals)
-        return np.asarray(found["median"])
+        analysis = pawn.analyze(_problem(points.shape[1]), points, responses, S=self.intervals)
+        return np.asarray(analysis["median"])
 
 
 METHODS: Mapping[str, type[Method]] = {"sobol": Sobol, "morris": Morris, "pawn": Pawn}
@@ -264,18 +264,19 @@ def estimated(
         The points that the method chose.
     responses : (n, replicates)
     """
-    found = method.indices(points, responses.mean(axis=1), rng, method.resamples)
+    indices = method.indices(points, responses.mean(axis=1), rng, method.resamples)
     replicates = responses.shape[1]
     if replicates == 1:
-        return found
+        return indices
+
     # only the values matter here, and not their intervals, so the smallest number of resamples is enough
     without = [
-        method.indices(points, np.delete(responses, each, axis=1).mean(axis=1), rng, resamples=2)
-        for each in range(replicates)
+        method.indices(points, np.delete(responses, replicate, axis=1).mean(axis=1), rng, resamples=2)
+        for replicate in range(replicates)
     ]
     widened = {}
-    for name, (value, margin) in found.items():
-        random = np.var([each[name].value for each in without], axis=0) * (replicates - 1)
+    for name, (value, margin) in indices.items():
+        random = np.var([estimate[name].value for estimate in without], axis=0) * (replicates - 1)
         total = (margin / _WIDTH) ** 2 + random
         part = np.divide(random, total, out=np.zeros_like(total), where=total > 0)
         freedom = (replicates - 1) / np.maximum(part, 1e-3) ** 2
@@ -305,14 +306,14 @@ def noise(responses: Floats) -> Noise:
     together with certain random numbers. They follow from an analysis of variance with the factors point and replicate.
     The second component shifts all means equally, so only the third one disturbs the indices.
 
-    >>> [round(each, 3) for each in noise(np.array([[1.0, 2.0], [3.0, 4.0], [5.0, 6.0]]))]
+    >>> [round(share, 3) for share in noise(np.array([[1.0, 2.0], [3.0, 4.0], [5.0, 6.0]]))]
     [0.111, 0.0]
     """
     n, replicates = responses.shape
     if replicates == 1:
         return Noise(nan, nan)
     total = responses.mean()
-    point, replicate = (responses.mean(axis=each, keepdims=True) for each in (1, 0))
+    point, replicate = (responses.mean(axis=axis, keepdims=True) for axis in (1, 0))
     joint = float(np.sum((responses - point - replicate + total) ** 2)) / ((n - 1) * (replicates - 1))
     between = float(np.var(point, ddof=1)) * replicates  # estimates replicates * parameters + joint
     common = float(np.var(replicate, ddof=1)) - joint / n
@@ -323,7 +324,7 @@ def noise(responses: Floats) -> Noise:
 
 def _problem(parameters: int) -> dict[str, Any]:
     """Return the description of the unit cube for SALib."""
-    names = [str(each) for each in range(parameters)]
+    names = [str(number) for number in range(parameters)]
     return {"num_vars": parameters, "names": names, "bounds": [[0.0, 1.0]] * parameters}
 
 

@@ -50,26 +50,35 @@ def market_options(scenario: Scenario, conduct: Conduct) -> Options:
     """
     if not isinstance(scenario, MarketScenario) or (scenario.escrow and not scenario.remembers):
         return {}
-    periods, traitors = min(scenario.periods, scenario.max_steps), scenario.traitors
+
+    periods = min(scenario.periods, scenario.max_steps)
+    traitors = scenario.traitors
     schedules = build(scenario.valuation, np.random.default_rng(0)).stages[-1]
     prices = np.linspace(schedules.low, schedules.high, _STEPS + 1)[1:-1]
+    short_prices = [float(f"{price:.4g}") for price in prices]
+    probabilities = [part / _STEPS for part in range(1, _STEPS)]
     # conducts round their share of the traitors up, so these short numbers are rounded down
-    shares = [1000 * part // traitors / 1000 for part in range(1, traitors) if len(conduct.joined) > 1]
+    shares = []
+    if len(conduct.joined) > 1:
+        shares = [1000 * part // traitors / 1000 for part in range(1, traitors)]
+
     has_tallies = takes_accusations(scenario)
     has_quota = has_tallies and getattr(scenario.reputation, "quota", None) is not None
+    true_with_tallies = [True] if has_tallies else []
+    true_with_quota = [True] if has_quota else []
     return {
-        (Breach, "p"): [part / _STEPS for part in range(1, _STEPS)],
+        (Breach, "p"): probabilities,
         (Breach, "start"): range(2, periods + 1),
-        (Breach, "above"): [float(f"{each:.4g}") for each in prices],
-        (Breach, "prey"): [True] if has_tallies else [],
+        (Breach, "above"): short_prices,
+        (Breach, "prey"): true_with_tallies,
         (Breach, "rename"): range(periods - 1) if scenario.remembers else [],
         (Breach, "lure"): [True],
         (Breach, "share"): shares,
-        (Breach, "careful"): [True] if has_tallies else [],
-        (Breach, "defenceless"): [True] if has_quota else [],
-        (Breach, "drain"): [True] if has_quota and traitors > 1 else [],
-        (Slander, "quiet"): [True] if has_tallies else [],
+        (Breach, "careful"): true_with_tallies,
+        (Breach, "defenceless"): true_with_quota,
+        (Breach, "drain"): true_with_quota if traitors > 1 else [],
+        (Slander, "quiet"): true_with_tallies,
         (Slander, "start"): range(2, periods + 1),
-        (Slander, "patient"): [True] if has_tallies else [],
+        (Slander, "patient"): true_with_tallies,
         (Slander, "share"): shares,
     }

@@ -45,7 +45,9 @@ class Optimiser:
     def __init__(self, space: Strategies, seed: int) -> None:
         with optional("optuna", "a search for strategies needs Optuna", "search"):
             import optuna
-        self._optuna, self._space, self._seed = optuna, space, seed
+        self._optuna = optuna
+        self._space = space
+        self._seed = seed
         self._trials: list[Any] = []
         self._proposed = 0
         with self._quiet():
@@ -68,15 +70,18 @@ class Optimiser:
         self._study.sampler = self._optuna.samplers.TPESampler(
             n_startup_trials=max(10, 2 * len(names)), seed=int(seed)
         )
+
         planned = self._space.starts[self._proposed : self._proposed + size]
         if file is not None and file.exists():
             # an option that an earlier version did not search keeps its default
-            unset = {key: False for start in self._space.starts for key in start if key.endswith(" is set")}
+            keys = [key for start in self._space.starts for key in start]
+            unset = {key: False for key in keys if key.endswith(" is set")}
             planned = [unset | stored for stored in read_search_file(file)]
+
         tried: list[Any] = []
         with self._quiet():
-            for each in planned:
-                self._study.enqueue_trial(each)
+            for parameters in planned:
+                self._study.enqueue_trial(parameters)
             self._trials, strategies = map(list, zip(*(self._valid(tried) for _ in range(size)), strict=True))
         self._proposed += size
         if file is not None:
@@ -88,8 +93,8 @@ class Optimiser:
     def learn(self, damage: Iterable[float]) -> None:
         """Learn the damage that each of the strategies proposed last has done. NaN means that it is unknown."""
         with self._quiet():
-            for trial, each in zip(self._trials, damage, strict=True):
-                self._tell(trial, each)
+            for trial, value in zip(self._trials, damage, strict=True):
+                self._tell(trial, value)
 
     def _valid(self, tried: list[Any]) -> tuple[Any, Strategy]:
         """Return the next trial with a strategy that the model accepts. Add all trials until then to `tried`."""

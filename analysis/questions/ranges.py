@@ -61,13 +61,13 @@ class Range:
     @property
     def is_numeric(self) -> bool:
         """Whether all values are numbers."""
-        return all(isinstance(each, int | float) and not isinstance(each, bool) for each in self.values)
+        return all(isinstance(value, int | float) and not isinstance(value, bool) for value in self.values)
 
     def at(self, places: NDArray[np.float64]) -> list[Any]:
         """Return the values at places between 0 and 1. Each of several values has an equal part of this interval."""
         if self.numbers is not None:
             return self.numbers.at(places)
-        return [self.values[each] for each in self._order(places)]
+        return [self.values[index] for index in self._order(places)]
 
     def nearest(self, places: NDArray[np.float64]) -> NDArray[np.float64]:
         """Return the places of the values themselves: 0 for the first value, and 1 for the last one."""
@@ -84,14 +84,11 @@ class Range:
         if self.numbers is not None:
             suffix = ", logarithmic" if self.numbers.is_log else ""
             return f"{self.values[0]} to {self.values[1]}{suffix}"
-        whole = all(type(each) is int for each in self.values)
-        if (
-            whole
-            and self.values == tuple(range(self.values[0], self.values[-1] + 1))
-            and len(self.values) > 2
-        ):
+        are_whole = all(type(value) is int for value in self.values)
+        are_consecutive = are_whole and self.values == tuple(range(self.values[0], self.values[-1] + 1))
+        if are_consecutive and len(self.values) > 2:
             return f"{self.values[0]} to {self.values[-1]}, whole numbers"
-        return ", ".join(str(level_to_label(each)) for each in self.values)
+        return ", ".join(str(level_to_label(value)) for value in self.values)
 
 
 def ranges_of(model: type[AgreementModel], factors: Mapping[str, Any]) -> dict[str, Range]:
@@ -113,7 +110,7 @@ def ranges_of(model: type[AgreementModel], factors: Mapping[str, Any]) -> dict[s
     Examples
     --------
     >>> from accord.models import Averaging
-    >>> {name: str(each) for name, each in ranges_of(Averaging, {"traitors": "0..6", "rule": ["linear"]}).items()}
+    >>> {name: str(span) for name, span in ranges_of(Averaging, {"traitors": "0..6", "rule": ["linear"]}).items()}
     {'traitors': '0 to 6, whole numbers', 'rule': 'linear'}
     """
     if not isinstance(factors, Mapping):
@@ -125,42 +122,48 @@ def ranges_of(model: type[AgreementModel], factors: Mapping[str, Any]) -> dict[s
     for factor in factors:
         if factor.partition(".")[0] not in fields:
             raise UnknownNameError(f"parameter of {get_public_name(model)}", factor, fields)
+
     listed = {
-        factor: expand_levels(given, factor)
-        for factor, given in factors.items()
-        if sampling.read_range(factor, given) is None
+        factor: expand_levels(choice, factor)
+        for factor, choice in factors.items()
+        if sampling.read_range(factor, choice) is None
     }
     for factor, (first, *_) in listed.items():
         if isinstance(first, str) and _ONE_END.fullmatch(first):
             raise InputError(f"{factor}={first} lacks an end; write two numbers, such as {factor}=0.1..0.5")
+
     parts = Design(listed)
-    return {
-        factor: Range(listed[factor], names=given.names if isinstance(given, NamedLevels) else ())
-        if factor in listed
-        else _between(model, parts, factor, given)
-        for factor, given in factors.items()
-    }
+    ranges = {}
+    for factor, choice in factors.items():
+        if factor in listed:
+            names = choice.names if isinstance(choice, NamedLevels) else ()
+            ranges[factor] = Range(listed[factor], names=names)
+        else:
+            ranges[factor] = _between(model, parts, factor, choice)
+    return ranges
 
 
-def _between(model: type[AgreementModel], parts: Design, factor: str, given: Any) -> Range:
+def _between(model: type[AgreementModel], parts: Design, factor: str, ends: Any) -> Range:
     """Return the range between two numbers. `parts` has the factors with listed levels."""
     field = find_field_of_factor(model, parts, factor)
-    takes_whole, takes_all = _keeps(field, 1), _keeps(field, 0.5)
+    takes_whole = _keeps(field, 1)
+    takes_all = _keeps(field, 0.5)
     if not (takes_whole or takes_all):
-        raise InputError(f"{factor}={given}: {factor} takes no numbers; list its values, separated by commas")
+        raise InputError(f"{factor}={ends}: {factor} takes no numbers; list its values, separated by commas")
     is_whole = None if takes_whole and takes_all else takes_whole
     # the parameters of Mesa models often have no declared type, but a default such as 0.5
     if isinstance(getattr(field, "default", None), float):
         is_whole = False
-    found = sampling.read_range(factor, given, is_whole)
-    assert found is not None
-    for caution in describe_doubtful_range(model, parts, factor, found):
+
+    numbers = sampling.read_range(factor, ends, is_whole)
+    assert numbers is not None
+    for caution in describe_doubtful_range(model, parts, factor, numbers):
         issue_caution(caution)
-    if found.is_whole and not found.is_log:
+    if numbers.is_whole and not numbers.is_log:
         step = declared_step(field) or 1
-        first = min(found.low + -found.low % step, found.high)
-        return Range(expand_levels(f"{first}..{found.high}..{step}", factor))
-    return Range((found.low, found.high), found)
+        first = min(numbers.low + -numbers.low % step, numbers.high)
+        return Range(expand_levels(f"{first}..{numbers.high}..{step}", factor))
+    return Range((numbers.low, numbers.high), numbers)
 
 
 def _keeps(field: FieldInfo | None, number: float) -> bool:

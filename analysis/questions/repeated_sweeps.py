@@ -43,11 +43,11 @@ def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
     """
 
     @wraps(search)
-    def call(*given: Given.args, **named: Given.kwargs) -> Found:
+    def call(*arguments: Given.args, **named: Given.kwargs) -> Found:
         out: Any = named.get("out")
         overwrite = named.get("overwrite", False)
         check_options(named.get("workers", 1), named.get("time_limit"), overwrite)
-        attempt = partial(search, *given, **named)
+        attempt = partial(search, *arguments, **named)
         return attempt() if out is None else continue_or_restart_folder(attempt, Path(out), bool(overwrite))
 
     return call
@@ -135,7 +135,7 @@ def claim(folder: Path, question: Mapping[str, Any]) -> None:
     if path.exists():
         before = read_search_file(path)
         for name, value in asked.items():
-            if not any(_is_same(name, before.get(name), each) for each in line_end_variants(value)):
+            if not any(_is_same(name, before.get(name), variant) for variant in line_end_variants(value)):
                 change = difference(before.get(name), value, name) or f"{name} has changed"
                 raise CannotContinueError(
                     f"{folder} contains another search: {change}", ANOTHER_FOLDER, folder

@@ -6,7 +6,7 @@ requires. In an ordinary sweep, they are not, because replicate k uses the same 
 """
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -63,31 +63,31 @@ def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> li
             f"{factor} has levels that are not numbers, such as {level_to_label(levels[0])}; "
             "choose a factor with numbers"
         )
+
     places = design.find_level_indices(np.arange(len(design)))
-    others = pd.DataFrame({name: each for name, each in places.items() if name != factor})
+    others = pd.DataFrame({name: indices for name, indices in places.items() if name != factor})
     values = np.array(levels, dtype=float)[places[factor]]
-    groups = (
-        others.groupby(list(others.columns), sort=False).indices.values()
-        if len(others.columns)
-        else [np.arange(len(design))]
-    )
-    found = []
+    groups: Iterable[Any] = [np.arange(len(design))]
+    if len(others.columns):
+        groups = others.groupby(list(others.columns), sort=False).indices.values()
+
+    searches = []
     for group in groups:
         points = np.asarray(group, dtype=np.intp)
         points = points[np.argsort(values[points], kind="stable")]
-        found.append(Search(points, values[points], Crossing(len(points), target, confidence)))
-    if all(len(each.points) < 2 for each in found):
+        searches.append(Search(points, values[points], Crossing(len(points), target, confidence)))
+    if all(len(search.points) < 2 for search in searches):
         raise InputError(
             f"where={quote_value(design.where)} leaves one level of {factor}; change the condition"
         )
-    return found
+    return searches
 
 
 def are_numbers(levels: Sequence[Any]) -> bool:
     """Return whether a factor has several levels, which are all numbers."""
-    return len(levels) > 1 and all(
-        isinstance(each, int | float) and not isinstance(each, bool) for each in levels
-    )
+    if len(levels) < 2:
+        return False
+    return all(isinstance(level, int | float) and not isinstance(level, bool) for level in levels)
 
 
 def run_searches(
@@ -99,22 +99,26 @@ def run_searches(
     options: Mapping[str, Any],
 ) -> Iterator[int]:
     """Run the searches. After each round, yield the number of runs so far."""
-    done = number = 0
+    done = 0
+    number = 0
     suffix = ""
     while True:
-        active = [each for each in searches if not each.crossing.is_settled][: budget - done]
+        active = [search for search in searches if not search.crossing.is_settled][: budget - done]
         if not active:
             return
         together = min(max(done // (_GROWTH * len(searches)), 1), (budget - done) // len(active))
-        chosen = [each.crossing.choose() for each in active]
-        points = [plan.design.point(each.points[level]) for each, level in zip(active, chosen, strict=True)]
+        chosen = [search.crossing.choose() for search in active]
+        pairs = zip(active, chosen, strict=True)
+        points = [plan.design.point(search.points[level]) for search, level in pairs]
+
         # earlier versions chose other levels after a run without a result, and their rounds stay in the folder
         name = f"{number:03}{suffix}"
         if any(search.crossing.skipped.any() for search in searches):
             name += "-decided"
+        columns = {factor: [point[factor] for point in points] for factor in plan.design.levels}
         result = sweep(
             plan.model,
-            paired({factor: [point[factor] for point in points] for factor in plan.design.levels}),
+            paired(columns),
             replicates=together,
             seed=round_seed(plan.seed, number),
             out=None if folder is None else folder / "rounds" / name,
@@ -136,7 +140,7 @@ def _learn(
     """Add the outcomes of a round to the searches."""
     outcome = success_of(with_steps(result, response), response)
     marks = marks_of(result.runs, outcome)
-    is_first = not any(each.tally for each in searches)
+    is_first = not any(search.tally for search in searches)
     # other levels can decide a response that these runs left open
     if is_first and outcome.values.isna().all() and not count_undecided(tally_of(marks)):
         errors = result.failed["error"]
@@ -145,12 +149,13 @@ def _learn(
             f"the response {quote_value(response)} is missing, because {reason}; "
             "choose another response or other settings"
         )
+
     for place, (search, level) in enumerate(zip(searches, chosen, strict=True)):
-        own = slice(place * together, (place + 1) * together)
-        tally = tally_of(marks.iloc[own])
+        rows = slice(place * together, (place + 1) * together)
+        tally = tally_of(marks.iloc[rows])
         search.tally += tally
         search.failed += tally["failed"] + tally["missing"]
-        for value in outcome.values.iloc[own]:
+        for value in outcome.values.iloc[rows]:
             if np.isnan(value):
                 search.crossing.skip(level)
             else:

@@ -128,11 +128,12 @@ def sensitivity(
     with optional("salib", "sensitivity needs SALib", "sensitivity"):
         import_module("SALib")
         import_module("SALib.analyze.sobol")
+
     kind = load_model(model)
     if isinstance(factors, Mapping):  # `ranges_of` refuses anything else
         factors = prepare_factors(kind, factors)
     ranges = ranges_of(kind, factors)
-    varying = {factor: each for factor, each in ranges.items() if each.varies}
+    varying = {factor: span for factor, span in ranges.items() if span.varies}
     if not varying:
         raise InputError("no parameter varies; give at least one a range, such as traitors=0..6")
     chosen = _method(method, varying.values())
@@ -141,8 +142,9 @@ def sensitivity(
         raise InputError(
             f"samples={quote_value(samples)} must be a whole number of at least {chosen.least} for {method}"
         )
-    first = {factor: [each.values[0]] for factor, each in ranges.items()}
-    drawn = {factor: each.numbers for factor, each in ranges.items()}
+
+    first = {factor: [span.values[0]] for factor, span in ranges.items()}
+    drawn = {factor: span.numbers for factor, span in ranges.items()}
     # this checks the other arguments before the ranges are sampled
     plan = Plan.of(kind, round_sample(kind, first, drawn), replicates, seed, ())
     if is_condition(response):
@@ -157,21 +159,22 @@ def sensitivity(
             f"each sample needs {per_sample * plan.replicates:,} runs, and a sweep has at "
             f"most {MOST_RUNS:,} runs; use fewer samples"
         )
+
     rng = np.random.default_rng(plan.seed)
     points = chosen.points(len(varying), int(samples), rng)
-    columns = {factor: each.at(points[:, place]) for place, (factor, each) in enumerate(varying.items())}
+    columns = {factor: span.at(points[:, place]) for place, (factor, span) in enumerate(varying.items())}
     distinct, numbers = _distinct(columns)
     record = needed_record([response])
     design = replace(
         round_sample(kind, first | distinct, drawn), named=select_factors_with_named_levels(factors)
     )
     plan = build_plan(kind, design, replicates, seed, record)
+    if out is None:
+        out = Path("results") / file_name("-".join([get_public_name(kind), method, *record]))
     result = run_plan(
         plan,
         workers=workers,
-        out=Path("results") / file_name("-".join([get_public_name(kind), method, *record]))
-        if out is None
-        else out,
+        out=out,
         overwrite=overwrite,
         time_limit=time_limit,
         progress=None,
@@ -189,11 +192,11 @@ def sensitivity(
     responses = of_points[numbers]
     if chosen.needs_values:
         points = np.column_stack(
-            [each.nearest(points[:, place]) for place, each in enumerate(varying.values())]
+            [span.nearest(points[:, place]) for place, span in enumerate(varying.values())]
         )
-    found = estimated(chosen, points, responses, rng)
+    indices = estimated(chosen, points, responses, rng)
     answer = Sensitivity(
-        response, method, int(samples), ranges, found, noise(responses), result, tally, cautions
+        response, method, int(samples), ranges, indices, noise(responses), result, tally, cautions
     )
     answer.write()
     return answer
@@ -205,7 +208,7 @@ def _method(name: str, varying: Iterable[Range]) -> Method:
     if name != "morris":
         return METHODS[name]()
     # the grid must reach every category
-    categories = max((len(each.values) for each in varying if not each.is_numeric), default=0)
+    categories = max((len(span.values) for span in varying if not span.is_numeric), default=0)
     return Morris(grid=max(4, categories + categories % 2))
 
 
@@ -219,7 +222,7 @@ def _distinct(columns: Mapping[str, list[Any]]) -> tuple[dict[str, list[Any]], N
     keys = zip(*(map(str, levels_to_labels(column)) for column in columns.values()), strict=True)
     numbers = np.array([places.setdefault(key, len(places)) for key in keys])
     _, first = np.unique(numbers, return_index=True)
-    return {factor: [column[each] for each in first] for factor, column in columns.items()}, numbers
+    return {factor: [column[place] for place in first] for factor, column in columns.items()}, numbers
 
 
 def _check_response(model: type[AgreementModel], design: Design, response: str) -> None:
@@ -230,8 +233,9 @@ def _check_response(model: type[AgreementModel], design: Design, response: str) 
             statistic_values(_first_run(model, design, response), [response])
         return
     declared = schema(model, design.levels)["runs"]
-    properties = [each.name for each in model.properties]
-    usable = [name for name, column in declared.items() if column.dtype != "str" or name in properties]
+    properties = [promise.name for promise in model.properties]
+    numeric = {name for name, column in declared.items() if column.dtype != "str"}
+    usable = [name for name in declared if name in {*numeric, *properties}]
     usable += list_derived_responses(model)
     if depends_on_domain(response, declared) or (response not in declared and issubclass(model, MesaModel)):
         runs = add_needed_trade_names(_first_run(model, design, response).runs, [response])
@@ -264,30 +268,35 @@ def _responses(result: Result, response: str) -> tuple[NDArray[np.float64], Coun
     """
     runs = result.runs
     outcome = _read_outcome(result, response)
-    values, marks = outcome.values.to_numpy(), marks_of(runs, outcome)
+    values = outcome.values.to_numpy()
+    marks = marks_of(runs, outcome)
     tally = tally_of(marks)
     missing = np.flatnonzero(~np.isfinite(values) & ~(marks["untested"] | marks["inconclusive"]))
-    kept = f"the runs are kept in {result.folder}"
+    ending = f"the runs are kept in {result.folder}"
     if tally["too_short"] or count_undecided(tally):
-        kept += f". {describe_tally(tally)}"
+        ending += f". {describe_tally(tally)}"
+
     if len(missing):
         row = runs.iloc[missing[0]]
         reason = "" if row["status"] == "ok" else f" ({row['status']}: {row['error']})"
         raise ResponseError(
             f"{len(missing)} of {len(runs)} runs have no finite {response}, first run {row['run']}{reason}; choose "
-            f"another response, or ranges without such runs; {kept}"
+            f"another response, or ranges without such runs; {ending}"
         )
+
     responses = values.reshape(-1, result.replicates)
     if empty := int(np.isnan(responses).all(axis=1).sum()):
-        literal = f"; to count inconclusive runs as failures, use the response \"{response} == 'held'\""
+        if tally["inconclusive"] and response in runs.columns:
+            condition = f"{response} == 'held'"
+            ending = f'to count inconclusive runs as failures, use the response "{condition}"; {ending}'
         raise ResponseError(
             f"no run decided {response} at {empty} of {len(responses)} points; use more replicates, or ranges without "
-            f"such runs{literal * bool(tally['inconclusive'] and response in runs.columns)}; {kept}"
+            f"such runs; {ending}"
         )
     means = np.nanmean(responses, axis=1)
     if np.ptp(means) <= _ROUNDING * np.abs(means).max():
         raise ResponseError(
             f"{response} is {means[0]:.6g} at all {len(means)} points, so no parameter matters for it; choose another "
-            f"response or wider ranges; {kept}"
+            f"response or wider ranges; {ending}"
         )
     return np.where(np.isnan(responses), means[:, None], responses), tally

@@ -82,7 +82,7 @@ class Sensitivity:
         The columns are `parameter`, the indices, the ends of their 95 % confidence intervals (such as `ST_low` and
         `ST_high`), and `runs`, the number of all runs.
         """
-        columns: dict[str, Any] = {"parameter": [name for name, each in self.ranges.items() if each.varies]}
+        columns: dict[str, Any] = {"parameter": [name for name, span in self.ranges.items() if span.varies]}
         for name in self._method.names:
             value, margin = self.indices[name]
             columns |= {name: value, f"{name}_low": value - margin, f"{name}_high": value + margin}
@@ -104,7 +104,8 @@ class Sensitivity:
             notes=[self.noise_in_words],
             circumstances=describe_circumstances(self.result.without_absolute_paths()),
         )
-        reports, title = self.result.folder.glob("sensitivity-*.md"), f"# {first.question}".encode()
+        reports = self.result.folder.glob("sensitivity-*.md")
+        title = f"# {first.question}".encode()
         others = [path.stem for path in reports if not path.read_bytes().startswith(title)]
         report = Report(self.result.folder / f"{file_name(f'sensitivity-{words}', others)}.md")
         report.first_screen = first
@@ -129,10 +130,12 @@ class Sensitivity:
         return self._ranking() + limit
 
     def _ranking(self) -> str:
-        main, rows = self._method.main, self.table.to_dict("records")
+        main = self._method.main
+        rows = self.table.to_dict("records")
         seen = [row for row in rows if not row[f"{main}_low"] <= row.get("dummy_high", 0)]
         if not seen:
             return f"No parameter has a significant effect on {format_code(self.response)}. More runs may show one."
+
         first = [row for row in seen if not row[f"{main}_high"] < seen[0][f"{main}_low"]]
         size = f"for {format_code(self.response)} ({main} = {number(first[0][main])}"
         text = f"{_join_parameter_names(first)} matters most {size})."
@@ -193,10 +196,13 @@ class Sensitivity:
 
     def write(self) -> None:
         """Write the report, the table and the figure to the folder of the runs."""
-        folder, report, doc = self.result.folder, self.report, self._method.__doc__
+        folder = self.result.folder
+        report = self.report
+        doc = self._method.__doc__
         with style():
             page = Figure(figsize=(COLUMN, self._height), layout="constrained")
             self.plot(ax=page.subplots())
+
         meaning = re.sub(r" \[\d\]_", "", caption(doc)).replace("the response", format_code(self.response))
         plan = self.result.manifest["plan"]
         lines = [
@@ -214,7 +220,7 @@ class Sensitivity:
             "",
             Heading("References"),
             "",
-            *(f"- {each}" for each in list_cited_works(doc)),
+            *(f"- {work}" for work in list_cited_works(doc)),
         ]
         figure = save_report_figure(page, "Sensitivity indices", folder, report.stem)
         write_document(replace(report.first_screen, figure=figure), lines, report)

@@ -122,8 +122,9 @@ def threshold(
     check_response(plan, response)
     searches = searches_of(plan, factor, target, confidence)
     _check_axis(plan, factor, by)
-    grid = sum(len(each.points) for each in searches) * chosen.replicates
+    grid = sum(len(search.points) for search in searches) * chosen.replicates
     budget = _budget(runs, grid, len(searches), target, confidence)
+
     folder = None if out is None else Path(out)
     if folder is not None:
         identity = keep_earlier_checksums_of_search(folder, plan).identity()
@@ -141,9 +142,9 @@ def threshold(
             show({"ok": done})
 
     # the two axes of the figure need numbers
-    others = {name: given for name, given in factors.items() if name not in (factor, by)}
+    others = {name: levels for name, levels in factors.items() if name not in (factor, by)}
     names = list_given_names(others)
-    found = Threshold(
+    answer = Threshold(
         name_levels_in_table(_table(plan, searches, factor, response, target), names),
         name_levels_in_table(_shares(plan, searches, factor), names),
         factor,
@@ -152,48 +153,51 @@ def threshold(
         confidence,
         grid,
         folder,
-        sum((each.tally for each in searches), Counter[str]()),
+        sum((search.tally for search in searches), Counter[str]()),
         setting_cautions=tuple(list_plan_cautions(plan)),
         has_clients=Feature.STORE in (plan.model.has or ()),
     )
     if folder is not None:
-        write_report(found, folder, by)
-    kept = f" (the runs are in {folder})" if folder else ""
-    if not found.table["runs"].any():
+        write_report(answer, folder, by)
+
+    place_of_runs = f" (the runs are in {folder})" if folder else ""
+    if not answer.table["runs"].any():
         raise InputError(
-            f"no run decided {quote_value(response)}; choose other settings or another response{kept}. {found.caution}"
+            f"no run decided {quote_value(response)}; choose other settings or another response{place_of_runs}. "
+            f"{answer.caution}"
         )
     # runs that did not decide the response can hide a crossing, so the caution of the answer explains this case
-    if found.table["trend"].isin(["above", "below"]).all() and not count_undecided(found.tally):
-        sides = " and ".join(found.table["trend"].unique())
-        may_be_dead = found.has_clients and sides == "above" and found.tally.get("cut")
+    if answer.table["trend"].isin(["above", "below"]).all() and not count_undecided(answer.tally):
+        sides = " and ".join(answer.table["trend"].unique())
+        may_be_dead = answer.has_clients and sides == "above" and answer.tally.get("cut")
         advice = f". {OUTAGE_ADVICE}" if may_be_dead and response != "unanswered == 0" else ""
         raise InputError(
             f"the share of runs with {quote_value(response)} stays {sides} the "
             f"target {target:g} at all levels of {factor}; "
-            f"choose other levels, or another target{kept}{advice}"
+            f"choose other levels, or another target{place_of_runs}{advice}"
         )
-    return found
+    return answer
 
 
 def _study(
-    given: Any, factors: Mapping[str, Any] | None, where: str | None, replicates: int | None, seed: int | None
+    study: Any, factors: Mapping[str, Any] | None, where: str | None, replicates: int | None, seed: int | None
 ) -> Study:
     """Return the study that the arguments describe."""
-    if isinstance(given, str) and given.endswith(".toml"):
-        given = read_study(given)
-    elif isinstance(given, str) and given in studies:
-        given = studies[given]
-    if not isinstance(given, Study):
-        given = Study(name="model", question="", model=given, factors={}, replicates=_REPLICATES)
+    if isinstance(study, str) and study.endswith(".toml"):
+        study = read_study(study)
+    elif isinstance(study, str) and study in studies:
+        study = studies[study]
+    if not isinstance(study, Study):
+        study = Study(name="model", question="", model=study, factors={}, replicates=_REPLICATES)
     changes = {"factors": factors, "where": where, "replicates": replicates, "seed": seed}
-    chosen: Study = given.but(**{name: value for name, value in changes.items() if value is not None})
+    chosen: Study = study.but(**{name: value for name, value in changes.items() if value is not None})
     return chosen
 
 
 def _check_axis(plan: Plan, factor: str, by: str | None) -> None:
     """Raise InputError if a factor cannot be the horizontal axis of the figure."""
-    numeric = [name for name, levels in plan.design.levels.items() if name != factor and are_numbers(levels)]
+    numeric = [name for name, levels in plan.design.levels.items() if are_numbers(levels)]
+    numeric = [name for name in numeric if name != factor]
     if by is not None and by not in numeric:
         known = f"use one of {', '.join(numeric)}" if numeric else "give several numbers as its levels"
         raise InputError(f"by={quote_value(by)} is not another factor with several numbers; {known}")
@@ -207,7 +211,7 @@ def _budget(runs: int | None, grid: int, searches: int, target: float, confidenc
         )
     budget = grid // _SAVED if runs is None else runs
     # all runs on one side of the crossing succeed, and all runs on the other side fail
-    least = searches * sum(ceil(log(1 - confidence) / log(each)) for each in (target, 1 - target))
+    least = searches * sum(ceil(log(1 - confidence) / log(share)) for share in (target, 1 - target))
     if budget < least:
         source = (
             f"a tenth of the {grid} runs of the full grid is {budget} runs"
@@ -224,26 +228,22 @@ def _budget(runs: int | None, grid: int, searches: int, target: float, confidenc
 def _others(plan: Plan, search: Search, factor: str) -> dict[str, Any]:
     """Return the levels of the other factors that vary."""
     point = plan.design.point(int(search.points[0]))
-    return {
-        name: level_to_label(point[name])
-        for name, levels in plan.design.levels.items()
-        if name != factor and len(levels) > 1
-    }
+    varied = [name for name, levels in plan.design.levels.items() if len(levels) > 1]
+    return {name: level_to_label(point[name]) for name in varied if name != factor}
 
 
 def _shares(plan: Plan, searches: Sequence[Search], factor: str) -> pd.DataFrame:
-    rows = [
-        {
-            **_others(plan, search, factor),
-            factor: level,
-            "runs": int(search.crossing.runs[place]),
-            "successes": int(search.crossing.successes[place]),
-            "undecided": int(search.crossing.skipped[place]),
-        }
-        for search in searches
-        for place, level in enumerate(search.levels)
-        if search.crossing.runs[place] or search.crossing.skipped[place]
-    ]
+    rows = []
+    for search in searches:
+        crossing = search.crossing
+        others = _others(plan, search, factor)
+        for place in np.flatnonzero(crossing.runs + crossing.skipped):
+            counts = {
+                "runs": int(crossing.runs[place]),
+                "successes": int(crossing.successes[place]),
+                "undecided": int(crossing.skipped[place]),
+            }
+            rows.append({**others, factor: search.levels[place], **counts})
     return _without_zeros(pd.DataFrame(rows), "undecided")
 
 
@@ -265,7 +265,7 @@ def _table(plan: Plan, searches: Sequence[Search], factor: str, response: str, t
 
 def _without_zeros(table: pd.DataFrame, *counts: str) -> pd.DataFrame:
     """Return a table without those of some columns that are 0 in all rows."""
-    return table.drop(columns=[each for each in counts if not table[each].any()])
+    return table.drop(columns=[count for count in counts if not table[count].any()])
 
 
 def _is_whole(plan: Plan, factor: str) -> bool:
@@ -278,19 +278,23 @@ def _is_whole(plan: Plan, factor: str) -> bool:
 
 def _answer(search: Search, is_whole: bool) -> dict[str, Any]:
     """Return the threshold, its interval, and how the share depends on the factor."""
-    crossing, levels = search.crossing, search.levels
+    crossing = search.crossing
+    levels = search.levels
     places = crossing.places()
     if not len(places):
         return _no_threshold("several crossings")
     if len(places) == 1 and places[0] in (0, len(levels)):
         return _no_threshold("above" if places[0] else "below")
+
     low = levels[places[0] - 1] if places[0] > 0 else -inf
     high = levels[places[-1]] if places[-1] < len(levels) else inf
     value = _level(search, crossing.estimate(), is_whole)
-    low += is_whole
+    if is_whole:  # the threshold is the first number beyond the crossing
+        low += 1
     trend = {True: "falls", False: "rises", None: "unclear"}[crossing.falls]
     if _is_undecided(search):
-        value, trend = nan, "undecided"
+        value = nan
+        trend = "undecided"
     return {"threshold": value, "threshold_low": low, "threshold_high": high, "trend": trend}
 
 
@@ -299,7 +303,8 @@ def _is_undecided(search: Search) -> bool:
     crossing = search.crossing
     if not crossing.skipped[crossing.runs == 0].any():
         return False
-    places, decided = crossing.places(), np.flatnonzero(crossing.runs)
+    places = crossing.places()
+    decided = np.flatnonzero(crossing.runs)
     if not len(decided):
         return True
     shares = crossing.successes[decided] / crossing.runs[decided]
@@ -328,13 +333,14 @@ def _in_theory(plan: Plan, search: Search, response: str, target: float, is_whol
     low, high = share(first), share(last)
     if isnan(low) or isnan(high) or (low > target) == (high > target):
         return nan
+
     while last - first > 1:
         middle = (first + last) // 2
-        found = share(middle)
-        if (found > target) == (low > target):
-            first, low = middle, found
+        at_middle = share(middle)
+        if (at_middle > target) == (low > target):
+            first, low = middle, at_middle
         else:
-            last, high = middle, found
+            last, high = middle, at_middle
     return _level(search, first + (target - low) / (high - low), is_whole)
 
 

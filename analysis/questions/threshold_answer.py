@@ -75,7 +75,7 @@ class Threshold:
         if count_undecided(self.tally):
             if empty := sorted(set(self.shares.loc[self.shares["runs"] == 0, self.factor])):
                 start = "In some settings, no" if len(self.table) > 1 else "No"
-                levels = ", ".join(f"{each:g}" for each in empty)
+                levels = ", ".join(f"{level:g}" for level in empty)
                 sentences.append(f"{start} run decided it at {self.factor} = {levels}.")
             is_column = self.response.isidentifier() and self.response not in quantities
             if may_be_dead:

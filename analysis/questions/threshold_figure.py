@@ -49,7 +49,7 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         The Axes on which to draw. The default is a new figure.
     """
     table = found.table
-    numeric = [each for each in list_key_columns(table) if pd.api.types.is_numeric_dtype(table[each])]
+    numeric = [column for column in list_key_columns(table) if pd.api.types.is_numeric_dtype(table[column])]
     by = by or next(iter(numeric), None)
     if ax is None:
         ax = axes(COLUMN) if by or len(table) == 1 else axes(PAGE, (0.7 + _ROW * len(table)) / PAGE)
@@ -67,34 +67,37 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
     return ax
 
 
-def _shares(found: Threshold, ax: Axes) -> None:
-    row, shares = found.table.iloc[0], found.shares[found.shares["runs"] > 0]
-    levels = shares[found.factor]
+def _shares(answer: Threshold, ax: Axes) -> None:
+    row = answer.table.iloc[0]
+    shares = answer.shares[answer.shares["runs"] > 0]
+    levels = shares[answer.factor]
     low, high = share_interval(shares["successes"], shares["runs"])
-    ends = _ends(found, found.table)[0]
+    ends = _ends(answer, answer.table)[0]
     if not np.isnan(ends).any():
-        ax.axvspan(
-            *_widen_interval(ends, found.shares[found.factor]), color="#e4e4e4", linewidth=0, label="Interval"
-        )
-    ax.axhline(found.target, color=GREY, linewidth=0.8)
+        widened = _widen_interval(ends, answer.shares[answer.factor])
+        ax.axvspan(*widened, color="#e4e4e4", linewidth=0, label="Interval")
+    ax.axhline(answer.target, color=GREY, linewidth=0.8)
     ax.vlines(levels, low, high, color=BLUE, linewidth=1)
     ax.plot(levels, shares["successes"] / shares["runs"], "o", color=BLUE, markersize=3.5, label="Runs")
-    if len(empty := found.shares.loc[found.shares["runs"] == 0, found.factor]):
+    empty = answer.shares.loc[answer.shares["runs"] == 0, answer.factor]
+    if len(empty):
         # a mark at any height would look like a share
         ax.vlines(empty, 0, 1, color="black", linestyle=":", linewidth=0.6, label="No result")
-    if row["theory"] == row["theory"]:
+    if pd.notna(row["theory"]):
         ax.axvline(row["theory"], color=GREY, linestyle="--", linewidth=1, label="Theory")
+
     ax.set_ylim(-0.03, 1.03)
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
-    _whole_ticks(found, ax)
-    ax.set_xlabel(heading(found.factor))
-    ax.set_ylabel(title(found).rpartition(" in ")[0] + "\n(share of runs)")
+    _whole_ticks(answer, ax)
+    ax.set_xlabel(heading(answer.factor))
+    ax.set_ylabel(title(answer).rpartition(" in ")[0] + "\n(share of runs)")
     ax.legend(**_BELOW)
 
 
-def _curve(found: Threshold, by: str, ax: Axes) -> None:
-    table = found.table.assign(**dict(zip(("low", "high"), _ends(found, found.table).T, strict=True)))
-    others = [each for each in list_key_columns(table) if each != by]
+def _curve(answer: Threshold, by: str, ax: Axes) -> None:
+    low, high = _ends(answer, answer.table).T
+    table = answer.table.assign(low=low, high=high)
+    others = [column for column in list_key_columns(table) if column != by]
     groups = [part for _, part in table.groupby(others, sort=False, dropna=False)] if others else [table]
     width = np.ptp(table[by])
     for place, part in enumerate(groups):
@@ -108,23 +111,27 @@ def _curve(found: Threshold, by: str, ax: Axes) -> None:
             ax.plot(part[by], part["theory"], "--", linewidth=0.9, zorder=1, **look)
     if table["theory"].notna().any():
         ax.plot([], [], "--", color=GREY, linewidth=0.9, label="Theory")
+
     if pd.api.types.is_integer_dtype(table[by]):
         ax.xaxis.set_major_locator(MaxNLocator(integer=True))
     ax.set_xlabel(heading(by))
-    ax.set_ylabel(heading(found.factor))
-    ax.set_title(title(found), loc="left")
+    ax.set_ylabel(heading(answer.factor))
+    ax.set_title(title(answer), loc="left")
     keep_in_legend(ax)
     ax.legend(**_BELOW)
 
 
-def _list(found: Threshold, ax: Axes) -> None:
-    table, rows = found.table, np.arange(len(found.table))
-    texts = {each: level_labels(table[each]) for each in list_key_columns(table) if table[each].nunique() > 1}
+def _list(answer: Threshold, ax: Axes) -> None:
+    table = answer.table
+    rows = np.arange(len(table))
+    varied = [column for column in list_key_columns(table) if table[column].nunique() > 1]
+    texts = {column: level_labels(table[column]) for column in varied}
     names = [
-        ", ".join(panel_title(each, labels[row[each]]) for each, labels in texts.items())
+        ", ".join(panel_title(column, labels[row[column]]) for column, labels in texts.items())
         for row in table.to_dict("records")
     ]
-    low, high = _ends(found, table).T
+
+    low, high = _ends(answer, table).T
     ax.hlines(rows, low, high, color=BLUE, linewidth=1.6)
     ax.plot(table["threshold"], rows, "o", color=BLUE, markersize=3.5, label="Runs")
     if table["theory"].notna().any():
@@ -132,12 +139,13 @@ def _list(found: Threshold, ax: Axes) -> None:
     for row in rows[table["threshold"].isna()]:
         trend = table["trend"].iloc[row]
         text = f"always {trend}" if trend in ("above", "below") else trend
-        ax.annotate(text, (found.shares[found.factor].min(), row), va="center", fontsize=6, color=GREY)
+        ax.annotate(text, (answer.shares[answer.factor].min(), row), va="center", fontsize=6, color=GREY)
+
     ax.set_yticks(rows, names)
     ax.set_ylim(len(rows) - 0.4, -0.6)
-    _whole_ticks(found, ax)
-    ax.set_xlabel(heading(found.factor))
-    ax.set_title(title(found), loc="left")
+    _whole_ticks(answer, ax)
+    ax.set_xlabel(heading(answer.factor))
+    ax.set_title(title(answer), loc="left")
     ax.legend(**_ABOVE)
 
 
@@ -154,9 +162,9 @@ def title(found: Threshold) -> str:
     return f"{name} in {100 * found.target:g} % of runs"
 
 
-def _ends(found: Threshold, table: pd.DataFrame) -> Any:
+def _ends(answer: Threshold, table: pd.DataFrame) -> Any:
     """Return the ends of the intervals. Infinite ends become the smallest or greatest level."""
-    levels = found.shares[found.factor]
+    levels = answer.shares[answer.factor]
     return table[["threshold_low", "threshold_high"]].to_numpy(dtype=float).clip(levels.min(), levels.max())
 
 
@@ -166,6 +174,6 @@ def _widen_interval(ends: Any, levels: "pd.Series[float]") -> tuple[float, float
     return (ends[0] - least, ends[1] + least) if ends[0] == ends[1] else (ends[0], ends[1])
 
 
-def _whole_ticks(found: Threshold, ax: Axes) -> None:
-    if (found.shares[found.factor] % 1 == 0).all():
+def _whole_ticks(answer: Threshold, ax: Axes) -> None:
+    if (answer.shares[answer.factor] % 1 == 0).all():
         ax.xaxis.set_major_locator(MaxNLocator(integer=True))

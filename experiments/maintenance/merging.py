@@ -199,7 +199,7 @@ def _add_runs(
 ) -> tuple[NDArray[np.int64], list[str]]:
     """Add the runs of a folder that are not finished yet. Return the numbers and statuses of all its runs."""
     runs = [np.zeros(0, dtype=np.int64)]
-    statuses = []
+    statuses: list[str] = []
     for tables in read_shards(source, shard_numbers(source), layout):
         if "runs" in tables:
             runs.append(tables["runs"]["run"].to_numpy())

@@ -36,10 +36,10 @@ def table_of(setting: Setting, draws: Floats) -> pd.DataFrame:
     """Return the median and the 95 % interval of each free parameter, for places that are drawn from the posterior."""
     marks = np.quantile(draws, (0.5, *_ENDS), axis=0).reshape(3, -1)
     rows = []
-    for (name, each), places in zip(setting.free.items(), marks.T, strict=True):
-        median, low, high = each.at(places)
-        if each.numbers is None:
-            inside = sum(low <= value <= high for value in each.values) / len(each.values)
+    for (name, span), places in zip(setting.free.items(), marks.T, strict=True):
+        median, low, high = span.at(places)
+        if span.numbers is None:
+            inside = sum(low <= value <= high for value in span.values) / len(span.values)
         else:
             inside = places[2] - places[1]
         rows.append((name, median, low, high, 1 - inside))
@@ -54,15 +54,19 @@ def check_of(
     rng: np.random.Generator,
 ) -> pd.DataFrame:
     """Return the observed and the predicted mean of each statistic, for each condition."""
-    simulated = np.concatenate([each.values for each in found.waves], axis=1)
-    places, likelihoods = found.setting.nearest(draws), found.likelihoods
-    means = np.hstack([each.marginals(places)[0].mean(axis=0) for each in likelihoods])
-    ends = np.hstack([np.quantile(each.draws(places, rng), _ENDS, axis=0) for each in likelihoods])
-    counts, observed = np.hstack([[each.counts, each.observed] for each in likelihoods])
+    simulated = np.concatenate([wave.values for wave in found.waves], axis=1)
+    places = found.setting.nearest(draws)
+    likelihoods = found.likelihoods
+    means = np.hstack([likelihood.marginals(places)[0].mean(axis=0) for likelihood in likelihoods])
+    samples = (likelihood.draws(places, rng) for likelihood in likelihoods)
+    ends = np.hstack([np.quantile(sample, _ENDS, axis=0) for sample in samples])
+    counts, observed = np.hstack([[likelihood.counts, likelihood.observed] for likelihood in likelihoods])
+
     rows: list[dict[str, Any]] = []
     for condition, values in zip(conditions, simulated, strict=True):
         for column in np.flatnonzero(condition.known):
-            runs, place = values[..., column], len(rows)
+            runs = values[..., column]
+            place = len(rows)
             # the prediction must not leave the possible values, such as those of a share
             possible = np.concatenate([runs.ravel(), condition.groups[:, column]])
             numbers = [means[place], *ends[:, place]]
@@ -88,8 +92,8 @@ def check_of(
 def p_value(found: Explored) -> float:
     """Return the probability that data from the setting itself are at least as far from their best prediction."""
     best = found.setting.nearest(found.posterior.places[np.argsort(found.posterior.log_likelihood)[-256:]])
-    misfit = np.sum([each.misfit(best) for each in found.likelihoods], axis=0).min()
-    means = sum(len(each.observed) for each in found.likelihoods)
+    misfit = np.sum([likelihood.misfit(best) for likelihood in found.likelihoods], axis=0).min()
+    means = sum(len(likelihood.observed) for likelihood in found.likelihoods)
     return float(chdtrc(max(means - len(found.setting.free), 1), misfit))
 
 
@@ -100,13 +104,18 @@ def bias_of(found: Explored, names: Sequence[str]) -> tuple[float, str]:
     It allows for their correlations, because the steps of a true model often err in the same direction, too.
     """
     owners = [*map(_column, names)]
-    if not (columns := [column for column, count in Counter(owners).items() if count > 1]):
+    columns = [column for column, count in Counter(owners).items() if count > 1]
+    if not columns:
         return 1.0, ""
-    members, best = np.array(columns)[:, None] == owners, found.setting.nearest(found.posterior.best[None])
+
+    members = np.array(columns)[:, None] == owners
+    best = found.setting.nearest(found.posterior.best[None])
     sums, variances = np.zeros((2, len(columns)))
+
     for likelihood in found.likelihoods:
         (mean,), (variance,) = likelihood.marginals(best)
-        weights, members = members[:, : len(mean)] / np.sqrt(variance), members[:, len(mean) :]
+        weights = members[:, : len(mean)] / np.sqrt(variance)
+        members = members[:, len(mean) :]
         sums += weights @ (likelihood.observed - mean)
         variances += likelihood.sum_variances(best, weights)
     p_values = 2 * stdtr(_FREEDOM, -np.abs(sums) / np.sqrt(variances))
@@ -126,29 +135,31 @@ def warnings_of(
     """
     fits = settings.set_index("setting")["fits"]
     rows: list[Any] = check.to_dict("records")
+    does_fit = fits[found.setting.name]
+
+    warnings: list[str] = []
+    if not fits.any():  # a setting that fits shows that the units are right
+        warnings += _wrong_units(rows)
+    warnings += _parameters(found, table, draws) if does_fit else _no_fit(found, rows)
+    warnings += _excess(found, rows, draws)
+    warnings += _gaps(found)
     errors = [error for wave in found.waves for error in wave.errors]
-    failed = (
-        f"{len(errors)} runs failed and were left out. The first error was: {errors[0]}" if errors else ""
-    )
-    return (
-        *([] if fits.any() else _wrong_units(rows)),  # a setting that fits shows that the units are right
-        *(_parameters(found, table, draws) if fits[found.setting.name] else _no_fit(found, rows)),
-        *_excess(found, rows, draws),
-        *_gaps(found),
-        *filter(None, [failed]),
-        *(found.measurement.warnings if fits[found.setting.name] else ()),
-    )
+    if errors:
+        warnings.append(f"{len(errors)} runs failed and were left out. The first error was: {errors[0]}")
+    if does_fit:
+        warnings += found.measurement.warnings
+    return tuple(warnings)
 
 
-def _gaps(found: Explored) -> Iterator[str]:
+def _gaps(explored: Explored) -> Iterator[str]:
     """Yield how many runs lack each statistic, or have only a lower bound. Equal counts share a text."""
     names: dict[str, list[str]] = {}
-    for name in found.waves[0].tallies:
-        tally = sum((wave.tallies[name] for wave in found.waves), Counter[str]())
+    for name in explored.waves[0].tallies:
+        tally = sum((wave.tallies[name] for wave in explored.waves), Counter[str]())
         if has_gaps(tally):
             names.setdefault(describe_tally(tally), []).append(name)
-    for caution, each in names.items():
-        yield f"Some runs have no clear result for {', '.join(each)}. {caution}"
+    for caution, statistics in names.items():
+        yield f"Some runs have no clear result for {', '.join(statistics)}. {caution}"
 
 
 def _name_statistic(row: Mapping[str, Any]) -> str:
@@ -175,31 +186,32 @@ def _wrong_units(rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
             )
 
 
-def _closest(found: Explored) -> tuple[Floats, Floats, Floats]:
+def _closest(explored: Explored) -> tuple[Floats, Floats, Floats]:
     """Return the place whose means are closest to the data, these means, and their distances from the data.
 
     Far from the data, the likelihood favours places at which runs differ much. Here, all places have the same scale.
     """
-    places = found.setting.nearest(found.posterior.places)
-    means, gaps = [], []
-    for each in found.likelihoods:
-        mean, variance = each.marginals(places)
+    places = explored.setting.nearest(explored.posterior.places)
+    means = []
+    gaps = []
+    for likelihood in explored.likelihoods:
+        mean, variance = likelihood.marginals(places)
         means.append(mean)
-        gaps.append((mean - each.observed) ** 2 / np.median(variance, axis=0))
+        gaps.append((mean - likelihood.observed) ** 2 / np.median(variance, axis=0))
     best = np.hstack(gaps).sum(axis=1).argmin()
     return places[best], np.hstack(means)[best], np.hstack(gaps)[best]
 
 
-def _no_fit(found: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    place, means, gaps = _closest(found)
+def _no_fit(explored: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    place, means, gaps = _closest(explored)
     row = rows[int(gaps.argmax())]
     closest = np.clip(means[gaps.argmax()], row["simulated_low"], row["simulated_high"])
     verdict = (
         "No value of the parameters reproduces the data, so their intervals are not reliable."
-        if found.setting.free
+        if explored.setting.free
         else "This setting does not reproduce the data."
     )
-    p_bias, column = bias_of(found, [row["statistic"] for row in rows])
+    p_bias, column = bias_of(explored, [row["statistic"] for row in rows])
     if p_bias < UNBIASED:
         errors = [at["observed"] - at["predicted"] for at in rows if _column(at["statistic"]) == column]
         side, sign = ("above", 1) if sum(errors) > 0 else ("below", -1)
@@ -212,24 +224,25 @@ def _no_fit(found: Explored, rows: Sequence[Mapping[str, Any]]) -> Iterator[str]
         f"the observed mean is {row['observed']:.3g}, and the closest "
         f"prediction is {closest:.3g}."
     )
-    for (name, each), best in zip(found.setting.free.items(), place, strict=True):
-        yield from _at_end(name, each, best)
+
+    for (name, span), best in zip(explored.setting.free.items(), place, strict=True):
+        yield from _at_end(name, span, best)
 
 
-def _at_end(name: str, given: Range, best: float) -> Iterator[str]:
+def _at_end(name: str, span: Range, best: float) -> Iterator[str]:
     if min(best, 1 - best) < _EDGE:
-        end, value = ("upper", given.values[-1]) if best > 0.5 else ("lower", given.values[0])
+        end, value = ("upper", span.values[-1]) if best > 0.5 else ("lower", span.values[0])
         yield (
             f"The best value of {name} is at the {end} end of its range, {value:g}. Widen the range if the model "
             "allows it."
         )
 
 
-def _parameters(found: Explored, table: pd.DataFrame, draws: Floats) -> Iterator[str]:
-    free = found.setting.free
+def _parameters(explored: Explored, table: pd.DataFrame, draws: Floats) -> Iterator[str]:
+    free = explored.setting.free
     related = pd.DataFrame(draws, columns=list(free)).corr(method="spearman")
-    best = found.setting.nearest(found.posterior.best[None])[0]
-    for place, (name, each) in enumerate(free.items()):
+    best = explored.setting.nearest(explored.posterior.best[None])[0]
+    for place, (name, span) in enumerate(free.items()):
         row = table.iloc[place]
         if row["determined"] < UNDETERMINED:
             others = related[name].drop(name).abs()
@@ -239,17 +252,19 @@ def _parameters(found: Explored, table: pd.DataFrame, draws: Floats) -> Iterator
                 f"range.{partner} Add other statistics or more groups, or give it a fixed value."
             )
         else:
-            allowed = () if each.numbers is None else _allows_end(name, each, draws[:, place])
-            if sentences := [*_at_end(name, each, best[place]), *allowed]:
+            sentences = [*_at_end(name, span, best[place])]
+            if span.numbers is not None:
+                sentences += _allows_end(name, span, draws[:, place])
+            if sentences:
                 yield " ".join(sentences)
 
 
-def _allows_end(name: str, given: Range, draws: Floats) -> Iterator[str]:
+def _allows_end(name: str, span: Range, draws: Floats) -> Iterator[str]:
     """Yield a warning for each end of a range that is almost as likely as the best value."""
     counts, _ = np.histogram(draws, round(1 / _EDGE), (0, 1))
     for count, side, value in (
-        (counts[0], "above", given.values[0]),
-        (counts[-1], "below", given.values[-1]),
+        (counts[0], "above", span.values[0]),
+        (counts[-1], "below", span.values[-1]),
     ):
         if count >= _PLAUSIBLE * counts.max():
             yield (
@@ -258,9 +273,9 @@ def _allows_end(name: str, given: Range, draws: Floats) -> Iterator[str]:
             )
 
 
-def _excess(found: Explored, rows: Sequence[Mapping[str, Any]], draws: Floats) -> Iterator[str]:
-    places = found.setting.nearest(draws[:100])
-    factors = np.concatenate([each.excess(places) for each in found.likelihoods])
+def _excess(explored: Explored, rows: Sequence[Mapping[str, Any]], draws: Floats) -> Iterator[str]:
+    places = explored.setting.nearest(draws[:100])
+    factors = np.concatenate([likelihood.excess(places) for likelihood in explored.likelihoods])
     if factors.max() > _EXCESS:
         yield (
             "The groups differ more than the runs of the model, "

@@ -44,6 +44,7 @@ def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table
         if not names:
             page.text(0.5, 0.5, "This setting has no parameter to fit.", ha="center")
             return page
+
         grid = page.add_gridspec(size, size)
         places = {name: _places(posterior[name], ranges[name]) for name in names}
         for down, name in enumerate(names):
@@ -61,6 +62,7 @@ def posterior_figure(posterior: pd.DataFrame, ranges: Mapping[str, Range], table
                 _scale(ax, "x", ranges[other])
                 ax.set_xlabel(other if down == size - 1 else "")
                 ax.tick_params(labelbottom=down == size - 1)
+
         keys = [
             Patch(color=_PALE, label="Prior"),
             Patch(color=BLUE, label="Posterior"),
@@ -75,8 +77,8 @@ def _places(values: "pd.Series[Any]", span: Range) -> NDArray[np.float64]:
     """Return the places of values on their axis. Listed values have the places 0, 1, 2 and so on."""
     if span.numbers is not None:
         return values.to_numpy(dtype=float)
-    places = {level_to_label(each): place for place, each in enumerate(span.values)}
-    return np.array([places.get(level_to_label(each), np.nan) for each in values], dtype=float)
+    places = {level_to_label(value): place for place, value in enumerate(span.values)}
+    return np.array([places.get(level_to_label(value), np.nan) for value in values], dtype=float)
 
 
 def _edges(span: Range, bins: int = _BINS) -> NDArray[np.float64]:
@@ -96,7 +98,8 @@ def _scale(ax: Axes, which: str, span: Range) -> None:
     axis = ax.xaxis if which == "x" else ax.yaxis
     if span.numbers is None:
         ticks = range(0, len(span.values), ceil(len(span.values) / 5) if span.is_numeric else 1)
-        axis.set_ticks(ticks, [shortened(number(level_to_label(span.values[each])), 16) for each in ticks])
+        labels = [shortened(number(level_to_label(span.values[tick])), 16) for tick in ticks]
+        axis.set_ticks(ticks, labels)
         if which == "x" and not span.is_numeric:
             ax.tick_params(axis="x", labelrotation=30)
     elif span.numbers.is_log:
@@ -121,13 +124,14 @@ def _single(ax: Axes, places: NDArray[np.float64], span: Range, row: Mapping[Any
     edges = _edges(span, bin_count)
 
     even = _places(pd.Series(span.at((np.arange(4000) + 0.5) / 4000), dtype=object), span)
-    prior, shares = (np.histogram(each, edges)[0] / len(each) for each in (even, places))
+    prior, shares = (np.histogram(sample, edges)[0] / len(sample) for sample in (even, places))
     ax.stairs(prior, edges, fill=True, color=_PALE)
     ax.stairs(shares, edges, fill=True, color=BLUE, alpha=0.85)
     ax.stairs(prior, edges, color=GREY, linewidth=0.5, baseline=None)
+
     top = 1.08 * max(shares.max(), prior.max())
     if span.is_numeric:
-        ends = [row[each] for each in ("low", "median", "high")]
+        ends = [row[column] for column in ("low", "median", "high")]
         if span.numbers is None:
             order = np.argsort(span.values)
             ends = list(np.interp(ends, np.array(span.values)[order], order))
@@ -152,6 +156,7 @@ def check_figure(check: pd.DataFrame, observed: Observed) -> Figure:
     )
     check["_panel"] = check["_condition"].where(check["_step"].notna(), "")
     groups = observed.frame.assign(_condition=_label_conditions(observed.frame, varying))
+
     check["_order"] = check.groupby(["_column", check["_step"].isna()], sort=False).ngroup()
     check = check.sort_values("_order", kind="stable")
     panels = [rows for _, rows in check.groupby(["_order", "_panel"], sort=False)]
@@ -193,13 +198,14 @@ def persons_figure(persons: pd.DataFrame) -> Figure:
 
 def _label_conditions(frame: pd.DataFrame, conditions: list[str]) -> list[str]:
     """Return the condition of each row as a text."""
-    levels = [[number(level_to_label(each)) for each in frame[name].tolist()] for name in conditions]
-    return [", ".join(each) for each in zip(*levels, strict=True)] or [""] * len(frame)
+    levels = [[number(level_to_label(level)) for level in frame[name].tolist()] for name in conditions]
+    return [", ".join(labels) for labels in zip(*levels, strict=True)] or [""] * len(frame)
 
 
 def _compare(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditions: list[str]) -> None:
     """Draw one panel of predicted and observed values."""
-    first, names = rows.iloc[0], ", ".join(conditions)
+    first = rows.iloc[0]
+    names = ", ".join(conditions)
     if rows["_step"].notna().all():
         at = rows["_step"].to_numpy()
         ax.set(xlabel="Step", title=first["_panel"] and f"{names} = {shortened(first['_panel'], 30)}")
@@ -208,11 +214,12 @@ def _compare(ax: Axes, rows: pd.DataFrame, groups: pd.DataFrame, conditions: lis
             ax.set_xticks(at)
     else:
         at = np.arange(len(rows), dtype=float)
-        texts = [shortened(each, 20) for each in rows["_condition"]]
+        texts = [shortened(condition, 20) for condition in rows["_condition"]]
         ax.set_xticks(at if conditions else [], texts if conditions else [])
         ax.set_xlabel(names)
         if sum(map(len, texts)) > 24:
             ax.set_xticks(at, texts, rotation=40, ha="right")
+
     gap = max(np.ptp(at), 2) / 25  # between the observed and the predicted values
     for place, row in zip(at, rows.to_dict("records"), strict=True):
         values = groups.loc[groups["_condition"] == row["_condition"], row["statistic"]].dropna()

@@ -44,6 +44,7 @@ from .panel import panel_values, read_panel
 from .panel_waves import PanelWaves
 from .reader import reading
 from .settings import settings_of
+from .surface import Floats
 from .waves import LEAST_RUNS, Condition, Explored, Waves
 
 __all__ = ["Fit", "fit"]
@@ -140,39 +141,35 @@ def fit(
     check_integer("runs", runs, LEAST_RUNS)
     check_integer("workers", workers, 1)
     check_seed(seed)
-    if error is not None and (
-        isinstance(error, bool) or not isinstance(error, Real) or not 0 <= error < 1e100
-    ):
+    is_number = isinstance(error, Real) and not isinstance(error, bool)
+    if error is not None and not (is_number and 0 <= error < 1e100):
         raise InputError(
             f"error={quote_value(error)} must be a number of at least 0; give the standard deviation of the error of "
             "measurement, such as 0.5, or omit it"
         )
-    own = None if statistics is None else OwnStatistics.of(kind, parameters, statistics)
+
+    own_statistics = None if statistics is None else OwnStatistics.of(kind, parameters, statistics)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     columns = [columns] if isinstance(columns, str) else list(map(str, columns))
     asked: dict[str, Any] = {"columns": columns, "ignore": ignore, "sheet": sheet, "where": where}
     asked["keep"] = [keep] if isinstance(keep, str) else list(keep)
-    asked["own"] = own.names if own else ()
+    asked["own"] = own_statistics.names if own_statistics else ()
     with reading(data, sheet):
         panel = read_panel(data, kind, parameters, **asked)
         observed = panel or read_observed(data, kind, accepted=accepted, **asked)
     if panel and accepted is not None:
         raise InputError(f"accepted={quote_value(accepted)} has no effect on a panel of opinions; omit it")
+
     conditions = _conditions(observed)
-    if (
-        observed.panel is None
-        and (most := max(int(each.known.sum()) for each in conditions)) > MOST_STATISTICS
-    ):
-        raise InputError(
-            f"the data have {most:,} statistics, and a fit can use at most {MOST_STATISTICS:,}; of a time series, "
-            "keep only some steps, such as every tenth one"
-        )
+    if observed.panel is None:
+        _check_number_of_statistics(conditions)
     settings = settings_of(kind, parameters, against, conditions[0].parameters)
-    built_in = [name for name in observed.statistics if not own or name not in own.names]
-    if own and len(built_in) == len(observed.statistics):
+    own_names = own_statistics.names if own_statistics else ()
+    built_in = [name for name in observed.statistics if name not in own_names]
+    if own_statistics and len(built_in) == len(observed.statistics):
         raise InputError(
             "the data have none of the columns that `statistics` computes, "
-            f"such as {quote_value(own.names[0])}; use the "
+            f"such as {quote_value(own_statistics.names[0])}; use the "
             "same names in both"
         )
 
@@ -180,15 +177,18 @@ def fit(
         if observed.panel is not None:
             return panel_values(result, observed.panel)
         values = statistic_values(result, built_in)
-        return pd.concat([values, own.values(result)], axis=1) if own else values
+        return pd.concat([values, own_statistics.values(result)], axis=1) if own_statistics else values
 
     def count(result: Result) -> dict[str, Counter[str]]:
         if observed.panel is not None:
             return {}
         return {name: tally_of(marks_of(result.runs, statistic_outcome(result, name))) for name in built_in}
 
-    record = tuple(dict.fromkeys([*needed_record(built_in), *(own.record if own else ())]))
-    record = record if observed.panel is None else ("trajectories",)
+    if observed.panel is None:
+        own_record = own_statistics.record if own_statistics else ()
+        record = tuple(dict.fromkeys([*needed_record(built_in), *own_record]))
+    else:
+        record = ("trajectories",)
     folder = None if out is None else Path(out)
     waves = (Waves if observed.panel is None else PanelWaves)(
         kind,
@@ -204,19 +204,22 @@ def fit(
         count,
         error,
     )
+
     for setting in settings:
         waves.check(setting)
     if folder is not None:
-        ranges = {f"the parameter {name}": str(each) for name, each in settings[0].ranges.items()}
+        ranges = {f"the parameter {name}": str(span) for name, span in settings[0].ranges.items()}
         claim(
             folder,
             {"model": get_public_name(kind), "parameters": sorted(parameters), **ranges, "seed": int(seed)},
         )
-    each_setting, done = waves.points * waves.runs_of_point * len(conditions), [0]
+
+    total = waves.points * waves.runs_of_point * len(conditions) * len(settings)
+    done = [0]
     with (
         resumable("fit", folder),
         notes_once(),
-        open_progress_bar(f"fit {get_public_name(kind)}", each_setting * len(settings), 0, progress) as show,
+        open_progress_bar(f"fit {get_public_name(kind)}", total, 0, progress) as show,
     ):
 
         def finished(number: int) -> None:
@@ -225,30 +228,40 @@ def fit(
 
         explored = [waves.explore(setting, finished) for setting in settings]
     compared = _compare_settings(explored, waves)
-    first, *rivals = (_answer(each, waves, observed, compared) for each in explored)
+    first, *rivals = (_answer(search, waves, observed, compared) for search in explored)
     return replace(first, runs=sum(done), rivals=tuple(rivals))
+
+
+def _check_number_of_statistics(conditions: Sequence[Condition]) -> None:
+    most = max(int(condition.known.sum()) for condition in conditions)
+    if most > MOST_STATISTICS:
+        raise InputError(
+            f"the data have {most:,} statistics, and a fit can use at most {MOST_STATISTICS:,}; of a time series, "
+            "keep only some steps, such as every tenth one"
+        )
 
 
 def _conditions(observed: Observed) -> list[Condition]:
     """Return the groups of each combination of conditions, in the order of the data."""
-    frame, columns = observed.frame, list(observed.conditions)
+    frame = observed.frame
+    columns = list(observed.conditions)
     values = frame[list(observed.statistics)].to_numpy(dtype=float)
-    given = [{name: frame[name].tolist()[row] for name in columns} for row in range(len(frame))]
+    levels = [{name: frame[name].tolist()[row] for name in columns} for row in range(len(frame))]
     rows: dict[str, list[int]] = {}
     for row in np.flatnonzero(np.isfinite(values).any(axis=1)):
-        rows.setdefault(repr(given[row]), []).append(int(row))
-    return [Condition(given[each[0]], values[each]) for each in rows.values()]
+        rows.setdefault(repr(levels[row]), []).append(int(row))
+    return [Condition(levels[group_rows[0]], values[group_rows]) for group_rows in rows.values()]
 
 
 def _compare_settings(explored: Sequence[Explored], waves: Waves) -> pd.DataFrame:
     """Return the probability of each setting, and whether it fits."""
-    p_values = np.array([p_value(each) for each in explored])
+    p_values = np.array([p_value(search) for search in explored])
     names = [name for condition in waves.conditions for name in compress(waves.names, condition.known)]
-    p_biases = np.array([bias_of(found, names)[0] for found in explored])
+    p_biases = np.array([bias_of(search, names)[0] for search in explored])
     return pd.DataFrame(
         {
-            "setting": [each.setting.name for each in explored],
-            "probability": softmax([each.posterior.evidence for each in explored]),
+            "setting": [search.setting.name for search in explored],
+            "probability": softmax([search.posterior.evidence for search in explored]),
             "fits": (p_values >= FITS) & (p_biases >= UNBIASED),
             "p_value": p_values,
             "p_bias": p_biases,
@@ -256,11 +269,13 @@ def _compare_settings(explored: Sequence[Explored], waves: Waves) -> pd.DataFram
     )
 
 
-def _answer(found: Explored, waves: Waves, observed: Observed, compared: pd.DataFrame) -> Fit:
+def _answer(explored: Explored, waves: Waves, observed: Observed, compared: pd.DataFrame) -> Fit:
     """Return the fit of one setting."""
-    setting, rng = found.setting, np.random.default_rng(waves.seed)
-    draws = found.posterior.draws(_DRAWS, rng)
-    table, check = table_of(setting, draws), check_of(found, waves.conditions, waves.names, draws, rng)
+    setting = explored.setting
+    rng = np.random.default_rng(waves.seed)
+    draws = explored.posterior.draws(_DRAWS, rng)
+    table = table_of(setting, draws)
+    check = check_of(explored, waves.conditions, waves.names, draws, rng)
     return Fit(
         model=get_public_name(waves.model),
         setting=setting.name,
@@ -270,22 +285,24 @@ def _answer(found: Explored, waves: Waves, observed: Observed, compared: pd.Data
         posterior=pd.DataFrame(setting.values(draws)),
         check=check,
         settings=compared,
-        warnings=warnings_of(found, table, check, draws, compared),
-        best=_best(found),
-        runs=sum(each.runs for each in found.waves),
+        warnings=warnings_of(explored, table, check, draws, compared),
+        best=_best(explored),
+        runs=sum(wave.runs for wave in explored.waves),
         folder=waves.folder,
-        error=found.measurement.error,
-        is_estimated=waves.error is None and found.measurement.error is not None,
+        error=explored.measurement.error,
+        is_estimated=waves.error is None and explored.measurement.error is not None,
     )
 
 
-def _best(found: Explored) -> dict[str, Any]:
+def _best(explored: Explored) -> dict[str, Any]:
     """Return the first run of the simulated point with the greatest likelihood, for the first condition."""
-    logs = [
-        np.sum([each.log(found.setting.nearest(wave.places)) for each in found.likelihoods], axis=0)
-        for wave in found.waves
-    ]
-    number = int(np.argmax([each.max() for each in logs]))
-    wave = found.waves[number]
+
+    def log_likelihood(places: Floats) -> Any:
+        nearest = explored.setting.nearest(places)
+        return np.sum([likelihood.log(nearest) for likelihood in explored.likelihoods], axis=0)
+
+    logs = [log_likelihood(wave.places) for wave in explored.waves]
+    number = int(np.argmax([of_wave.max() for of_wave in logs]))
+    wave = explored.waves[number]
     folder = wave.folder and wave.folder.absolute()
     return {"folder": folder, "run": int(logs[number].argmax()) * wave.values.shape[2]}

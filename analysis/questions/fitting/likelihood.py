@@ -11,6 +11,7 @@ distribution around the surfaces. Its covariance has five parts:
 """
 
 from collections.abc import Iterator
+from functools import partial
 from typing import NamedTuple
 
 import numpy as np
@@ -68,14 +69,15 @@ class Likelihood:
     def __init__(self, places: Floats, values: Floats, groups: Floats) -> None:
         self._scatter = scatter = Scatter(places, values)
         noise = scatter.variance(places) / np.maximum(scatter.counts, 1)
-        self._surfaces, errors = [], np.zeros(noise.shape)
-        for each, known in enumerate(scatter.counts.T > 0):
-            self._surfaces.append(Surface(places[known], scatter.means[known, each], noise[known, each]))
-            errors[known, each] = self._surfaces[-1].errors
+        self._surfaces = []
+        errors = np.zeros(noise.shape)
+        for column, known in enumerate(scatter.counts.T > 0):
+            surface = Surface(places[known], scatter.means[known, column], noise[known, column])
+            self._surfaces.append(surface)
+            errors[known, column] = surface.errors
         # the surfaces come from the same runs, so they err in the same direction
-        self._alike = (1 - _INDEPENDENT) * correlation(errors.T @ errors) + _INDEPENDENT * np.eye(
-            len(noise.T)
-        )
+        independent = _INDEPENDENT * np.eye(len(noise.T))
+        self._alike = (1 - _INDEPENDENT) * correlation(errors.T @ errors) + independent
 
         filled = np.isfinite(groups).astype(float)
         self.counts = filled.sum(axis=0)
@@ -86,14 +88,16 @@ class Likelihood:
         self._between = correlation(deviations.T @ deviations)
         self.squares: Floats = (deviations**2).sum(axis=0)
         self._of_groups = self.squares / chdtri(np.maximum(self.counts - 1, 1), _DOUBT)
-        runs, chance = values.reshape(-1, values.shape[2]), scatter.variance(places).mean(axis=0)
+
+        runs = values.reshape(-1, values.shape[2])
+        chance = scatter.variance(places).mean(axis=0)
         self.spread: Floats = np.nanstd(runs, axis=0)
         is_whole = (np.nan_to_num(runs) % 1 == 0).all(axis=0)
         varies = self.spread > 1e-9 * np.nanmax(np.abs(runs), axis=0)
         self.is_quiet = varies & (chance < (_QUIET * self.spread) ** 2)
         # equal values are rounded in the same way, so more groups do not reduce this error
-        rounding = rounding_of(groups) * ~is_whole
-        self._resolution = _resolution(runs, groups, self.counts) + rounding * (rounding > chance)
+        rounding = np.where(is_whole, 0.0, rounding_of(groups))
+        self._resolution = _resolution(runs, groups, self.counts) + np.where(rounding > chance, rounding, 0.0)
         self.error: Floats = np.zeros(len(self.counts))
 
     @property
@@ -156,12 +160,8 @@ class Likelihood:
             if len(self.observed) < _MANY:
                 scaled = np.linalg.solve(lower, gaps[..., None])[..., 0]
             else:
-                scaled = np.array(
-                    [
-                        solve_triangular(*each, lower=True, check_finite=False)
-                        for each in zip(lower, gaps, strict=True)
-                    ]
-                )
+                solve = partial(solve_triangular, lower=True, check_finite=False)
+                scaled = np.array([solve(matrix, gap) for matrix, gap in zip(lower, gaps, strict=True)])
             distance[part] = (scaled**2).sum(axis=1)
             volume[part] = np.log(np.diagonal(lower, axis1=1, axis2=2)).sum(axis=1)
         return distance, volume
@@ -177,7 +177,7 @@ class Likelihood:
 
     def _smoothed(self, places: Floats) -> tuple[Floats, Floats]:
         """Return the values of the surfaces, and the variances of their errors, (places, statistics)."""
-        mean, error = np.array([each.at(places) for each in self._surfaces]).transpose(1, 2, 0)
+        mean, error = np.array([surface.at(places) for surface in self._surfaces]).transpose(1, 2, 0)
         return mean, error
 
     def _predicted(self, places: Floats, mean: Floats, error: Floats) -> Prediction:
@@ -187,8 +187,8 @@ class Likelihood:
             covariance += _covariance(excess, self._between)
         covariance *= self._overlap
         covariance += _covariance(error, self._alike)
-        each = np.arange(len(self.observed))
-        covariance[:, each, each] += self._resolution + self.error
+        diagonal = np.arange(len(self.observed))
+        covariance[:, diagonal, diagonal] += self._resolution + self.error
         return Prediction(mean, covariance)
 
 
@@ -213,10 +213,12 @@ def _covariance(variances: Floats, correlations: Floats) -> Floats:
 
 def _resolution(runs: Floats, groups: Floats, counts: Floats) -> Floats:
     """Return the least variance of the mean of each statistic."""
-    spread, size = np.nanstd(runs, axis=0), np.nanmax(np.abs(np.vstack([runs, groups])), axis=0)
+    spread = np.nanstd(runs, axis=0)
+    size = np.nanmax(np.abs(np.vstack([runs, groups])), axis=0)
     unit = np.where(spread > 1e-9 * size, spread, np.where(size > 0, size, 1))
     # The mean of n whole numbers moves in steps of 1/n. With the variance of such a step, the density is proportional
     # to a probability, and a setting that always gives the observed number does not win by an arbitrary factor.
     is_whole = (np.nan_to_num(np.vstack([runs, groups])) % 1 == 0).all(axis=0)
-    least: Floats = (_RESOLUTION * unit) ** 2 + is_whole / (2 * np.pi * counts**2)
+    of_steps = np.where(is_whole, 1 / (2 * np.pi * counts**2), 0.0)
+    least: Floats = (_RESOLUTION * unit) ** 2 + of_steps
     return least

@@ -128,9 +128,11 @@ def read_observed(
     own = list(own)
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     parameters = list(model.Scenario.model_fields)
-    of_runs, of_steps = [*outcomes_of(model), *own], step_outcomes_of(model)
+    of_runs = [*outcomes_of(model), *own]
+    of_steps = step_outcomes_of(model)
     is_negotiation = issubclass(model, Negotiation)
-    of_runs += ["price"] if is_negotiation else []
+    if is_negotiation:
+        of_runs.append("price")
     known = ["group", "step", *of_runs, *of_steps, *parameters]
     is_market = not issubclass(model, MesaModel | Negotiation)  # if its data have prices
     options: dict[str, Any] = {"columns": columns, "sheet": sheet, "where": where, "keep": keep}
@@ -143,28 +145,36 @@ def read_observed(
         is_market=is_market,
         is_negotiation=is_negotiation,
     )
+
     source = table.file.name
     cells, notes = cells_of(table, known, ignore, parameters, is_open=issubclass(model, MesaModel))
-    of_runs += [name for name in cells if is_negotiation and re.fullmatch("issue_[^@]+", name)]
+    if is_negotiation:
+        of_runs += [name for name in cells if re.fullmatch("issue_[^@]+", name)]
     is_long = "step" in cells
     is_weighted = is_market and {"price", "quantity"} <= {*cells} and "quantity" not in known
     quantities = cells.pop("quantity") if is_weighted else []
-    conditions = [name for name in cells if name.partition(".")[0] in parameters and name not in own]
-    conditions = [name for name in conditions if not (is_long and name in of_steps)]
+    changing = of_steps if is_long else []
+    conditions = [name for name in cells if name.partition(".")[0] in parameters]
+    conditions = [name for name in conditions if name not in (*own, *changing)]
     measured = [name for name in cells if name not in ("session", "group", "step", *conditions)]
-    if is_repeated := is_long and is_negotiation and _has_repetitions(table, measured, of_runs, of_steps):
-        rounds, is_long = cells.pop("step"), False
+
+    is_repeated = is_long and is_negotiation and _has_repetitions(table, measured, of_runs, of_steps)
+    if is_repeated:
+        rounds = cells.pop("step")
+        is_long = False
         if "group" in cells:
             cells["group"] = [
                 f"{group} round {number}" for group, number in zip(cells["group"], rounds, strict=True)
             ]
+
     advice = how_to_choose([*cells], [*of_runs, *of_steps, *conditions])
     with files.at(source):
         for name in measured:
             if name not in of_runs and not (is_long and name in of_steps):
                 _check_column(model, name, of_runs, of_steps, advice)
     if issubclass(model, MesaModel):
-        of_steps = [name for name in measured if name not in of_runs and "@" not in name]
+        undeclared = [name for name in measured if name not in of_runs]
+        of_steps = [name for name in undeclared if "@" not in name]
 
     groups: dict[Any, dict[str, Any]] = {}
     # the values with their weights, by group, step and statistic
@@ -172,70 +182,78 @@ def read_observed(
     steps: dict[str, tuple[int, int]] = {}  # the place of each statistic among the columns
     for row in range(len(next(iter(cells.values()), ()))):
         try:
-            found = {name: condition_in(name, cells[name][row]) for name in conditions}
+            levels = {name: condition_in(name, cells[name][row]) for name in conditions}
             step = step_in(cells["step"][row]) if is_long else 0
-            group = group_in(cells, row, found)
-            _add(groups, group, found)
+            group = group_in(cells, row, levels)
+            _add(groups, group, levels)
             for place, column in enumerate(measured):
                 name = f"{column}@{step}" if is_long and column in of_steps else column
-                if math.isnan(value := number_in(column, cells[column][row])):
+                value = number_in(column, cells[column][row])
+                if math.isnan(value):
                     continue
-                if weight := _quantity_in(quantities[row]) if is_weighted and column == "price" else 1:
+                weight = _quantity_in(quantities[row]) if is_weighted and column == "price" else 1
+                if weight:
                     steps[name] = place, step
                     values.setdefault((group, step, name), []).append((value, weight))
         except InputError as error:
             raise table.fault(row, str(error)) from None
+
     with files.at(source):
         for (group, _, name), shared in values.items():
             # with fractions, the mean of equal values is exact
             total = sum(Fraction(value) * Fraction(weight) for value, weight in shared)
             _add(groups, group, {name: float(total / sum(Fraction(weight) for _, weight in shared))})
-    if is_repeated:  # the reader has taken the rounds for steps
-        count = plural(len({group for group, _, _ in values}), "group")
-        notes = (
-            *(
-                re.sub(
-                    r"^(read .*, )[\d,]+ groups?", rf"\g<1>{count}", re.sub("^step is ", "round is ", note)
-                )
-                for note in notes
-                if not note.endswith(" has the steps")
-            ),
-            "each round is a new negotiation, and counts as a group (step=COLUMN makes the rounds steps of one)",
-            "rounds of the same people are not independent, so the intervals and p-values can be too small",
-        )
+
+    if is_repeated:
+        notes = _reword_for_rounds(notes, len({group for group, _, _ in values}))
     if is_weighted:
         notes = (*notes, "prices are weighted by quantity")
-    if (most := max(map(len, values.values()), default=1)) > 1:
-        unnamed = (
-            ""
-            if {"group", "session"} & {*cells}
-            else " (without a column group, equal conditions make one group)"
-        )
-        notes = (
-            *notes,
-            f"up to {most} rows of one group{'' if is_repeated else ' and step'} count as their mean{unnamed}",
-        )
+    most = max(map(len, values.values()), default=1)
+    if most > 1:
+        note = f"up to {most} rows of one group{'' if is_repeated else ' and step'} count as their mean"
+        if not {"group", "session"} & {*cells}:
+            note += " (without a column group, equal conditions make one group)"
+        notes = (*notes, note)
+
     statistics = sorted(steps, key=steps.__getitem__)
-    empty = [name for place, name in enumerate(measured) if all(place != each for each, _ in steps.values())]
+    filled = {place for place, _ in steps.values()}
+    empty = [name for place, name in enumerate(measured) if place not in filled]
     if not statistics:
+        examples = [*of_runs[-2:], *(f"{name}@4" for name in of_steps[:1])]
+        hints = "".join(f"; {note}" for note in notes if "keep=" in note)
         raise InputError(
             f"{source} has no observed values; give one row for each group, and columns such as "
-            f"{', '.join([*of_runs[-2:], *(f'{each}@4' for each in of_steps[:1])])}"
-            + "".join(f"; {note}" for note in notes if "keep=" in note)
+            f"{', '.join(examples)}{hints}"
         )
     if empty:
         raise InputError(f"{source}: the column {quote_value(empty[0])} is empty; {how_to_ignore(empty[0])}")
+
     frame = pd.DataFrame(
         list(groups.values()), pd.Index(list(groups), name="group"), [*conditions, *statistics]
     )
     for name in conditions:  # pandas would turn None into NaN, and 1 into 1.0
-        levels = [each[name] for each in groups.values()]
-        if len(set(map(type, levels))) > 1:
-            frame[name] = pd.Series(levels, frame.index, dtype=object)
+        of_groups = [of_group[name] for of_group in groups.values()]
+        if len(set(map(type, of_groups))) > 1:
+            frame[name] = pd.Series(of_groups, frame.index, dtype=object)
     if notes:
         getLogger(__name__).warning("notes on %s: %s", source, "; ".join(notes))
     return Observed(
         frame.dropna(how="all", subset=statistics), tuple(statistics), tuple(conditions), source, notes
+    )
+
+
+def _reword_for_rounds(notes: tuple[str, ...], groups: int) -> tuple[str, ...]:
+    """Return the notes for a table whose rounds are repetitions. The reader has taken the rounds for steps."""
+    count = plural(groups, "group")
+    reworded = []
+    for note in notes:
+        if not note.endswith(" has the steps"):
+            of_rounds = re.sub("^step is ", "round is ", note)
+            reworded.append(re.sub(r"^(read .*, )[\d,]+ groups?", rf"\g<1>{count}", of_rounds))
+    return (
+        *reworded,
+        "each round is a new negotiation, and counts as a group (step=COLUMN makes the rounds steps of one)",
+        "rounds of the same people are not independent, so the intervals and p-values can be too small",
     )
 
 
@@ -248,7 +266,8 @@ def _has_repetitions(table: Export, measured: list[str], of_runs: list[str], of_
 
 
 def _quantity_in(text: str) -> float:
-    if not (quantity := number_in("quantity", text)) >= 0:
+    quantity = number_in("quantity", text)
+    if not quantity >= 0:
         raise InputError(f"quantity is {quote_value(text)}; give the number of units of each deal")
     return quantity
 
@@ -259,45 +278,54 @@ def cells_of(
     """Return the texts in each column that is used, and notes. With `is_open`, any name can be that of a statistic."""
     used = [*table.columns, *(column for source in table.sources.values() for column in source)]
     dropped = {*map(str.lower, table.original)} - {*map(str.lower, used)}  # the reader has left these out
-    kept = _drop_ignored_columns(table.columns, [name for name in ignore if name.lower() not in dropped])
-    for name in {*kept} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
+    columns = _drop_ignored_columns(table.columns, [name for name in ignore if name.lower() not in dropped])
+    for name in {*columns} & {*table.tested} - {*known}:  # a column such as lab or wave only chooses the rows
         is_measured = (is_open or PERIOD.fullmatch(name)) and len({*table.entries(name)}) > 1
-        times = [column for column in kept if column == "step" or PERIOD.fullmatch(column)]
+        times = [column for column in columns if _is_time(column)]
         is_step = times == [name] and not is_open  # the rows of one period are no result of the whole run
         if not (is_measured or is_step or "@" in name or name.partition(".")[0] in parameters):
-            kept.remove(name)
-    unknown = [name for name in kept if name not in known]
-    unused = [
-        name
-        for name in unknown
-        if (table.is_index(name) and not (is_open and name != "index" and name.isalpha()))
-        or (_SUBJECT.fullmatch(name) and not is_open and "party" not in known)
-    ]
-    names = {name: name for name in kept if name not in unused}
-    periods = [name for name in unknown if PERIOD.fullmatch(name) and "step" not in kept and not is_open]
+            columns.remove(name)
+
+    def is_unused(name: str) -> bool:
+        may_be_reporter = is_open and name != "index" and name.isalpha()
+        if table.is_index(name) and not may_be_reporter:
+            return True
+        return bool(_SUBJECT.fullmatch(name)) and not is_open and "party" not in known
+
+    unknown = [name for name in columns if name not in known]
+    unused = [name for name in unknown if is_unused(name)]
+    names = {name: name for name in columns if name not in unused}
+    periods = []
+    if "step" not in columns and not is_open:
+        periods = [name for name in unknown if PERIOD.fullmatch(name)]
     names |= dict.fromkeys(periods[:1], "step")
     if "index" in unused and not {"group", "step"} & {*names.values()}:  # R's names of the rows
         unused.remove("index")
         names["index"] = "group"
-    cells = {
-        name: table.entries(column)
-        if name in ("session", "group")
-        else table.numbers(column, money=name.partition(".")[0] not in parameters)
-        for column, name in names.items()
-    }
+
+    cells = {}
+    for column, name in names.items():
+        if name in ("session", "group"):
+            cells[name] = table.entries(column)
+        else:
+            cells[name] = table.numbers(column, money=name.partition(".")[0] not in parameters)
     similar = table.notes_on_names(*(column for column, name in names.items() if name == "group"))
     return cells, (
         *table.notes_with(unused),
         *similar,
-        *(f"the column {each} has the steps" for each in periods[:1]),
+        *(f"the column {period} has the steps" for period in periods[:1]),
     )
+
+
+def _is_time(column: str) -> bool:
+    return column == "step" or bool(PERIOD.fullmatch(column))
 
 
 def _drop_ignored_columns(columns: list[str], ignore: list[str]) -> list[str]:
     """Return the columns that are not ignored. A name also stands for all repeated columns with this name."""
     forms = {column: {column.lower(), re.sub(r" \(\d+\)$", "", column.lower())} for column in columns}
     for name in ignore:
-        if not any(name.lower() in each for each in forms.values()):
+        if not any(name.lower() in spellings for spellings in forms.values()):
             raise UnknownNameError("column to ignore", name, columns)
     return [column for column in columns if forms[column].isdisjoint(map(str.lower, ignore))]
 
@@ -314,18 +342,14 @@ def _check_column(
         )
     elif not issubclass(model, MesaModel):
         close = get_close_matches(name.lower(), ["group", *of_runs, *model.Scenario.model_fields], 1, 0.75)
-        raise InputError(
-            f"{get_public_name(model)} has no column or parameter {quote_value(name)}; "
-            + (f"did you mean {quote_value(close[0])}? Otherwise " if close else "")
-            + f"{advice}, or {how_to_ignore(name)}. Names of groups belong in the column group. "
-            + (
-                "A panel has the columns party, step and opinion. "
-                if "opinion" in model.party_outcomes
-                else ""
-            )
-            + "The runs have "
-            f"{', '.join(of_runs)}; the steps have {', '.join(f'{each}@STEP' for each in of_steps)}"
-        )
+        message = f"{get_public_name(model)} has no column or parameter {quote_value(name)}; "
+        if close:
+            message += f"did you mean {quote_value(close[0])}? Otherwise "
+        message += f"{advice}, or {how_to_ignore(name)}. Names of groups belong in the column group. "
+        if "opinion" in model.party_outcomes:
+            message += "A panel has the columns party, step and opinion. "
+        at_steps = ", ".join(f"{column}@STEP" for column in of_steps)
+        raise InputError(f"{message}The runs have {', '.join(of_runs)}; the steps have {at_steps}")
 
 
 def how_to_ignore(name: str) -> str:
@@ -340,7 +364,8 @@ def number_in(column: str, text: str) -> float:
     if text.lower() in _WORDS:
         return _WORDS[text.lower()]
     with suppress(ValueError):
-        if math.isfinite(value := float(text)):
+        value = float(text)
+        if math.isfinite(value):
             return value
     raise InputError(
         f"{column} is {quote_value(text)}; give a finite number, true or false, or leave the cell empty, or "
@@ -355,14 +380,16 @@ def condition_in(column: str, text: str) -> Any:
     if text.lower() in ("true", "false"):
         return text.lower() == "true"
     with suppress(ValueError):
-        return int(value) if (value := float(text)).is_integer() else value
+        value = float(text)
+        return int(value) if value.is_integer() else value
     return text
 
 
 def step_in(text: str) -> int:
     """Return the number of a step."""
     with suppress(ValueError):
-        if (step := float(text)).is_integer() and step >= 0:
+        step = float(text)
+        if step.is_integer() and step >= 0:
             return int(step)
     raise InputError(
         f"step is {quote_value(text)}; give a whole number, where 0 is the start, or leave out such rows with --where"
@@ -381,10 +408,10 @@ def group_in(cells: dict[str, list[str]], row: int, conditions: dict[str, Any]) 
     return f"{session} {cells['group'][row]}".strip()
 
 
-def _add(groups: dict[Any, dict[str, Any]], group: str, found: dict[str, Any]) -> None:
+def _add(groups: dict[Any, dict[str, Any]], group: str, values: dict[str, Any]) -> None:
     """Add values to a group. Raise InputError if it has other ones."""
     before = groups.setdefault(group, {})
-    for name, value in found.items():
+    for name, value in values.items():
         if before.setdefault(name, value) != value:
             raise InputError(
                 f"the group {quote_value(group)} has two values of {name}; "

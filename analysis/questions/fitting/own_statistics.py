@@ -44,38 +44,45 @@ class OwnStatistics:
                 "to choose "
                 "among the columns of the data, use `columns` or `ignore`"
             )
+
         frames = [Detail.TABLES] if issubclass(model, MesaModel) else model.frame_outcomes  # few have deals
-        details = [each for each in Detail if each in (Detail.STEPS, Detail.PARTIES, *frames)]
-        own = cls(function, tuple(map(str, details)))
+        details = [detail for detail in Detail if detail in (Detail.STEPS, Detail.PARTIES, *frames)]
+        statistics = cls(function, tuple(map(str, details)))
         try:
             (setting,) = settings_of(model, parameters, (), {})
             design = setting.design(model, np.full((1, len(setting.free)), 0.5), [{}])
-            trial = sweep(model, design, replicates=2, record=own.record, progress=False)
+            trial = sweep(model, design, replicates=2, record=statistics.record, progress=False)
         except InputError as error:
             # the parameters can need a condition, such as the rule, but the data cannot be read without the names
             try:
-                trial = sweep(model, replicates=2, record=own.record, progress=False)
+                trial = sweep(model, replicates=2, record=statistics.record, progress=False)
             except InputError:
                 raise error from None
-        own = replace(own, names=tuple(own.values(trial).columns))
+
+        statistics = replace(statistics, names=tuple(statistics.values(trial).columns))
         if issubclass(model, Market) and "offers" not in vars(trial):  # they are many, and were not read
-            return replace(own, record=tuple(name for name in own.record if name != Detail.OFFERS))
-        return own
+            without_offers = tuple(name for name in statistics.record if name != Detail.OFFERS)
+            return replace(statistics, record=without_offers)
+        return statistics
 
     def values(self, result: Result) -> pd.DataFrame:
         """Return the statistics of each run. They are NaN if the run failed, or if the function leaves it out."""
-        found, runs = self.function(result), result.runs.set_index("run")
-        if not (
-            isinstance(found, pd.DataFrame)
-            and len(found.columns)
-            and found.index.is_unique
-            and found.index.isin(runs.index).all()
-            and all(pd.api.types.is_numeric_dtype(each) for each in found.dtypes)
-        ):
+        table = self.function(result)
+        runs = result.runs.set_index("run")
+        if not _has_numbers_of_runs(table, runs.index):
             raise InputError(
                 "`statistics` must return a DataFrame of numbers whose index has the numbers of the runs, such as "
                 "result.steps.groupby('run')[['disagreement']].mean()"
             )
-        values = found.astype(float).rename(columns=str).reindex(runs.index)
+
+        values = table.astype(float).rename(columns=str).reindex(runs.index)
         values.loc[runs["status"] != "ok"] = np.nan
         return values.reindex(columns=list(self.names)) if self.names else values
+
+
+def _has_numbers_of_runs(table: object, runs: "pd.Index[Any]") -> bool:
+    """Return whether a function has returned a table of numbers, with at most one row for each of these runs."""
+    if not isinstance(table, pd.DataFrame) or not len(table.columns):
+        return False
+    is_by_run = table.index.is_unique and bool(table.index.isin(runs).all())
+    return is_by_run and all(pd.api.types.is_numeric_dtype(dtype) for dtype in table.dtypes)

@@ -75,28 +75,31 @@ def read_panel(
     ignore = [ignore] if isinstance(ignore, str) else list(ignore)
     if "opinion" not in table.columns or "opinion" in map(str.lower, ignore):
         return None
+
     cells, read = cells_of(table, known, ignore, fields, is_open=False)
-    source, notes = table.file.name, list(read)
+    source = table.file.name
+    notes = list(read)
     conditions = [name for name in cells if name.partition(".")[0] in fields]
     with files.at(source):
         _check_columns(model, [name for name in cells if name not in ("session", "group", *conditions)])
+
     rows, levels = _rows(table, cells, conditions)
     answers = []
-    for group, each in rows.groupby("group", sort=False):
+    for group, of_group in rows.groupby("group", sort=False):
         with files.at(source if len(levels) == 1 else f"{source}, group {quote_value(group)}"):
-            answers.append(_match_answers_to_parties(each, model, parameters, levels[group], notes))
+            answers.append(_match_answers_to_parties(of_group, model, parameters, levels[group], notes))
     with files.at(source):
         notes += _codes(rows["observed"].dropna())
+
     panel = pd.concat(answers, ignore_index=True)
     panel["statistic"] = "opinion[" + panel["party"] + "]@" + panel["step"].astype(str)
     values = panel.pivot(index="group", columns="statistic", values="observed")
     statistics = tuple(panel["statistic"].unique())
-    given = pd.DataFrame(list(levels.values()), pd.Index(list(levels), name="group"), dtype=object)
+    of_groups = pd.DataFrame(list(levels.values()), pd.Index(list(levels), name="group"), dtype=object)
     notes = list(dict.fromkeys(notes))
     getLogger(__name__).warning("notes on %s: %s", source, "; ".join(notes))
-    return Observed(
-        given.join(values[list(statistics)]), statistics, tuple(given.columns), source, tuple(notes), panel
-    )
+    frame = of_groups.join(values[list(statistics)])
+    return Observed(frame, statistics, tuple(of_groups.columns), source, tuple(notes), panel)
 
 
 def _check_columns(model: type[AgreementModel], columns: list[str]) -> None:
@@ -105,11 +108,13 @@ def _check_columns(model: type[AgreementModel], columns: list[str]) -> None:
             f"{get_public_name(model)} does not record one opinion for each party and step; fit a panel with the model "
             f"averaging, or {how_to_ignore('opinion')}"
         )
-    if absent := [name for name in _COLUMNS if name not in columns]:
+    absent = [name for name in _COLUMNS if name not in columns]
+    if absent:
         raise InputError(
             f"a panel needs the column {absent[0]}; name the column of the persons party, and that of the waves step"
         )
-    if others := [name for name in columns if name not in _COLUMNS]:
+    others = [name for name in columns if name not in _COLUMNS]
+    if others:
         raise InputError(
             f"the column {quote_value(others[0])} is neither a parameter nor one of group, party, step and opinion; "
             f"{how_to_choose(columns, ['opinion'])}, or {how_to_ignore(others[0])}"
@@ -124,11 +129,12 @@ def _rows(
     levels: dict[str, dict[str, Any]] = {}
     for row, party in enumerate(table.entries("party")):
         try:
-            found = {name: condition_in(name, cells[name][row]) for name in conditions}
-            group, wave = group_in(cells, row, found), step_in(cells["step"][row])
+            of_row = {name: condition_in(name, cells[name][row]) for name in conditions}
+            group = group_in(cells, row, of_row)
+            wave = step_in(cells["step"][row])
             if not party:
                 raise InputError("the party has no name; give one in every row")
-            if levels.setdefault(group, found) != found:
+            if levels.setdefault(group, of_row) != of_row:
                 raise InputError(
                     f"the group {quote_value(group)} has other parameters in an earlier row; use the same"
                 )
@@ -150,17 +156,27 @@ def _rows(
 def _codes(answers: "pd.Series[float]") -> Iterator[str]:
     """Yield a note on usual codes for missing answers. Raise InputError if they are far from a short scale."""
     usual = answers[~answers.isin(_CODES)]
-    scale, low, high = set(answers), usual.min(), usual.max()
-    while low - 1 in scale or high + 1 in scale:  # such as -1 and -2 on a scale from -2 to 2
-        low, high = low - (low - 1 in scale), high + (high + 1 in scale)
-    if codes := sorted(each for each in scale if each < low - 1 or each > high + 1):
+    scale = set(answers)
+    low, high = usual.min(), usual.max()
+    # the scale can include codes, such as -1 and -2 on a scale from -2 to 2
+    while low - 1 in scale:
+        low -= 1
+    while high + 1 in scale:
+        high += 1
+
+    codes = sorted(answer for answer in scale if _is_outside(answer, low - 1, high + 1))
+    if codes:
         text = (
-            f"the opinion {' or '.join(f'{each:g}' for each in codes)} looks like a code for a missing answer, because "
+            f"the opinion {' or '.join(f'{code:g}' for code in codes)} looks like a code for a missing answer, because "
             f"the others are {low:g} to {high:g}"
         )
         if max(low - codes[0], codes[-1] - high) > high - low and high - low <= _SHORT_SCALE:
             raise InputError(f"{text}; leave these cells empty")
         yield f"{text}, but it counts as an answer unless you leave these cells empty"
+
+
+def _is_outside(number: float, low: float, high: float) -> bool:
+    return number < low or number > high
 
 
 def _match_answers_to_parties(
@@ -171,26 +187,30 @@ def _match_answers_to_parties(
     notes: list[str],
 ) -> pd.DataFrame:
     """Return the answers of a group that are statistics. Add the parameters of its runs to `levels`, and notes."""
-    given = {name.partition(".")[0] for name in (*parameters, *levels) if name != "parties.missing"}
+    fields = {name.partition(".")[0] for name in (*parameters, *levels) if name != "parties.missing"}
     answers = rows.dropna().sort_values("wave", kind="stable")
-    waves, starts = answers["wave"].unique().tolist(), "initial" not in given
-    if len(waves) <= starts:
+    waves = answers["wave"].unique().tolist()
+    starts = "initial" not in fields  # the first wave then has the initial opinions
+    fitted_waves = waves[1:] if starts else waves
+    if not fitted_waves:
         raise InputError("no answers are left to fit; give a wave after the one with the initial opinions")
-    origin = waves[0] * starts
+    origin = waves[0] if starts else 0
     if waves[-1] - origin > _MOST_STEPS:
         raise InputError(
             f"the wave {waves[-1]} would need more than {_MOST_STEPS:,} steps; number the waves by the steps of the "
             "run, where 0 has the initial opinions"
         )
-    notes.append(
-        (f"the wave {origin} has the initial opinions, " if starts else "the parameter initial is step 0, ")
-        + listed([f"the wave {each} is step {each - origin}" for each in waves[starts:]], 5)
-    )
+
+    beginning = f"the wave {origin} has the initial opinions" if starts else "the parameter initial is step 0"
+    steps = [f"the wave {wave} is step {wave - origin}" for wave in fitted_waves]
+    notes.append(f"{beginning}, {listed(steps, 5)}")
+
     first = answers[answers["wave"] == waves[0]].set_index("party")["observed"]
-    names, last = sorted(rows["party"].unique()), max(waves[-1] - origin, 1)
-    if "max_steps" not in given:
+    names = sorted(rows["party"].unique())
+    last = max(waves[-1] - origin, 1)
+    if "max_steps" not in fields:
         levels["max_steps"] = last
-    if "parties" not in given:
+    if "parties" not in fields:
         absent = _without_rows(names, model, parameters, levels)
         if absent:
             notes.append(f"the nodes {listed(absent)} have no rows")
@@ -198,8 +218,10 @@ def _match_answers_to_parties(
         if starts:
             columns["opinion"] = [str(first[name]) if name in first else None for name in columns["party"]]
             levels["initial"] = "attribute(name=opinion)"
-        remember_network(roster := Roster.of("the first wave" if starts else "the panel", columns))
+        roster = Roster.of("the first wave" if starts else "the panel", columns)
+        remember_network(roster)
         levels["parties"] = GivenParties(frame=roster)
+
     scenario = _scenario(model, parameters, levels)
     if scenario.max_steps is not None and scenario.max_steps < last:
         raise InputError(
@@ -207,15 +229,17 @@ def _match_answers_to_parties(
         )
     nodes = scenario.topology.build(np.random.default_rng(0)).node_labels
     node = dict(zip(names, spelled_like(names, nodes), strict=True))
-    if "parties" in given:
+    if "parties" in fields:
         assert scenario.table is not None
-        rest = {each for column in scenario.table.roster.columns.values() for each in column} | set(nodes)
-        if unknown := [name for name in names if node[name] not in rest]:
+        rest = {cell for column in scenario.table.roster.columns.values() for cell in column} | set(nodes)
+        unknown = [name for name in names if node[name] not in rest]
+        if unknown:
             raise InputError(
                 f"the table parties has no row for {listed(unknown)}; correct the names, or add rows"
             )
         if starts:
             levels["initial"] = _initial(first.rename(node), nodes)
+
     answers = answers.assign(
         party=answers["party"].map(node), step=answers["wave"] - origin, first=answers["party"].map(first)
     )
@@ -224,7 +248,8 @@ def _match_answers_to_parties(
         notes.append(
             f"the answers of {listed(left)} are left out, because the runs do not have these parties"
         )
-    answers = answers[answers["party"].isin(nodes) & (answers["step"] >= starts)]
+    first_fitted_step = 1 if starts else 0
+    answers = answers[answers["party"].isin(nodes) & (answers["step"] >= first_fitted_step)]
     if answers.empty:
         raise InputError("no party of the runs has an answer to fit; add the answers of later waves")
     return answers
@@ -248,26 +273,26 @@ def _without_rows(
     names: list[str], model: type[AgreementModel], parameters: Mapping[str, Any], levels: Mapping[str, Any]
 ) -> list[str]:
     """Return the named nodes that a panel lacks. They are like persons who never answered."""
-    network = {
-        name: each for name, each in {**parameters, **levels}.items() if name.partition(".")[0] == "network"
-    }
+    settings = {**parameters, **levels}
+    network = {name: value for name, value in settings.items() if name.partition(".")[0] == "network"}
     if not network:
         return []
     of_data = {name: network.pop(name) for name in levels if name in network}
     source = _scenario(model, network, of_data).network
     built = source.build(np.random.default_rng(0))
-    if built.labels is None and get_public_name(type(find_innermost_topology(source))) not in (
-        "file",
-        "given",
-    ):
+    is_of_user = get_public_name(type(find_innermost_topology(source))) in ("file", "given")
+    if built.labels is None and not is_of_user:
         return []
+
     known = set(spelled_like(names, built.node_labels))
-    # if a name is no node, the join explains the mismatch
-    return [each for each in built.node_labels if each not in known] if known <= {*built.node_labels} else []
+    if not known <= {*built.node_labels}:  # if a name is no node, the join explains the mismatch
+        return []
+    return [label for label in built.node_labels if label not in known]
 
 
 def _initial(first: "pd.Series[float]", nodes: Iterable[str]) -> GivenOpinions:
-    if absent := [name for name in nodes if name not in first]:
+    absent = [name for name in nodes if name not in first]
+    if absent:
         raise InputError(
             f"the first wave has no opinion of {listed(absent)}; add the values, or put the first opinions into the "
             "table parties, and use initial=attribute(name=COLUMN) with parties.missing=drop or mean"
@@ -277,14 +302,19 @@ def _initial(first: "pd.Series[float]", nodes: Iterable[str]) -> GivenOpinions:
 
 def panel_values(result: Result, panel: pd.DataFrame) -> pd.DataFrame:
     """Return the statistics of a panel in each run, like `statistic_values`. The runs must have trajectories."""
-    runs, wanted = result.runs, panel.drop_duplicates("statistic")
+    runs = result.runs
+    wanted = panel.drop_duplicates("statistic")
     values = np.full((len(runs), len(wanted)), np.nan)
     if is_ok(runs).any():
-        parties, steps = result.parties, wanted["step"].to_numpy()
-        owners, opinions = parties["run"].to_numpy(), parties["opinion"].to_numpy(dtype=float)
-        starts, cut = owners.searchsorted(runs["run"].to_numpy()), is_stopped(runs).to_numpy()
+        parties = result.parties
+        steps = wanted["step"].to_numpy()
+        opinions = parties["opinion"].to_numpy(dtype=float)
+        starts = parties["run"].to_numpy().searchsorted(runs["run"].to_numpy())
+        cut = is_stopped(runs).to_numpy()
         for row in np.flatnonzero(is_ok(runs)).tolist():
-            start, n, last = starts[row], runs["nodes"].iloc[row], runs["steps"].iloc[row]
+            start = starts[row]
+            n = runs["nodes"].iloc[row]
+            last = runs["steps"].iloc[row]
             node = pd.Index(parties["label"].iloc[start : start + n]).get_indexer(pd.Index(wanted["party"]))
             known = (node >= 0) & ((steps <= last) | ~cut[row])  # a run that ended keeps its last opinions
             values[row, known] = opinions[(start + np.minimum(steps, last) * n + node)[known]]
@@ -294,10 +324,11 @@ def panel_values(result: Result, panel: pd.DataFrame) -> pd.DataFrame:
 def persons_of(check: pd.DataFrame, observed: Observed) -> pd.DataFrame:
     """Return the answers of a panel with their predictions, as in `Fit.persons`."""
     assert observed.panel is not None
-    frame, names = observed.frame, list(observed.conditions)
+    frame = observed.frame
+    names = list(observed.conditions)
     of_group, of_row = (
-        each[names].map(lambda level: str(level_to_label(level))).agg("\n".join, axis=1)
-        for each in (frame, check)
+        table[names].map(lambda level: str(level_to_label(level))).agg("\n".join, axis=1)
+        for table in (frame, check)
     )
     predicted = check[["statistic", "predicted", "low", "high"]].assign(key=of_row)
     rows = observed.panel.assign(key=observed.panel["group"].map(of_group)).merge(predicted)

@@ -50,14 +50,19 @@ class PanelLikelihood:
         self, places: Floats, values: Floats, answers: Floats, columns: NDArray[np.intp], error: float | None
     ) -> None:
         self._filled = filled = np.isfinite(answers)
-        self._answers, self._columns, self._given = np.nan_to_num(answers), columns, error
+        self._answers = np.nan_to_num(answers)
+        self._columns = columns
+        self._given = error
         self.counts = np.bincount(columns[filled]).astype(float)
         self.observed: Floats = np.bincount(columns[filled], answers[filled]) / self.counts
-        self._size, self._freedom = int(filled.sum()), int(filled.sum()) - places.shape[1]
-        self._patterns = [(each, (filled == each).all(axis=1)) for each in np.unique(filled, axis=0)]
+        self._size = int(filled.sum())
+        self._freedom = self._size - places.shape[1]
+        self._patterns = [(waves, (filled == waves).all(axis=1)) for waves in np.unique(filled, axis=0)]
 
         complete = np.isfinite(values).all(axis=(1, 2))
-        self._places, self._complete, values = places, np.asarray(complete), values[complete]
+        self._places = places
+        self._complete = np.asarray(complete)
+        values = values[complete]
         self._means = values[:, 0]
         # All opinions share the kernel of their first principal component, so the time grows only with their number.
         left, sizes, _ = np.linalg.svd(self._means - self._means.mean(axis=0), full_matrices=False)
@@ -67,29 +72,36 @@ class PanelLikelihood:
             rounding_of(answers[filled][:, None])[0] + (1e-6 * answers[filled].std() + 1e-12) ** 2
         )
         self._least = max(self._rounding, (error or 0) ** 2)
+
         changes = values[:, 1:, columns] * filled
         pairs = np.maximum(filled.T.astype(float) @ filled, 1) * max(changes.shape[1], 1)
         self._carried = np.einsum("pkit,pkis->pts", changes, changes) / pairs
         # the first wave adds this variance to the sum of all answers; at least as if each person kept its error
-        kept = (filled.sum(axis=1) ** 2).sum()
-        self._inherited = max((changes.sum(axis=(2, 3)) ** 2).mean(), kept) if changes.size else 0
+        if_kept = (filled.sum(axis=1) ** 2).sum()
+        self._inherited = max((changes.sum(axis=(2, 3)) ** 2).mean(), if_kept) if changes.size else 0
         self._shares = _SHARES if changes.size else _SHARES[:1]
 
         best = np.array([self._best(share, places.shape[1]) for share in self._shares])
-        own = [self._distance(at[None], share) for at, share in zip(best, self._shares, strict=True)]
+        at_best = [self._distance(at[None], share) for at, share in zip(best, self._shares, strict=True)]
         # Each share has its best place. Only the form of the residuals at one common place says which share is right.
         common = [self._distance(best[len(best) // 2][None], share) for share in self._shares]
         least = self._size * self._rounding
-        self._logs = np.array([-self._size / 2 * np.log(each[0][0] + least) - each[2][0] for each in common])
-        self._offsets = self._logs - np.array([self._log(*each[:2])[0] for each in own])
+        logs = [-self._size / 2 * np.log(distance[0] + least) - volume[0] for distance, _, volume in common]
+        self._logs = np.array(logs)
+        best_logs = [self._log(distance, surface_error)[0] for distance, surface_error, _ in at_best]
+        self._offsets = self._logs - np.array(best_logs)
+
         likely = int((self._logs + 1e-6 * np.array(self._shares)).argmax())
-        self._share, self._estimate = self._shares[likely], own[likely][0][0] / max(self._freedom, 1)
+        self._share = self._shares[likely]
+        distance, _, _ = at_best[likely]
+        self._estimate = distance[0] / max(self._freedom, 1)
         self._variance = max(self._estimate if error is None else error**2, self._least)
 
     @property
     def measurement(self) -> Measurement:
         """The error of one answer, and the warnings about it."""
-        error, warnings = float(np.sqrt(self._variance)), []
+        error = float(np.sqrt(self._variance))
+        warnings = []
         if self._given is None and self._freedom < 3:
             warnings.append(
                 f"The panel has too few answers to tell their error from the parameters. {ADVICE}"
@@ -173,8 +185,9 @@ class PanelLikelihood:
             gaps = (shares[part] @ self._means)[:, self._columns] - self._answers
             covariance = self._covariance(shares[part], share)
             for waves, persons in self._patterns:
-                own, matrix = gaps[:, persons][:, :, waves], covariance[:, waves][:, :, waves]
-                distance[part] += (own @ np.linalg.inv(matrix) * own).sum(axis=(1, 2))
+                residuals = gaps[:, persons][:, :, waves]
+                matrix = covariance[:, waves][:, :, waves]
+                distance[part] += (residuals @ np.linalg.inv(matrix) * residuals).sum(axis=(1, 2))
                 volume[part] += persons.sum() / 2 * np.linalg.slogdet(matrix)[1]
         return distance, error, volume
 

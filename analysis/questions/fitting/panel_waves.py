@@ -6,6 +6,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ....core.errors import InputError
 from ....experiments.designs.plan import Plan
@@ -52,9 +53,9 @@ class PanelWaves(Waves):
         """Also raise InputError if trial runs differ by chance, and remember their initial opinions."""
         super().check(setting)
         places = np.outer([0.25, 0.9], np.ones(len(setting.free)))
-        design = setting.design(
-            self.model, places[: 1 + bool(setting.free)], [c.parameters for c in self.conditions]
-        )
+        if not setting.free:  # all points are equal
+            places = places[:1]
+        design = setting.design(self.model, places, [condition.parameters for condition in self.conditions])
         with without_notes():
             result = run_plan(
                 Plan.of(self.model, design, 3, self.seed, self.record),
@@ -63,6 +64,7 @@ class PanelWaves(Waves):
                 time_limit=self.time_limit,
                 progress=False,
             )
+
         values = self.measure(result).to_numpy(dtype=float).reshape(-1, 3, len(self.names))
         if (np.ptp(values, axis=1) > 1e-9 * np.abs(values).max(axis=1) + 1e-12).any():
             raise InputError(
@@ -73,24 +75,26 @@ class PanelWaves(Waves):
         if len(result.failed) or any(name.startswith("initial") for name in setting.free):
             return
         first = result.parties[result.parties["step"] == 0].groupby("run")
-        starts = [each.set_index("label")["opinion"].astype(float) for _, each in first]
+        starts = [parties.set_index("label")["opinion"].astype(float) for _, parties in first]
         self._starts[setting.name] = starts[:: len(starts) // len(self.conditions)]
 
     def _simulate(self, setting: Setting, places: Floats, number: int) -> Wave:
         wave = super()._simulate(setting, places, number)
         if setting.name not in self._starts:
             return wave
-        ranges = {name: each for name, each in setting.ranges.items() if name.partition(".")[0] != "initial"}
+
+        ranges = {name: span for name, span in setting.ranges.items() if name.partition(".")[0] != "initial"}
         rng = np.random.default_rng(self.seed)  # all points get the same shifts, so their effect is smooth
         starts = self._starts[setting.name]
         size = _SHIFT * float(pd.concat(starts).std(ddof=0)) or _SHIFT
         conditions = [
-            _shift_initial_opinions(each.parameters, start, size * rng.choice([-1, 1], len(start)))
-            for each, start in zip(self.conditions, starts, strict=True)
+            _shift_initial_opinions(condition.parameters, start, size * rng.choice([-1, 1], len(start)))
+            for condition, start in zip(self.conditions, starts, strict=True)
             for _ in range(_SHIFTED)
         ]
         if not any(name.startswith("network") for name in setting.free):
             ranges, conditions = self._without_dropped(setting, ranges, conditions)
+
         design = replace(setting, ranges=ranges).design(self.model, wave.places, conditions)
         with without_notes():
             result, _ = self._run(
@@ -114,36 +118,39 @@ class PanelWaves(Waves):
             return ranges, conditions
         models = [plan.start(point * plan.replicates) for point in points]
 
-        def rest(given: dict[str, Any]) -> dict[str, Any]:
-            return {name: each for name, each in given.items() if not name.startswith(("network", "parties"))}
+        def omit_network(parameters: dict[str, Any]) -> dict[str, Any]:
+            names = [name for name in parameters if not name.startswith(("network", "parties"))]
+            return {name: parameters[name] for name in names}
 
         networks = []
         for model in models:
             assert has_network(model)
             networks.append(GivenNetwork(network=model.network, connected="any"))
-        return rest(ranges), [
-            {**rest(each), "network": networks[place // _SHIFTED]} for place, each in enumerate(conditions)
+        return omit_network(ranges), [
+            {**omit_network(condition), "network": networks[place // _SHIFTED]}
+            for place, condition in enumerate(conditions)
         ]
 
     def _likelihoods(
         self, setting: Setting, waves: list[Wave], places: Floats
     ) -> tuple[list[Any], Measurement]:
         """Return one likelihood for all conditions, because they share the error."""
-        values, tables, before = [], [], 0
+        values = []
+        tables = []
+        before = 0
         for number, condition in enumerate(self.conditions):
             known = condition.known
-            runs = [
-                [each[number][..., known] for each in (w.values, w.changes) if each is not None]
-                for w in waves
-            ]
-            values.append(np.concatenate([np.concatenate(each, axis=1) for each in runs]))
-            group, column = np.nonzero(np.isfinite(answers := condition.groups[:, known]))
+            values.append(np.concatenate([_select_runs(wave, number, known) for wave in waves]))
+            answers = condition.groups[:, known]
+            group, column = np.nonzero(np.isfinite(answers))
             party, _, step = np.char.rpartition(np.array(self.names)[known][column], "@").T
             rows = {"condition": number, "group": group, "party": party, "step": step}
             tables.append(pd.DataFrame({**rows, "answer": answers[group, column], "column": before + column}))
             before += int(known.sum())
+
         table = pd.concat(tables).pivot(index=["condition", "group", "party"], columns="step")
-        joined, columns = np.concatenate(values, axis=2), table["column"].fillna(0).to_numpy(dtype=np.intp)
+        joined = np.concatenate(values, axis=2)
+        columns = table["column"].fillna(0).to_numpy(dtype=np.intp)
         if not np.isfinite(joined).all(axis=(1, 2)).any():
             reason = (
                 f"runs failed ({waves[0].errors[0]})" if waves[0].errors else "the runs hit the step limit"
@@ -151,8 +158,15 @@ class PanelWaves(Waves):
             raise InputError(
                 f"no point with {setting.name} has all answers, because {reason}; choose other parameters"
             )
-        found = PanelLikelihood(places, joined, table["answer"].to_numpy(dtype=float), columns, self.error)
-        return [found], found.measurement
+        by_person = table["answer"].to_numpy(dtype=float)
+        likelihood = PanelLikelihood(places, joined, by_person, columns, self.error)
+        return [likelihood], likelihood.measurement
+
+
+def _select_runs(wave: Wave, condition: int, known: NDArray[np.bool_]) -> Floats:
+    """Return the known statistics of one condition, followed by their changes in the shifted runs."""
+    arrays = [array[condition][..., known] for array in (wave.values, wave.changes) if array is not None]
+    return np.concatenate(arrays, axis=1)
 
 
 def _shift_initial_opinions(
@@ -162,5 +176,5 @@ def _shift_initial_opinions(
     values = start + shifts
     if start.between(0, 1).all():
         values = values.where(values.between(0, 1), start - shifts)
-    kept = {name: each for name, each in parameters.items() if name.partition(".")[0] != "initial"}
-    return {**kept, "initial": Given(nodes=tuple(start.index), values=tuple(values.round(9)))}
+    others = {name: value for name, value in parameters.items() if name.partition(".")[0] != "initial"}
+    return {**others, "initial": Given(nodes=tuple(start.index), values=tuple(values.round(9)))}

@@ -43,19 +43,22 @@ class Posterior(NamedTuple):
         """Return the posterior of `size` parameters, with the precision of `enough` independent draws if possible."""
         if not size:
             return cls(np.zeros((1, 0)), log(np.zeros((1, 0))), np.zeros(1))
+
         places = qmc.Sobol(size, rng=rng).random(_PLACES)
-        found = cls(places, log(places), np.full(_PLACES, np.log(_PLACES)))
+        posterior = cls(places, log(places), np.full(_PLACES, np.log(_PLACES)))
         proposals: list[Any] = []
-        while found.effective() < enough and len(proposals) < _STAGES:
-            centre, covariance = found._moments()
+        while posterior.effective() < enough and len(proposals) < _STAGES:
+            centre, covariance = posterior._moments()
             proposals.append(multivariate_normal(centre, covariance, allow_singular=True))
             normal = ndtri(qmc.Sobol(size, rng=rng).random(_PLACES).clip(1e-9, 1 - 1e-9))
             new = centre + normal @ np.linalg.cholesky(covariance).T
             new = new[((new > 0) & (new < 1)).all(axis=1)]
-            places = np.vstack([found.places, new])
-            density = logsumexp([np.zeros(len(places)), *(each.logpdf(places) for each in proposals)], axis=0)
-            found = cls(places, np.concatenate([found.log_likelihood, log(new)]), density + np.log(_PLACES))
-        return found
+            places = np.vstack([posterior.places, new])
+            log_densities = [proposal.logpdf(places) for proposal in proposals]
+            density = logsumexp([np.zeros(len(places)), *log_densities], axis=0)
+            log_likelihood = np.concatenate([posterior.log_likelihood, log(new)])
+            posterior = cls(places, log_likelihood, density + np.log(_PLACES))
+        return posterior
 
     @property
     def evidence(self) -> float:
@@ -86,7 +89,8 @@ class Posterior(NamedTuple):
 
     def _moments(self) -> tuple[Floats, Floats]:
         """Return the centre and the covariance of the next proposal."""
-        size, power = self.places.shape[1], 1.0
+        size = self.places.shape[1]
+        power = 1.0
         while self.effective(power) < 10 * size:  # too few places for a covariance
             power /= 2
         weights = self.weights(power)

@@ -33,28 +33,30 @@ class Setting:
     @property
     def free(self) -> dict[str, Range]:
         """The ranges of the parameters that are fitted."""
-        return {name: each for name, each in self.ranges.items() if each.varies}
+        return {name: span for name, span in self.ranges.items() if span.varies}
 
     def values(self, places: Floats) -> dict[str, list[Any]]:
         """Return the values of the free parameters at places of the unit cube."""
         return {
-            name: each.at(column) for (name, each), column in zip(self.free.items(), places.T, strict=True)
+            name: span.at(column) for (name, span), column in zip(self.free.items(), places.T, strict=True)
         }
 
     def nearest(self, places: Floats) -> Floats:
         """Return the places of the values themselves. They differ if a parameter has few values."""
-        columns = [each.nearest(column) for each, column in zip(self.free.values(), places.T, strict=True)]
+        columns = [span.nearest(column) for span, column in zip(self.free.values(), places.T, strict=True)]
         return np.column_stack(columns) if columns else places
 
     def design(
         self, model: type[AgreementModel], places: Floats, conditions: Sequence[Mapping[str, Any]]
     ) -> Design:
         """Return a design with all places for the first condition, then all for the second, and so on."""
-        factors = {name: [each[name] for each in conditions for _ in places] for name in conditions[0]}
-        factors |= {name: [each.values[0]] for name, each in self.ranges.items()}
+        factors = {}
+        for name in conditions[0]:
+            factors[name] = [condition[name] for condition in conditions for _ in places]
+        factors |= {name: [span.values[0]] for name, span in self.ranges.items()}
         factors |= {name: column * len(conditions) for name, column in self.values(places).items()}
         # With common random numbers, all points would repeat the same few runs. Their scatter would be misjudged.
-        drawn = {name: each.numbers for name, each in self.ranges.items()}
+        drawn = {name: span.numbers for name, span in self.ranges.items()}
         return round_sample(model, factors, drawn, lambda columns: replace(paired(columns), own_seeds=True))
 
 
@@ -73,29 +75,35 @@ def settings_of(
     Examples
     --------
     >>> from accord.models import Averaging
-    >>> found = settings_of(Averaging, {"rule": "deffuant", "rule.mu": "0.1..0.5"}, [{"rule": "median"}], {})
-    >>> [(each.name, list(each.free)) for each in found]
+    >>> settings = settings_of(Averaging, {"rule": "deffuant", "rule.mu": "0.1..0.5"}, [{"rule": "median"}], {})
+    >>> [(setting.name, list(setting.free)) for setting in settings]
     [('rule=deffuant rule.mu=0.1..0.5', ['rule.mu']), ('rule=median', [])]
     """
-    if not isinstance(against, list | tuple) or not all(isinstance(each, Mapping) for each in against):
+    if not isinstance(against, list | tuple) or not all(isinstance(changes, Mapping) for changes in against):
         raise InputError(
             f"against={quote_value(against)} must be a list with a dict for each competing setting, such as "
             "[{'trader': 'zip'}]"
         )
-    found = [_ranges(model, parameters, condition)]
+
+    all_ranges = [_ranges(model, parameters, condition)]
     for changes in against:
-        kept = {name: each for name, each in parameters.items() if name.partition(".")[0] not in changes}
-        found.append(_ranges(model, {**kept, **changes}, condition))
-    texts = [[f"{name}={_format_range(each)}" for name, each in ranges.items()] for ranges in found]
+        unchanged = {name: parameters[name] for name in parameters if name.partition(".")[0] not in changes}
+        all_ranges.append(_ranges(model, {**unchanged, **changes}, condition))
+
+    texts = [[f"{name}={_format_range(span)}" for name, span in ranges.items()] for ranges in all_ranges]
     for place, text in enumerate(texts):
         if set(text) in map(set, texts[:place]):
             raise InputError(
                 f"the competing setting {quote_value(dict(against[place - 1]))} equals an earlier setting; change a "
                 "parameter in it, or leave it out"
             )
+
     shared = set(texts[0]).intersection(*texts) if against else set()
-    names = [" ".join(each for each in text if each not in shared) or "defaults" for text in texts]
-    return [Setting(name, ranges) for name, ranges in zip(names, found, strict=True)]
+    names = []
+    for text in texts:
+        distinctive = [parameter for parameter in text if parameter not in shared]
+        names.append(" ".join(distinctive) or "defaults")
+    return [Setting(name, ranges) for name, ranges in zip(names, all_ranges, strict=True)]
 
 
 def _ranges(
@@ -113,18 +121,19 @@ def _ranges(
             f"{name} is a column of the data, and is also given as a parameter; leave the parameter out, or ignore "
             "the column"
         )
+
     # a condition can choose the part, such as the rule, that a range belongs to
-    ranges = ranges_of(model, {**{name: [each] for name, each in condition.items()}, **parameters})
+    ranges = ranges_of(model, {**{name: [value] for name, value in condition.items()}, **parameters})
     ranges = {name: ranges[name] for name in parameters}
-    free = {name: each for name, each in ranges.items() if each.varies}
-    for name, each in free.items():
-        if not each.is_numeric:
+    free = {name: span for name, span in ranges.items() if span.varies}
+    for name, span in free.items():
+        if not span.is_numeric:
             raise InputError(
                 f"{name} has several values that are not numbers; give it one value, and let each other value compete "
-                f"against it, such as {format_shell_command('--against', f'{name}={level_to_label(each.values[1])}')}"
+                f"against it, such as {format_shell_command('--against', f'{name}={level_to_label(span.values[1])}')}"
             )
         # a surface needs neighbouring places to have neighbouring values
-        ranges[name] = replace(each, values=tuple(sorted(each.values)))
+        ranges[name] = replace(span, values=tuple(sorted(span.values)))
     if len(free) > _MOST_PARAMETERS:
         raise InputError(
             f"{len(free)} parameters have a range, but at most {_MOST_PARAMETERS} can be fitted; find the important "
@@ -133,12 +142,12 @@ def _ranges(
     return ranges
 
 
-def _format_range(given: Range) -> str:
+def _format_range(span: Range) -> str:
     """Return a range as users type it."""
-    first, last = given.values[0], given.values[-1]
-    if given.numbers is not None:
-        suffix = "..log" if given.numbers.is_log else ""
+    first, last = span.values[0], span.values[-1]
+    if span.numbers is not None:
+        suffix = "..log" if span.numbers.is_log else ""
         return f"{first}..{last}{suffix}"
-    if given.varies and type(first) is type(last) is int and given.values == tuple(range(first, last + 1)):
+    if span.varies and type(first) is type(last) is int and span.values == tuple(range(first, last + 1)):
         return f"{first}..{last}"
-    return ",".join(str(level_to_label(each)) for each in given.values)
+    return ",".join(str(level_to_label(value)) for value in span.values)

@@ -43,10 +43,8 @@ __all__ = ["LEAST_RUNS", "Condition", "Explored", "Wave", "Waves"]
 _REPLICATES = 5
 LEAST_RUNS = 100
 _POINTS = 200  # with more runs, the points get more replicates, because the time for a surface grows fast
-_POWERS = (
-    0.25,
-    0.5,
-)  # of the likelihood for each later wave, which thus also covers the edge of the posterior
+# powers of the likelihood for each later wave, which thus also covers the edge of the posterior
+_POWERS = (0.25, 0.5)
 _ROUGH, _PRECISE = 50, 1000  # effective draws of the posterior between the waves, and at the end
 
 
@@ -93,7 +91,7 @@ class Wave(NamedTuple):
     @property
     def runs(self) -> int:
         """Number of runs."""
-        return sum(each[..., 0].size for each in (self.values, self.changes) if each is not None)
+        return sum(array[..., 0].size for array in (self.values, self.changes) if array is not None)
 
 
 class Explored(NamedTuple):
@@ -153,37 +151,39 @@ class Waves:
         """Return the plan of a wave."""
         replicates = self.replicates
         if not setting.free:  # all points are equal
-            places, replicates = places[:1], replicates * len(places)
-        design = setting.design(self.model, places, [each.parameters for each in self.conditions])
+            replicates *= len(places)
+            places = places[:1]
+        design = setting.design(self.model, places, [condition.parameters for condition in self.conditions])
         return Plan.of(self.model, design, replicates, round_seed(self.seed, number), self.record)
 
     def explore(self, setting: Setting, finished: Callable[[int], None]) -> Explored:
         """Run the waves of a setting. After each of them, call `finished` with its number of runs."""
-        size, rng = len(setting.free), np.random.default_rng(self.seed)
+        size = len(setting.free)
+        rng = np.random.default_rng(self.seed)
         powers = _POWERS if size else ()
         later = 3 * self.points // 10
         first = self.points - later * len(powers)
         places = qmc.Halton(size, rng=rng).random(first) if size else np.zeros((first, 0))
+
         waves: list[Wave] = []
         while True:
             waves.append(self._simulate(setting, places, len(waves)))
             finished(waves[-1].runs)
             is_last = len(waves) > len(powers)
-            found = self._learn(setting, waves, _PRECISE if is_last else _ROUGH, rng)
+            explored = self._learn(setting, waves, _PRECISE if is_last else _ROUGH, rng)
             if is_last:
-                return found
-            places = found.posterior.draws(later, rng, powers[len(waves) - 1])
+                return explored
+            places = explored.posterior.draws(later, rng, powers[len(waves) - 1])
 
     def _simulate(self, setting: Setting, places: Floats, number: int) -> Wave:
         """Simulate a wave, or read it from its folder."""
-        places = places.round(6).clip(
-            1e-6, 1 - 1e-6
-        )  # rounding errors must not change the name of the folder
+        # rounding errors must not change the name of the folder
+        places = places.round(6).clip(1e-6, 1 - 1e-6)
         result, folder = self._run(self.plan(setting, places, number), number)
         values = self.measure(result)[list(self.names)].to_numpy(dtype=float)
         values = np.where(np.isfinite(values), values, np.nan)
         shape = len(self.conditions), len(places), self.replicates, len(self.names)
-        errors = [str(each) for each in result.failed["error"]]
+        errors = [str(error) for error in result.failed["error"]]
         return Wave(places, values.reshape(shape), errors, folder, self.count(result) if self.count else {})
 
     def _run(self, plan: Plan, number: int) -> tuple[Result, Path | None]:
@@ -193,23 +193,23 @@ class Waves:
             identity = plan.identity()
             # git can have converted the line ends of the user's files since the wave was simulated
             variants = line_end_variants([identity[name] for name in ("factors", "replicates", "record")])
-            sums = [hashlib.sha256(json.dumps(each).encode()).hexdigest()[:8] for each in variants]
-            folders = [self.folder / "rounds" / f"{number:03}-{each}" for each in sums]
+            sums = [hashlib.sha256(json.dumps(variant).encode()).hexdigest()[:8] for variant in variants]
+            folders = [self.folder / "rounds" / f"{number:03}-{checksum}" for checksum in sums]
             # a version of accord that lacked a parameter gave the same wave another checksum
-            older = (
-                each for each in sorted(folders[0].parent.glob(f"{number:03}-*")) if _has(each, identity)
-            )
+            candidates = sorted(folders[0].parent.glob(f"{number:03}-*"))
+            older = (candidate for candidate in candidates if _has(candidate, identity))
             folder = next(chain(filter(Path.exists, folders), older), folders[0])
         result = run_plan(plan, workers=self.workers, out=folder, time_limit=self.time_limit, progress=False)
         return result, folder
 
     def _learn(self, setting: Setting, waves: list[Wave], enough: int, rng: np.random.Generator) -> Explored:
         """Return what the waves so far say about the parameters."""
-        places = setting.nearest(np.vstack([each.places for each in waves]))
+        places = setting.nearest(np.vstack([wave.places for wave in waves]))
         likelihoods, measurement = self._likelihoods(setting, waves, places)
 
         def log(at: Floats) -> Floats:
-            return np.asarray(np.sum([each.log(setting.nearest(at)) for each in likelihoods], axis=0))
+            logs = [likelihood.log(setting.nearest(at)) for likelihood in likelihoods]
+            return np.asarray(np.sum(logs, axis=0))
 
         return Explored(
             setting, waves, likelihoods, Posterior.of(log, len(setting.free), enough, rng), measurement
@@ -219,7 +219,7 @@ class Waves:
         self, setting: Setting, waves: list[Wave], places: Floats
     ) -> tuple[list[Any], Measurement]:
         """Return the likelihood of each condition, and the error of measurement."""
-        simulated = np.concatenate([each.values for each in waves], axis=1)
+        simulated = np.concatenate([wave.values for wave in waves], axis=1)
         likelihoods = []
         for condition, values in zip(self.conditions, simulated, strict=True):
             empty_places = np.flatnonzero(condition.known & np.isnan(values).all(axis=(0, 1)))
@@ -241,9 +241,9 @@ class Waves:
 def _has(folder: Path, identity: Mapping[str, Any]) -> bool:
     """Return whether a folder has the sweep with an identity."""
     try:
-        there, here = read_manifest_and_layout(folder)[0]["identity"], json.loads(json.dumps(identity))
+        recorded = read_manifest_and_layout(folder)[0]["identity"]
     except InputError:
         return False
-    there, here = unify_paths([there, here])
+    there, here = unify_paths([recorded, json.loads(json.dumps(identity))])
     same = there["factors"].keys() == here["factors"].keys() and not describe_identity_difference(there, here)
     return same and not list_edited_user_code_names([there, here])

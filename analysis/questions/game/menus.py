@@ -37,14 +37,18 @@ class Choice:
     @classmethod
     def of(cls, **parts: Any) -> "Choice":
         """Return the strategy with these parts. An honest conduct changes nothing."""
-        parts = {name: part for name, part in parts.items() if name != "conduct" or part.lies}
-        names = [
-            f"{name.rstrip('s')} {part}"
-            if name != "conduct" and get_public_name(type(part)) in conducts
-            else str(part)
-            for name, part in parts.items()
-        ]
-        return cls(text := " with ".join(names) or "honest", text, parts)
+        if "conduct" in parts and not parts["conduct"].lies:
+            del parts["conduct"]
+        names = [_name_part(name, part) for name, part in parts.items()]
+        text = " with ".join(names) or "honest"
+        return cls(text, text, parts)
+
+
+def _name_part(parameter: str, part: Any) -> str:
+    """Return the text of a part. A tactic or a trader with the name of a conduct also gets the word for its kind."""
+    if parameter != "conduct" and get_public_name(type(part)) in conducts:
+        return f"{parameter.rstrip('s')} {part}"
+    return str(part)
 
 
 HONEST = Choice.of()
@@ -62,7 +66,7 @@ def read_menu(given: Any, scenario: type[Scenario]) -> Menu:
                 f"menu={quote_value(given)} must have a list of strategies for each role, such as "
                 "{'buyer': ['honest', 'bluff']}"
             )
-        choices = [_choice(each, scenario) for each in import_classes_and_rename_levels([*listed])]
+        choices = [_choice(strategy, scenario) for strategy in import_classes_and_rename_levels([*listed])]
         for choice in choices:
             if choices.count(choice) > 1:
                 raise InputError(
@@ -74,31 +78,35 @@ def read_menu(given: Any, scenario: type[Scenario]) -> Menu:
     return menu
 
 
-def _choice(given: Any, scenario: type[Scenario]) -> Choice:
+def _choice(strategy: Any, scenario: type[Scenario]) -> Choice:
     kinds = {kind: entry for kind, entry in _KINDS.items() if entry[0] in scenario.model_fields}
-    if isinstance(given, Mapping) and "name" not in given:
-        unknown = [kind for kind in given if kind not in kinds]
+    if isinstance(strategy, Mapping) and "name" not in strategy:
+        unknown = [kind for kind in strategy if kind not in kinds]
         if unknown:
             raise UnknownNameError("part of a strategy", unknown[0], kinds)
-        return Choice.of(**{kinds[kind][0]: kinds[kind][1].choose(part) for kind, part in given.items()})
-    found, errors = {}, []
+        return Choice.of(**{kinds[kind][0]: kinds[kind][1].choose(part) for kind, part in strategy.items()})
+
+    readings = {}
+    errors = []
     for kind, (_, catalogue, base) in kinds.items():
         try:
-            if isinstance(part := catalogue.choose(given), base):
-                found[kind] = part
+            part = catalogue.choose(strategy)
+            if isinstance(part, base):
+                readings[kind] = part
         except InputError as error:
             errors.append(error)
-    if len(found) > 1:
-        options = " or ".join(f"{{{kind!r}: {quote_value(given)}}}" for kind in found)
+    if len(readings) > 1:
+        options = " or ".join(f"{{{kind!r}: {quote_value(strategy)}}}" for kind in readings)
         raise InputError(
-            f"the strategy {quote_value(given)} is both a {' and a '.join(found)}; write {options}"
+            f"the strategy {quote_value(strategy)} is both a {' and a '.join(readings)}; write {options}"
         )
-    if found:
-        kind, part = found.popitem()
+    if readings:
+        kind, part = readings.popitem()
         choice = Choice.of(**{kinds[kind][0]: part})
-        return replace(choice, name=given.strip()) if isinstance(given, str) else choice
+        return replace(choice, name=strategy.strip()) if isinstance(strategy, str) else choice
+
     for problem in errors:
         if not isinstance(problem, UnknownNameError) or "parameter" in str(problem).partition(";")[0]:
             raise problem
     names = [name for kind in kinds for name in scenario.choices(kind)]
-    raise UnknownNameError("strategy", str(given).partition("(")[0], names)
+    raise UnknownNameError("strategy", str(strategy).partition("(")[0], names)

@@ -70,7 +70,9 @@ class Players:
     """
 
     def __init__(self, stages: Stages, menu: Menu, progress: bool | None) -> None:
-        self.stages, self.progress, self._named = stages, progress, {*menu}
+        self.stages = stages
+        self.progress = progress
+        self._named = {*menu}
         self.sweeps: dict[str, Result] = {}
         self._seats: dict[int, list[_Seat]] = {}
         self._first = self._seated(Stage.TABLE, 0)
@@ -87,7 +89,7 @@ class Players:
 
     def scenario(self, role: str, choice: Choice) -> Scenario:
         """Return the scenario in which a whole role plays a strategy. Raise InputError if the model refuses it."""
-        seating = [choice if each == role else HONEST for each in self.roles]
+        seating = [choice if seat_role == role else HONEST for seat_role in self.roles]
         space = self.stages.space
         return space.model.Scenario(**{**space.settings, **self._point(seating, self._first, choice.parts)})
 
@@ -98,21 +100,26 @@ class Players:
         """
         columns = [*zip(*seatings, strict=True)]
         distinct = {column: place for place, column in enumerate(dict.fromkeys(columns))}
-        choices = [choice for column in distinct for seating in column for choice in seating]
+        all_seatings = [seating for column in distinct for seating in column]
+        choices = [choice for seating in all_seatings for choice in seating]
         parameters = {name for choice in {*choices} for name in choice.parts}
         seats = [self._seated(stage, replicate) for replicate in range(len(seatings))]
         points = [
-            self._point(each[place], own, parameters) for place, own in enumerate(seats) for each in distinct
+            self._point(column[replicate], of_replicate, parameters)
+            for replicate, of_replicate in enumerate(seats)
+            for column in distinct
         ]
+
         # the name depends on the runs, so that one folder can serve several menus and sizes
         checksum = crc32(str([len(seats), *self.roles, *(choice.text for choice in choices)]).encode())
-        name, shown = f"{stage.name.lower()}/{checksum:08x}", self.progress if stage is Stage.TABLE else False
+        name = f"{stage.name.lower()}/{checksum:08x}"
+        shown = self.progress if stage is Stage.TABLE else False
         self.sweeps[name] = self.stages.sweep(points, name, 1, stage, len(distinct), shown)
+
         gains = accounts(self.sweeps[name].parties)[0].reindex(columns=range(len(self.roles)), fill_value=0)
         by_node = gains.reindex(range(len(points))).to_numpy().reshape(len(seats), len(distinct), -1)
-        by_seat = np.take_along_axis(
-            by_node, np.array([[[seat.node for seat in own]] for own in seats]), axis=2
-        )
+        nodes = np.array([[[seat.node for seat in of_replicate]] for of_replicate in seats])
+        by_seat = np.take_along_axis(by_node, nodes, axis=2)
         return by_seat[:, [distinct[column] for column in columns]]
 
     @property
@@ -127,9 +134,12 @@ class Players:
         players = sorted(zip((seat.label for seat in seats), seating, strict=True), key=lambda pair: pair[0])
         point = {}
         for name in sorted({"conduct", *parameters}):
-            given = self.stages.space.settings.get(name, {})
-            given = text_to_value(given) if isinstance(given, str) else getattr(given, "by_name", given)
-            point[name] = {str(label): part for label, part in given.items()}
+            setting = self.stages.space.settings.get(name, {})
+            if isinstance(setting, str):
+                parts = text_to_value(setting)
+            else:
+                parts = getattr(setting, "by_name", setting)
+            point[name] = {str(label): part for label, part in parts.items()}
             point[name] |= {label: choice.parts[name] for label, choice in players if name in choice.parts}
 
         chosen = {label for label, choice in players if "tactics" in choice.parts}
@@ -149,10 +159,11 @@ class Players:
         """Return the seats in one replicate of a stage. Names and roles can depend on the random numbers."""
         seed = int(derive_seeds(self.stages.seed_of(stage), np.array([replicate]))[0])
         if seed not in self._seats:
-            kind, settings = self.stages.space.model, self.stages.space.settings
-            model = kind(kind.Scenario(**settings), rng=Seed(seed, 0), record=("parties",))
+            kind = self.stages.space.model
+            model = kind(kind.Scenario(**self.stages.space.settings), rng=Seed(seed, 0), record=("parties",))
             assert has_network(model)
-            labels, roles = model.network.node_labels, _roles_in(model)
+            labels = model.network.node_labels
+            roles = _roles_in(model)
             order = np.random.default_rng(seed).permutation(len(labels)).tolist()
             singles = self._named - {*roles, PARTY, "*"}  # a key that names a role and a party means the role
             played = [
@@ -173,7 +184,11 @@ class Players:
         """Return a party's role in the game. The order of moves is a role only if the menu names it."""
         if role in ORDER_OF_MOVES and self._named.isdisjoint(ORDER_OF_MOVES):
             role = ""
-        return next((name for name in (role, PARTY) if name in self._named), role or PARTY)
+        if role in self._named:
+            return role
+        if PARTY in self._named:
+            return PARTY
+        return role or PARTY
 
 
 def _roles_in(model: AgreementModel) -> list[str]:
@@ -183,5 +198,5 @@ def _roles_in(model: AgreementModel) -> list[str]:
         return [str(role or "") for role in model.node_roles]
     rows = pd.DataFrame(model.party_columns())
     sides: Any = rows.groupby("party")["side"].unique() if "side" in rows else []
-    is_fixed = len(sides) == model.network.n and all(len(each) == 1 for each in sides)
-    return [str(each[0]) for each in sides] if is_fixed else [""] * model.network.n
+    is_fixed = len(sides) == model.network.n and all(len(of_party) == 1 for of_party in sides)
+    return [str(of_party[0]) for of_party in sides] if is_fixed else [""] * model.network.n

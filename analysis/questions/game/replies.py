@@ -27,9 +27,10 @@ def space_of(players: Players, choices: Sequence[Choice], lies: Mapping[str, Any
     `lies` has the user's factors for conducts. By default, the search varies the parameters of the conducts on the
     menu. The user's own classes need a range for this, because their parameters have no known bounds.
     """
-    ranged, free = {name.removeprefix("conduct.") for name in lies}, []
+    ranged = {name.removeprefix("conduct.") for name in lies}
     conducts: Any = (choice.parts["conduct"] for choice in choices if "conduct" in choice.parts)
-    for kinds in dict.fromkeys(tuple(part.__class__ for part in each.joined) for each in conducts):
+    free = []
+    for kinds in dict.fromkeys(tuple(part.__class__ for part in conduct.joined) for conduct in conducts):
         if ranged <= {name for kind in kinds for name in kind.model_fields}:
             if all(map(is_of_accord, kinds)):
                 free.append(" + ".join(map(get_public_name, kinds)))
@@ -37,7 +38,9 @@ def space_of(players: Players, choices: Sequence[Choice], lies: Mapping[str, Any
                 free.append(reduce(add, (kind() for kind in kinds)))
     if len(choices) < 2 or not (free or "conduct" in lies):
         return None
-    space, liar = players.stages.space, {"traitors": 1, "placement": "random"}
+
+    space = players.stages.space
+    liar = {"traitors": 1, "placement": "random"}
     return Strategies.of(space.model, {**space.settings, "conduct": free, **lies, **liar})
 
 
@@ -63,14 +66,20 @@ class Search:
 
         Return it and a row with its gain and a 95 % interval, or None and an empty row if no conduct has a result.
         """
-        players, scores = self.players, dict[Choice, float]()
-        shares = [f"{choice.text} {share:.6f}" for own in mixture.values() for choice, share in own.items()]
+        players = self.players
+        shares = [
+            f"{choice.text} {share:.6f}" for of_role in mixture.values() for choice, share in of_role.items()
+        ]
         key = crc32(str([role, *space.candidates, *shares, self.replicates]).encode())
         folder = players.stages.folder and players.stages.folder / f"proposals/{key:08x}"
         search = replace(players.stages, space=space, folder=folder, seed=players.stages.seed + key)
+
+        scores: dict[Choice, float] = {}
         for _, strategies in search.batches(trials, "best reply", players.progress):
-            choices, new = [Choice.of(conduct=strategy["conduct"]) for strategy in strategies], []
-            for choice in (each for each in dict.fromkeys(choices) if each not in scores):
+            choices = [Choice.of(conduct=strategy["conduct"]) for strategy in strategies]
+            untried = [choice for choice in dict.fromkeys(choices) if choice not in scores]
+            new = []
+            for choice in untried:
                 with suppress(InputError):  # some conducts cannot belong to single parties
                     players.scenario(role, choice)
                     new.append(choice)
@@ -80,6 +89,7 @@ class Search:
                 )
                 scores |= dict(zip(new, gains.mean(), strict=True))
             search.optimiser.learn(scores.get(choice, np.nan) for choice in choices)
+
         scored = [choice for choice in scores if np.isfinite(scores[choice])]
         if not scored:
             return None, {}
