@@ -221,7 +221,7 @@ def read_study(path: Path | str) -> Study:
     """
     path = Path(path)
     try:
-        given = files.toml(path)
+        fields = files.toml(path)
     except InputError as error:
         if "Cannot overwrite a value" not in str(error):
             raise
@@ -232,36 +232,40 @@ def read_study(path: Path | str) -> Study:
         raise InputError(f"there is no study file {path}; check the path") from None
     except OSError as error:
         raise InputError(f"{path} cannot be read: {error.strerror}") from None
+
     if (path.parent / "networks").is_dir():  # an archive has the graphs that were made in Python
         from ..models.networks.stored import search_in
 
         search_in(path.parent.absolute() / "networks")
-    model = given.get("model")
+    model = fields.get("model")
     if isinstance(model, str) and ".py:" in model:
-        given["model"] = str(path.parent.resolve() / model)
-    if "design" in given:
-        given["design"] = _beside(path.parent, given["design"])
-    nested = given.get("nested")
-    inner = [(nested, each) for each in nested] if isinstance(nested, dict) else []
-    for place, key in ((given, "factors"), (given.get("small"), "factors"), *inner):
+        fields["model"] = str(path.parent.resolve() / model)
+    if "design" in fields:
+        fields["design"] = _beside(path.parent, fields["design"])
+    nested = fields.get("nested")
+    inner = [(nested, condition) for condition in nested] if isinstance(nested, dict) else []
+    for place, key in ((fields, "factors"), (fields.get("small"), "factors"), *inner):
         if isinstance(place, dict) and isinstance(place.get(key), dict):
             place[key] = _beside(path.parent, _flatten_factors(place[key]))
-    if model is not None and ".py:" in repr(given):
+    if model is not None and ".py:" in repr(fields):
         from .user_code.own_parts import (
             import_classes_and_rename_levels,  # imports pandas and pyarrow, which other studies need only later
         )
 
-        places = [given, given.get("small")]
-        for place in (each for each in places if isinstance(each, dict)):
+        places = [fields, fields.get("small")]
+        for place in places:
+            if not isinstance(place, dict):
+                continue
             place |= {
                 key: import_classes_and_rename_levels(place[key], path.parent)
                 for key in ("factors", "control", "nested")
                 if key in place
             }
+
     try:
-        return Study(**{"name": path.stem, **given})
+        return Study(**{"name": path.stem, **fields})
     except InputError as error:
-        is_loose = "did you mean" not in str(error) and given.keys() - Study.model_fields.keys()
+        is_loose = "did you mean" not in str(error) and fields.keys() - Study.model_fields.keys()
         place = "; write parameters of the model below the line [factors]" if is_loose else ""
         raise InputError(f"{path}: {error}{place}") from None
 
@@ -269,11 +273,11 @@ def read_study(path: Path | str) -> Study:
 def _flatten_factors(factors: Mapping[str, Any]) -> dict[str, Any]:
     """Return the factors with their dotted names, which TOML has converted to nested tables."""
     flat: dict[str, Any] = {}
-    for factor, given in factors.items():
-        if isinstance(given, Mapping) and not {"name", "from"} & set(given):
-            flat |= {f"{factor}.{parameter}": levels for parameter, levels in given.items()}
+    for factor, choice in factors.items():
+        if isinstance(choice, Mapping) and not {"name", "from"} & set(choice):
+            flat |= {f"{factor}.{parameter}": levels for parameter, levels in choice.items()}
         else:
-            flat[factor] = given
+            flat[factor] = choice
     return flat
 
 
@@ -289,10 +293,8 @@ def _beside(folder: Path, levels: Any) -> Any:
         with suppress(InputError):  # the sweep reports a wrong text
             _, values, named = parse_text_form(levels)
             path = str(named.get("path", values[0] if len(values) == 1 else ""))
-            if (
-                len(values) + ("path" in named) == 1
-                and not is_existing_permitted_file(path)
-                and is_existing_permitted_file(str(folder / path))
-            ):
+            has_one_path = not values if "path" in named else len(values) == 1
+            is_elsewhere = has_one_path and not is_existing_permitted_file(path)
+            if is_elsewhere and is_existing_permitted_file(str(folder / path)):
                 return {"name": "file", **_beside(folder, named), "path": str(folder / path)}
     return levels

@@ -35,17 +35,19 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
         # the plan of a moved folder reads the copies
         identity, description, files = stored.original_text([identity, description, files])
         identity = stored.with_recorded_checksums(identity)
-        files = {path: stored.recorded_checksum(path, each) for path, each in files.items()}
+        files = {path: stored.recorded_checksum(path, checksum) for path, checksum in files.items()}
         check_files(folder, stored, files)
-        before, after = (dict.fromkeys(each["factors"]) for each in (recorded, description))
-        other = (
+
+        before, after = (dict.fromkeys(sweep["factors"]) for sweep in (recorded, description))
+        change = (
             describe_identity_difference(*map(fixed, (manifest["identity"], identity)))
             or difference(before, after, "factors")
             or describe_identity_difference(manifest["identity"], identity)
             or difference(recorded["factors"], description["factors"], "factors")
         )
-        if other:
-            raise CannotContinueError(f"{folder} contains another sweep: {other}", ANOTHER_FOLDER, folder)
+        if change:
+            raise CannotContinueError(f"{folder} contains another sweep: {change}", ANOTHER_FOLDER, folder)
+
         manifest["files"] = files
         recorded["model"] = description["model"]  # the file of the model can have moved
         if not plan.origin.is_restored:  # only the user's own call can complete an earlier manifest
@@ -54,12 +56,13 @@ def claim_folder(folder: Path, plan: Plan) -> dict[str, Any]:
         # another version of accord may have more frames; further columns come with the first new runs
         for frame, columns in with_recorded_meanings(description["columns"], recorded["columns"]).items():
             known = recorded["columns"].setdefault(frame, columns)
-            known.update({name: each for name, each in columns.items() if name in known})
+            known.update({name: column for name, column in columns.items() if name in known})
         return manifest
+
     if Part.in_folder(folder) or shard_files(folder):
         raise without_manifest(folder)
-    names = [each.name for each in folder.iterdir() if not is_left_over(each.name)]
-    strangers = [each for each in names if each not in LOCK_FILES and not each.endswith(".tmp")]
+    names = [path.name for path in folder.iterdir() if not is_left_over(path.name)]
+    strangers = [name for name in {*names}.difference(LOCK_FILES) if not name.endswith(".tmp")]
     if strangers:
         raise CannotContinueError(f"{folder} contains {min(strangers)}, but no sweep", ANOTHER_FOLDER, folder)
     return {
@@ -84,7 +87,10 @@ def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> 
 
 def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
     """Return the columns of each frame, with the units and meanings that a manifest has recorded for them."""
-    return {
-        frame: {name: [each[0], *recorded.get(frame, {}).get(name, each)[1:]] for name, each in named.items()}
-        for frame, named in columns.items()
-    }
+    frames: dict[str, Any] = {}
+    for frame, named in columns.items():
+        frames[frame] = {}
+        for name, column in named.items():
+            earlier = recorded.get(frame, {}).get(name, column)
+            frames[frame][name] = [column[0], *earlier[1:]]  # only the dtype is that of the present version
+    return frames

@@ -34,7 +34,7 @@ MANIFEST: Final = "manifest.json"
 MANIFEST_COPY: Final = ".manifest.json"
 """A copy of the manifest. It replaces a manifest that is lost or damaged."""
 
-FRAMES: Final = (*(str(each) for each in Detail if each is not Detail.TRAJECTORIES), "runs")
+FRAMES: Final = (*(str(detail) for detail in Detail if detail is not Detail.TRAJECTORIES), "runs")
 """The frames, in the order in which their files are written. A shard is valid as soon as its file of runs exists."""
 
 CHECKSUMS: Final = "checksums.txt"
@@ -74,12 +74,12 @@ def shard_number(name: str) -> int | None:
 
 def shard_files(folder: Path) -> dict[int, set[str]]:
     """Return the names of the files of each shard and journal in a folder, by the number of the shard."""
-    found: dict[int, set[str]] = defaultdict(set)
+    names: dict[int, set[str]] = defaultdict(set)
     for path in folder.glob("*-*"):
         number = shard_number(path.name)
         if number is not None:
-            found[number].add(path.name)
-    return dict(sorted(found.items()))
+            names[number].add(path.name)
+    return dict(sorted(names.items()))
 
 
 def shard_numbers(folder: Path) -> list[int]:
@@ -93,10 +93,13 @@ def shard_numbers(folder: Path) -> list[int]:
 
 def foreign_files(folder: Path) -> list[str]:
     """Return the names of files that look like those of a shard or journal, but do not belong to one."""
-    names = (
-        each.name for each in folder.glob("*-*") if _SIMILAR.search(each.name) and not is_left_over(each.name)
-    )
-    return sorted(each for each in names if shard_number(each) is None and not each.endswith(".tmp"))
+    similar = [path.name for path in folder.glob("*-*") if _SIMILAR.search(path.name)]
+    foreign = [name for name in similar if shard_number(name) is None]
+    return sorted(name for name in foreign if not _is_temporary(name))
+
+
+def _is_temporary(name: str) -> bool:
+    return is_left_over(name) or name.endswith(".tmp")
 
 
 def recorded_checksums(folder: Path) -> Mapping[str, str]:
@@ -112,6 +115,10 @@ def recorded_checksums(folder: Path) -> Mapping[str, str]:
 @lru_cache(maxsize=16)  # a folder can have thousands of shards, and readers need the checksum of each of them
 def _checksums(path: Path, *_state: int) -> Mapping[str, str]:
     lines = path.read_text(encoding="utf-8", errors="replace").splitlines()
-    pairs = [line.split("  ") for line in lines]
-    sums = {pair[1]: pair[0] for pair in pairs if len(pair) == 2 and len(pair[0]) == 64}
-    return {name: each for name, each in sums.items() if shard_number(name) is not None}
+    sums = {}
+    for line in lines:
+        fields = line.split("  ")
+        if len(fields) == 2 and len(fields[0]) == 64:
+            checksum, name = fields
+            sums[name] = checksum
+    return {name: checksum for name, checksum in sums.items() if shard_number(name) is not None}

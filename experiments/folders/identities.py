@@ -35,13 +35,13 @@ def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, An
 
     factors, others = there["factors"], here["factors"]
     apart = {"code": None, "versions": None}
-    found = difference(
+    change = difference(
         {**there, "factors": common(factors, others), **apart},
         {**here, "factors": common(others, factors), **apart},
     )
-    if found and there.get("model") == here.get("model") and list_edited_user_code_names([there, here]):
-        return f"{found}, and the source code of the model has changed"
-    return found
+    if change and there.get("model") == here.get("model") and list_edited_user_code_names([there, here]):
+        return f"{change}, and the source code of the model has changed"
+    return change
 
 
 def get_seed_argument(recorded: Mapping[str, Any]) -> Any:
@@ -52,8 +52,8 @@ def get_seed_argument(recorded: Mapping[str, Any]) -> Any:
 def fixed(identity: Mapping[str, Any]) -> dict[str, Any]:
     """Return what must not change if a sweep gets more levels or replicates, in the form of an identity."""
     changing = ("where", "side_by_side", "control", "replicates", "listed_seeds")
-    kept = {name: each for name, each in identity.items() if name not in changing}
-    return {**kept, "factors": {}}
+    constant = {name: value for name, value in identity.items() if name not in changing}
+    return {**constant, "factors": {}}
 
 
 def common(level: Any, other: Any) -> Any:
@@ -65,13 +65,13 @@ def common(level: Any, other: Any) -> Any:
     """
     if isinstance(level, Mapping) and isinstance(other, Mapping):
         level = with_former_defaults(level)
-        return {
-            name: common(level[name], other.get(name))
-            for name in sorted(level)
-            if name in other or (is_changed(level, name) and (name, level[name]) != _ARCS_ARE_EDGES)
-        }
+        shared = {}
+        for name in sorted(level):
+            if name in other or (is_changed(level, name) and (name, level[name]) != _ARCS_ARE_EDGES):
+                shared[name] = common(level[name], other.get(name))
+        return shared
     if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
-        return [common(*each) for each in zip(level, other, strict=True)]
+        return [common(*pair) for pair in zip(level, other, strict=True)]
     return level
 
 
@@ -89,46 +89,46 @@ def with_former_defaults(level: Any) -> Any:
 def difference(recorded: Any, current: Any, name: str = "") -> str:
     """Return a text with the first difference between two identities. The text is empty if they are equal."""
     if isinstance(recorded, Mapping) and isinstance(current, Mapping):
-        for key in dict.fromkeys([*current, *recorded]):
-            inner = f"{name}.{key}" if name else key
-            if key not in recorded or key not in current:
-                return (
-                    f"{inner} is set now, but not in the recorded runs"
-                    if key in current
-                    else f"{inner} is set in the recorded runs, but not now"
-                )
-            if found := difference(recorded[key], current[key], inner):
-                return found
-        return (
-            ""
-            if list(recorded) == list(current) or not name.startswith("factors")
-            else "the order of the factors differs"
-        )
+        return _describe_differing_key(recorded, current, name)
     if level_text(recorded) == level_text(current):
         return ""
     if name.startswith("code."):
-        return (
-            "the code of accord has changed" if name == "code.accord" else "the code of the model has changed"
-        )
+        return f"the code of {'accord' if name == 'code.accord' else 'the model'} has changed"
+
     before, now = _short(recorded), _short(current)
     if name.startswith("level ") and len(before + now) > _LONG:  # a list inside a level has no levels
         return f"{name} has changed"
-    if (
-        isinstance(recorded, list)
-        and isinstance(current, list)
-        and (before == now or " levels" in before + now or len(before + now) > _LONG)
-    ):
+    are_lists = isinstance(recorded, list) and isinstance(current, list)
+    hides_difference = before == now or " levels" in before + now or len(before + now) > _LONG
+    if are_lists and hides_difference:
         for place, (old, new) in enumerate(zip(recorded, current, strict=False)):
             if level_text(common(old, new)) != level_text(common(new, old)):
                 sizes = "" if len(recorded) == len(current) else f" (of {len(recorded)}, now {len(current)})"
                 return difference(old, new, f"level {place + 1}{sizes} of {name}")
+
     if before == now:
         before, now = level_text(recorded), level_text(current)
     if len(before + now) <= _LONG:
         return f"{name} was {before} and is now {now}"
-    if isinstance(recorded, list) and isinstance(current, list) and len(recorded) != len(current):
+    if are_lists and len(recorded) != len(current):
         return f"{name} had {len(recorded)} levels and now has {len(current)}"
     return f"{name} has changed"
+
+
+def _describe_differing_key(recorded: Mapping[Any, Any], current: Mapping[Any, Any], name: str) -> str:
+    """Return a text with the first difference between two mappings; empty if they are equal."""
+    for key in dict.fromkeys([*current, *recorded]):
+        inner = f"{name}.{key}" if name else key
+        if key not in recorded:
+            return f"{inner} is set now, but not in the recorded runs"
+        if key not in current:
+            return f"{inner} is set in the recorded runs, but not now"
+        if change := difference(recorded[key], current[key], inner):
+            return change
+
+    if list(recorded) != list(current) and name.startswith("factors"):
+        return "the order of the factors differs"
+    return ""
 
 
 def level_text(level: Any) -> str:

@@ -39,7 +39,7 @@ class Journal:
 
     def __init__(self, path: Path) -> None:
         self.path = path
-        self.size = sum(_HEAD.size + len(each) for each in read_journal(path))
+        self.size = sum(_HEAD.size + len(payload) for payload in read_journal(path))
         self._file = retry_while_in_use(
             os.open, path, os.O_WRONLY | os.O_CREAT | getattr(os, "O_BINARY", 0), 0o644
         )
@@ -89,16 +89,17 @@ def examined(path: Path) -> Iterator[tuple[bytes, bool]]:
     if not path.exists():
         return
     with path.open("rb") as file:
-        size, start = path.stat().st_size, 0
+        size = path.stat().st_size
+        start = 0
         while start < size:
             payload = _payload(file, start)
             if payload is not None:
                 yield payload, True
                 start += _HEAD.size + len(payload)
                 continue
-            end = next(
-                (place for place in _marks(file, start + 1) if _payload(file, place) is not None), size
-            )
+
+            intact_starts = (place for place in _marks(file, start + 1) if _payload(file, place) is not None)
+            end = next(intact_starts, size)
             file.seek(start)
             piece = file.read(end - start)
             if end < size or not _is_incomplete(piece):
@@ -122,7 +123,7 @@ def _payload(file: IO[bytes], start: int) -> bytes | None:
 def _marks(file: IO[bytes], start: int) -> Iterator[int]:
     """Yield the places of all marks from a place in a file on."""
     file.seek(start)
-    yield from (start + each.start() for each in re.finditer(_MARK, file.read()))
+    yield from (start + match.start() for match in re.finditer(_MARK, file.read()))
 
 
 def _is_incomplete(piece: bytes) -> bool:
@@ -132,11 +133,13 @@ def _is_incomplete(piece: bytes) -> bool:
     mark, length, checksum = _HEAD.unpack_from(piece)
     if mark != _MARK or length <= len(piece) - _HEAD.size:
         return False
+
     # If a complete payload with the right checksum ends at the next entry or at the end, its length is damaged.
-    start, found = _HEAD.size, 0
-    for end in [*(each.start() for each in re.finditer(_MARK, piece[start:])), len(piece) - start]:
-        found = crc32(piece[start : _HEAD.size + end], found)
-        if found == checksum:
+    start = _HEAD.size
+    running_checksum = 0
+    for end in [*(match.start() for match in re.finditer(_MARK, piece[start:])), len(piece) - start]:
+        running_checksum = crc32(piece[start : _HEAD.size + end], running_checksum)
+        if running_checksum == checksum:
             return False
         start = _HEAD.size + end
     return True

@@ -78,7 +78,7 @@ class Layout:
     def described(self) -> dict[str, dict[str, list[str]]]:
         """The dtype, the unit and the meaning of each column, by frame, as the manifest stores them."""
         return {
-            frame: {name: [each.dtype, each.unit, each.meaning] for name, each in columns.items()}
+            frame: {name: [column.dtype, column.unit, column.meaning] for name, column in columns.items()}
             for frame, columns in self.columns.items()
         }
 
@@ -110,8 +110,9 @@ class Layout:
             labels = [
                 level_to_label(self.shown(self.design.levels[factor][place])) for place in used.tolist()
             ]
-            levels = pa.array([str(each) for each in labels] if kind == pa.string() else labels, kind)
+            levels = pa.array([str(label) for label in labels] if kind == pa.string() else labels, kind)
             columns[factor] = levels.take(pa.array(places))
+
         if self.design.control:
             controls = self.design.find_control_points(runs // self.replicates)
             columns["control"] = pa.array(controls * self.replicates + runs % self.replicates)

@@ -30,12 +30,14 @@ def check_destination(path: Path) -> None:
     """Raise InputError if a results folder has a link on the way to a new file or folder, or inside this folder."""
     path = path.absolute()
     above = [path, *path.parents]
-    marks = (MANIFEST, QUESTION)
-    depths = [depth for depth, each in enumerate(above) if any((each / name).is_file() for name in marks)]
-    depth = min(depths, default=None)
+    depth = next((depth for depth, place in enumerate(above) if _has_results(place)), None)
     if depth is not None:
-        _refuse(next((each for each in above[:depth] if each.is_symlink()), None))
+        _refuse(next((place for place in above[:depth] if place.is_symlink()), None))
         refuse_symbolic_links(path)
+
+
+def _has_results(folder: Path) -> bool:
+    return (folder / MANIFEST).is_file() or (folder / QUESTION).is_file()
 
 
 def _refuse(link: Path | None) -> None:

@@ -87,7 +87,7 @@ def manifest_text(manifest: Mapping[str, Any]) -> str:
 
 def _checksum(manifest: Mapping[str, Any]) -> str:
     """Return the SHA-256 checksum of a manifest. Line breaks and blanks between its values do not matter."""
-    others = {name: each for name, each in manifest.items() if name != "checksum"}
+    others = {name: value for name, value in manifest.items() if name != "checksum"}
     return sha256(json.dumps(others).encode()).hexdigest()
 
 
@@ -108,14 +108,15 @@ def copy_is_damaged(folder: Path) -> bool:
 
 def _is_damaged(folder: Path) -> bool:
     """Return whether a folder has lost its manifest, or has a damaged one, and an intact copy can replace it."""
-    path, copy = folder / MANIFEST, folder / MANIFEST_COPY
+    path = folder / MANIFEST
+    copy = folder / MANIFEST_COPY
     if not copy.exists() or copy_is_damaged(folder):
         return False
-    found = _try_parse_manifest(path)
-    if not found:
+    manifest = _try_parse_manifest(path)
+    if not manifest:
         return True
     # an edited manifest usually has another length, but damage to a disk does not change the length
-    return found.get("checksum") != _checksum(found) and path.stat().st_size == copy.stat().st_size
+    return manifest.get("checksum") != _checksum(manifest) and path.stat().st_size == copy.stat().st_size
 
 
 def restore_manifest(folder: Path) -> None:
@@ -141,8 +142,8 @@ def _report_edit(path: Path, _checksum: str) -> None:
 
 def has_manifest(folder: Path) -> bool:
     """Return whether accord has written a manifest to a folder, in any format. Other programs use this name too."""
-    found = (_try_parse_manifest(folder / name) for name in (MANIFEST, MANIFEST_COPY))
-    return any(manifest.keys() >= {"format", "identity", "plan"} for manifest in found)
+    manifests = (_try_parse_manifest(folder / name) for name in (MANIFEST, MANIFEST_COPY))
+    return any(manifest.keys() >= {"format", "identity", "plan"} for manifest in manifests)
 
 
 def without_manifest(folder: Path) -> InputError:
@@ -185,42 +186,7 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
         if number == FORMAT:
             plan["model"] = make_address_absolute(str(plan["model"]), folder)
             plan["model_name"] = name_model_for_results(plan["model"], plan.get("model_name"))
-            columns = {
-                frame: {name: Column(*each) for name, each in named.items()}
-                for frame, named in plan["columns"].items()
-            }
-            levels = {factor: tuple(each) for factor, each in plan["factors"].items()}
-            design = Design(
-                levels,
-                plan["side_by_side"],
-                plan.get("where"),
-                tuple(plan.get("control", ())),
-                own_seeds=plan.get("seeds", "common") == "own",
-                block=max(index(plan.get("block", 1)), 1),
-            )
-            replicates, seed = index(plan["replicates"]), index(plan["seed"])
-            if replicates < 1 or not all(levels.values()) or not columns["runs"].keys() >= levels.keys():
-                raise ValueError("the number of replicates, the levels of a factor or its column is missing")
-            # folders of earlier versions do not declare the column `model`
-            columns["runs"] = {"run": columns["runs"]["run"], "model": MODEL, **columns["runs"]}
-            if _do_rows_need_folder(folder, manifest):
-                columns["runs"].setdefault("results_folder", RESULTS_FOLDER)
-            part: Part | Needed | None = Part.of(manifest["part"]) if manifest.get("part") else None
-            if manifest.get("needed"):
-                part = Needed(tuple(map(index, manifest["needed"])))
-            listed_seeds = tuple(map(index, plan.get("listed_seeds", ())))
-            if len(listed_seeds) not in (0, replicates):
-                raise ValueError("the number of seeds differs from that of the replicates")
-            return manifest, Layout(
-                design,
-                replicates,
-                seed,
-                columns,
-                plan["model"],
-                part,
-                plan["model_name"],
-                listed_seeds=listed_seeds,
-            )
+            return manifest, _build_layout(folder, manifest)
     except FileNotFoundError:
         missing = without_manifest(folder)
         if path.exists():  # another process has just written it
@@ -238,6 +204,43 @@ def read_manifest_and_layout(folder: Path) -> tuple[dict[str, Any], Layout]:
         f"{path} has format {number}, and this version of accord reads format {FORMAT}",
         "use the version that wrote it",
         folder,
+    )
+
+
+def _build_layout(folder: Path, manifest: Mapping[str, Any]) -> Layout:
+    """Return the layout that a manifest describes. The caller reports the errors that an invalid one causes."""
+    plan = manifest["plan"]
+    columns = {
+        frame: {name: Column(*fields) for name, fields in named.items()}
+        for frame, named in plan["columns"].items()
+    }
+    levels = {factor: tuple(labels) for factor, labels in plan["factors"].items()}
+    design = Design(
+        levels,
+        plan["side_by_side"],
+        plan.get("where"),
+        tuple(plan.get("control", ())),
+        own_seeds=plan.get("seeds", "common") == "own",
+        block=max(index(plan.get("block", 1)), 1),
+    )
+    replicates = index(plan["replicates"])
+    seed = index(plan["seed"])
+    if replicates < 1 or not all(levels.values()) or not columns["runs"].keys() >= levels.keys():
+        raise ValueError("the number of replicates, the levels of a factor or its column is missing")
+
+    # folders of earlier versions do not declare the column `model`
+    columns["runs"] = {"run": columns["runs"]["run"], "model": MODEL, **columns["runs"]}
+    if _do_rows_need_folder(folder, manifest):
+        columns["runs"].setdefault("results_folder", RESULTS_FOLDER)
+
+    part: Part | Needed | None = Part.of(manifest["part"]) if manifest.get("part") else None
+    if manifest.get("needed"):
+        part = Needed(tuple(map(index, manifest["needed"])))
+    listed_seeds = tuple(map(index, plan.get("listed_seeds", ())))
+    if len(listed_seeds) not in (0, replicates):
+        raise ValueError("the number of seeds differs from that of the replicates")
+    return Layout(
+        design, replicates, seed, columns, plan["model"], part, plan["model_name"], listed_seeds=listed_seeds
     )
 
 

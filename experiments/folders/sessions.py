@@ -34,7 +34,7 @@ def list_sessions_with_their_runs(
     `runs` of a session are a list of ranges. Each range is a pair of its first and its last run number.
     """
     # sessions in old folders have neither `runs` nor `code`; their code is in the manifest's identity
-    sessions = [{"code": manifest["identity"]["code"], **each} for each in manifest["sessions"]]
+    sessions = [{"code": manifest["identity"]["code"], **session} for session in manifest["sessions"]]
     left = np.ones(len(runs), dtype=bool)
     for session in sessions:
         if "runs" in session:
@@ -43,6 +43,7 @@ def list_sessions_with_their_runs(
                 entered |= (first <= runs) & (runs <= last)
             session["runs"] = join_into_ranges(runs[entered])  # leaves out runs whose file was deleted
             left &= ~entered
+
     silent = [session for session in sessions if "runs" not in session]
     starts = [session["found"] - silent[0]["found"] for session in silent[1:]]
     for session, part in zip(silent, np.split(runs[left], starts), strict=False):
@@ -61,7 +62,7 @@ def has_same_first_session(earlier: Mapping[str, Any], later: Mapping[str, Any])
 
 def count_finished(manifest: Mapping[str, Any]) -> int:
     """Return the number of finished runs that a manifest lists. Later runs can exist after a kill, but no fewer."""
-    ranges = (each for session in manifest["sessions"] for each in session.get("runs", ()))
+    ranges = (pair for session in manifest["sessions"] for pair in session.get("runs", ()))
     listed = sum(int(last) - int(first) + 1 for first, last in ranges)
     return max(listed, sum(map(int, manifest.get("counts", {}).values())))
 

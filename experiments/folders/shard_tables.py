@@ -23,19 +23,19 @@ _INCOMPATIBLE = (pa.ArrowInvalid, pa.ArrowTypeError, pa.ArrowNotImplementedError
 
 def tables_of(payloads: Iterable[bytes], layout: Layout, frames: Sequence[str]) -> dict[str, pa.Table]:
     """Return a table for each frame, with the results of some packets."""
-    own: dict[str, list[Any]] = {name: [] for name in ("run", "status", "seconds", "error", "traceback")}
+    basics: dict[str, list[Any]] = {name: [] for name in ("run", "status", "seconds", "error", "traceback")}
     outcomes: dict[str, list[Any]] = {}
     parts: dict[str, list[Mapping[str, Series]]] = {frame: [] for frame in frames}
     # The lists of a packet are freed before the next one is read. Thousands of them would occupy the garbage collector.
     for packet in map(unpack, payloads):
-        _extend(outcomes, packet.outcomes, len(own["run"]), len(packet.runs["run"]))
-        for name, values in own.items():
+        _extend(outcomes, packet.outcomes, len(basics["run"]), len(packet.runs["run"]))
+        for name, values in basics.items():
             values += packet.runs[name]
         for frame in parts.keys() & packet.series.keys():
             if packet.series[frame]:
                 parts[frame].append(packet.series[frame])
     return {
-        frame: _runs_table(own, outcomes, layout) if frame == "runs" else _series_table(parts[frame])
+        frame: _runs_table(basics, outcomes, layout) if frame == "runs" else _series_table(parts[frame])
         for frame in frames
     }
 
@@ -49,10 +49,12 @@ def _extend(columns: dict[str, list[Any]], more: Mapping[str, list[Any]], before
         columns[name] += values
 
 
-def _runs_table(own: Mapping[str, list[Any]], outcomes: Mapping[str, list[Any]], layout: Layout) -> pa.Table:
-    columns = layout.settings_of(np.array(own["run"], dtype=np.int64))
+def _runs_table(
+    basics: Mapping[str, list[Any]], outcomes: Mapping[str, list[Any]], layout: Layout
+) -> pa.Table:
+    columns = layout.settings_of(np.array(basics["run"], dtype=np.int64))
     declared = layout.columns["runs"]
-    for name, values in chain(own.items(), outcomes.items()):
+    for name, values in chain(basics.items(), outcomes.items()):
         if name not in columns:
             columns[name] = _array(values, declared.get(name))
     return pa.table(columns)
@@ -79,7 +81,7 @@ def _series_table(parts: list[Mapping[str, Series]]) -> pa.Table:
                 else:
                     distinct = pa.array(series.words, pa.string())
                 arrays.append(distinct.take(places))
-        columns[name] = joined([pa.table({name: each}) for each in arrays]).column(name).combine_chunks()
+        columns[name] = joined([pa.table({name: array}) for array in arrays]).column(name).combine_chunks()
     return pa.table(columns)
 
 
@@ -87,11 +89,11 @@ def _array(values: list[Any], column: Column | None) -> pa.Array:
     """Return an array with the declared type of its column. Values that do not fit keep their type, or become text."""
     kind = ARROW.get(column.dtype) if column else None
     if column is None and list in {*map(type, values)}:
-        values = [None if each != each else each for each in values]  # NaN is a missing value of any type
+        values = [None if value != value else value for value in values]  # NaN is a missing value of any type
     try:
         array = pa.array(values)
     except (pa.ArrowInvalid, pa.ArrowTypeError, OverflowError):
-        return pa.array([None if each is None else str(each) for each in values], pa.string())
+        return pa.array([None if value is None else str(value) for value in values], pa.string())
     try:
         return array if kind is None else array.cast(kind)
     except (pa.ArrowInvalid, pa.ArrowNotImplementedError):  # the cast would lose data, such as the .5 of 1.5
@@ -118,14 +120,14 @@ def _compatible(parts: list[pa.ChunkedArray]) -> list[pa.ChunkedArray]:
     """Return the parts of a column with types that Arrow can join."""
     if _can_join(parts):
         return parts
-    if any(pa.types.is_list(each.type) for each in parts):  # runs without any list have only NaN
-        parts = [pa.nulls(len(each)) if _is_empty(each) else each for each in parts]
+    if any(pa.types.is_list(part.type) for part in parts):  # runs without any list have only NaN
+        parts = [pa.nulls(len(part)) if _is_empty(part) else part for part in parts]
     return parts if _can_join(parts) else [*map(_as_text, parts)]
 
 
 def _can_join(parts: list[pa.ChunkedArray]) -> bool:
     try:
-        pa.concat_tables([pa.table({"": each}) for each in parts], promote_options="permissive")
+        pa.concat_tables([pa.table({"": part}) for part in parts], promote_options="permissive")
     except _INCOMPATIBLE:
         return False
     return True
@@ -139,7 +141,7 @@ def _is_empty(column: pa.ChunkedArray) -> bool:
 def _as_text(column: pa.ChunkedArray) -> pa.ChunkedArray:
     """Convert a column to text. NaN becomes a missing value."""
     if pa.types.is_list(column.type):
-        return pa.array([None if each is None else str(each) for each in column.to_pylist()], pa.string())
+        return pa.array([None if value is None else str(value) for value in column.to_pylist()], pa.string())
     if pa.types.is_floating(column.type):
         column = pc.if_else(pc.is_nan(column), None, column)
     return column.cast(pa.string())

@@ -63,7 +63,8 @@ def compute_checksum_with_sorted_sets(thing: Any) -> str | None:
 
 def _pickle_object(thing: Any) -> bytes:
     try:
-        _Stable(file := io.BytesIO(), _PROTOCOL).dump(thing)
+        file = io.BytesIO()
+        _Stable(file, _PROTOCOL).dump(thing)
         content = file.getvalue()
     except Exception:  # objects can raise any error if they are pickled
         visitor = _Visitor()
@@ -77,8 +78,9 @@ def _pickle_object(thing: Any) -> bytes:
             ) from None
         content = visitor.file.getvalue()
     else:
-        if b"accord." in content and any(recorded_module(each) != each.__module__ for each in code_in(thing)):
-            RecordingPickler(file := io.BytesIO(), _PROTOCOL).dump(thing)
+        if b"accord." in content and any(recorded_module(code) != code.__module__ for code in code_in(thing)):
+            file = io.BytesIO()
+            RecordingPickler(file, _PROTOCOL).dump(thing)
             content = file.getvalue()
     return content
 
@@ -87,7 +89,7 @@ def code_in(thing: Any) -> list[type | FunctionType]:
     """Return the classes and functions in an object, including the classes of the object and of its parts.
 
     >>> from functools import partial
-    >>> [each.__name__ for each in code_in({"rules": [partial(compute_object_checksum, 1)]})]
+    >>> [code.__name__ for code in code_in({"rules": [partial(compute_object_checksum, 1)]})]
     ['partial', 'compute_object_checksum']
     """
     visitor = _Visitor(skips_numbers=True)
@@ -117,11 +119,10 @@ class _Visitor(_Stable):
         """Return what replaces an object in the pickle; None if nothing does."""
         if isinstance(thing, ModuleType):
             return thing.__name__
-        if isinstance(
-            thing, CodeType
-        ):  # without its place in the file; the order of a set differs between processes
+        if isinstance(thing, CodeType):
+            # without its place in the file; the order of a set differs between processes
             constants = [
-                sorted(map(repr, each)) if type(each) is frozenset else each for each in thing.co_consts
+                sorted(map(repr, value)) if type(value) is frozenset else value for value in thing.co_consts
             ]
             return [thing.co_code, thing.co_names, constants]
         if isinstance(thing, np.ndarray):
@@ -153,20 +154,20 @@ def _describe_member(member: Any) -> str:
 
 def _has_name(thing: type | FunctionType) -> bool:
     """Return whether a class or a function can be imported by its name."""
-    found: Any = sys.modules.get(thing.__module__)
+    target: Any = sys.modules.get(thing.__module__)
     for name in thing.__qualname__.split("."):
-        found = getattr(found, name, None)
-    return found is thing
+        target = getattr(target, name, None)
+    return target is thing
 
 
 def _parts(thing: type | FunctionType) -> list[Any]:
     """Return what distinguishes a class or a function from others with the same name."""
     if isinstance(thing, type):
-        members = {name: getattr(each, "__func__", each) for name, each in read_members(thing).items()}
-        kept = {
-            name: each for name, each in members.items() if isinstance(each, (*_PLAIN, type, FunctionType))
-        }
-        return [thing.__bases__, {name: each for name, each in kept.items() if name != "__firstlineno__"}]
+        members = {name: getattr(member, "__func__", member) for name, member in read_members(thing).items()}
+        members.pop("__firstlineno__", None)
+        stable_types = (*_PLAIN, type, FunctionType)
+        stable = {name: member for name, member in members.items() if isinstance(member, stable_types)}
+        return [thing.__bases__, stable]
     return [
         thing.__code__,
         thing.__defaults__,
@@ -177,8 +178,8 @@ def _parts(thing: type | FunctionType) -> list[Any]:
 
 def read_closure_variables(function: FunctionType) -> dict[str, Any]:
     """Return the variables that a function has from the functions around it."""
-    found = {}
+    variables = {}
     for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
         with suppress(ValueError):  # the variable has no value yet
-            found[name] = cell.cell_contents
-    return found
+            variables[name] = cell.cell_contents
+    return variables

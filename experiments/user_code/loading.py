@@ -70,16 +70,16 @@ def load_model(model: object, folder: Path | None = None) -> type[AgreementModel
 
     Raises InputError if the model does not exist, or the object is not a model.
     """
-    found = adapted(imported(model, folder) if isinstance(model, str) else model)
-    if found is None:
+    kind = adapted(imported(model, folder) if isinstance(model, str) else model)
+    if kind is None:
         raise InputError(
             f"{model!r:.80} is not a model; give a name ({', '.join(models)}), a class or 'file.py:Class'"
         )
-    if not hasattr(found, "Scenario"):
+    if not hasattr(kind, "Scenario"):
         raise InputError(
-            f"{found.__name__} has no Scenario; inside the model, define a class Scenario with its parameters"
+            f"{kind.__name__} has no Scenario; inside the model, define a class Scenario with its parameters"
         )
-    return found
+    return kind
 
 
 def get_model_address(model: type[AgreementModel]) -> str:
@@ -173,9 +173,10 @@ def load_trusted_model(
     changed = checksums is not None and not source.matches(checksums)
     if address not in _named_models and source.is_remembered() and not changed:
         return load_model(address)
-    found = find_known_model(address)  # code that this process has already imported
-    if found is not None:
-        return found
+    known = find_known_model(address)  # code that this process has already imported
+    if known is not None:
+        return known
+
     place, _, name = address.rpartition(":")
     copy = locate_source_copies(folder, checksums or {}) / Path(place).name
     if not source.files and copy.is_file():
@@ -192,15 +193,19 @@ def load_trusted_model(
             raise InputError(
                 f"{folder} needs the code of {address}, which Python cannot import here; {way_out(f'{near}:{name}')}"
             )
+
     reason = "has changed since the sweep" if changed else "you have not run in this place before"
     if changed and not source.files:
         reason = "is missing"
-    elif changed and (file := source.find_changed_or_missing_file(checksums or {})) not in (None, copy.name):
-        reason, copy = f"needs {file}, and this file {reason}", copy.parent / str(file)
-    raise InputError(
-        f"{folder} needs the code of {address}, which {reason}; {way_out(address)}"
-        + (f"; {copy} is a copy of the original file" if changed and copy.is_file() else "")
-    )
+    elif changed:
+        file = source.find_changed_or_missing_file(checksums or {})
+        if file is not None and file != copy.name:
+            reason = f"needs {file}, and this file {reason}"
+            copy = copy.parent / file
+    message = f"{folder} needs the code of {address}, which {reason}; {way_out(address)}"
+    if changed and copy.is_file():
+        message += f"; {copy} is a copy of the original file"
+    raise InputError(message)
 
 
 def from_here(address: str) -> str:
@@ -247,10 +252,10 @@ def find_known_model(text: str) -> type[AgreementModel] | None:
     if not colon or text in _named_models:
         return _named_models.get(text) or models.get(text)
     module = sys.modules.get(module_name(Path(place).resolve()) if place.endswith(".py") else place)
-    found: Any = module
+    target: Any = module
     for part in name.split("."):
-        found = getattr(found, part, None)
-    return adapted(found)
+        target = getattr(target, part, None)
+    return adapted(target)
 
 
 def imported(text: str, folder: Path | None = None) -> Any:
@@ -271,18 +276,20 @@ def imported(text: str, folder: Path | None = None) -> Any:
             raise InputError(
                 f"{text}: cannot import {place} ({error}); give 'file.py:Class' or an installed module"
             ) from error
-    found = module
+
+    target = module
     for part in name.split("."):
-        if not hasattr(found, part):
-            classes = [each for each, value in vars(module).items() if isinstance(value, type)]
+        if not hasattr(target, part):
+            classes = [key for key, value in vars(module).items() if isinstance(value, type)]
             raise UnknownNameError(f"class in {place}", name, classes)
-        found = getattr(found, part)
+        target = getattr(target, part)
+
     if place.endswith(".py") and not Path(place).is_absolute():
         _given[f"{module.__file__}:{name}"] = f"{Path(place).as_posix()}:{name}"
-    origin = getattr(found, "__module__", module.__name__)
+    origin = getattr(target, "__module__", module.__name__)
     if place.endswith(".py") and origin != module.__name__ and is_own_module(origin):
-        _named[origin, found.__qualname__] = f"{module.__file__}:{name}"
-    return found
+        _named[origin, target.__qualname__] = f"{module.__file__}:{name}"
+    return target
 
 
 _loaded_with: dict[str, list[ModuleType]] = {}
@@ -301,6 +308,7 @@ def _read(path: Path) -> Any:
             sys.modules.pop(outdated.__name__, None)
     elif name in sys.modules and loaded_source(sys.modules[name]) == source:
         return sys.modules[name]
+
     before = {name, *sys.modules}
     offer(path.parent, ModelSource.of(f"{path}:").local)
     spec = util.spec_from_file_location(name, path)
@@ -313,24 +321,26 @@ def _read(path: Path) -> Any:
         del sys.modules[name]
         line = _line_of(error, path) or getattr(error, "lineno", None)
         hidden = str(error.name).partition(".")[0] if isinstance(error, ModuleNotFoundError) else ""
-        way_out = (
-            f"; name {hidden} in an import statement, or add its folder to PYTHONPATH"
-            if hidden and PathFinder.find_spec(hidden, [str(path.parent)])
-            else ""
-        )
-        raise InputError(f"{path}, line {line}: {type(error).__name__}: {error}{way_out}") from error
+        advice = ""
+        if hidden and PathFinder.find_spec(hidden, [str(path.parent)]):
+            advice = f"; name {hidden} in an import statement, or add its folder to PYTHONPATH"
+        raise InputError(f"{path}, line {line}: {type(error).__name__}: {error}{advice}") from error
+
     loaded_source(module, source)
     new = [sys.modules[key] for key in sys.modules.keys() - before]
-    own = [
-        each for each in new if type(each) is ModuleType and is_local_module(each) and not is_outdated(each)
-    ]
-    _loaded_with.setdefault(name, []).extend(own)
+    loaded = _loaded_with.setdefault(name, [])
+    loaded += [other for other in new if _is_current_user_module(other)]
     return module
+
+
+def _is_current_user_module(module: ModuleType) -> bool:
+    return type(module) is ModuleType and is_local_module(module) and not is_outdated(module)
 
 
 def _line_of(error: BaseException, path: Path) -> int | None:
     """Return the line number in the last traceback entry for a file; None if the traceback has no such entry."""
-    line, trace = None, error.__traceback__
+    line = None
+    trace = error.__traceback__
     while trace is not None:
         if trace.tb_frame.f_code.co_filename == str(path):
             line = trace.tb_lineno

@@ -57,6 +57,7 @@ class ModelSource:
         if place == "__main__":
             script = str(getattr(sys.modules["__main__"], "__file__", None))
             place = script if script.endswith(".py") else ""  # notebooks have no such file
+
         files: dict[str, Path] = {}
         waiting = [place] if place else []
         seen: set[str] = set()
@@ -66,6 +67,7 @@ class ModelSource:
             folder = str(main.parent)  # the file may import modules from its folder
             files = {main.name: main} if main.is_file() else {}
             waiting = [*_imports(main, "")] if files else []
+
         while waiting:
             name = waiting.pop()
             if name in seen:
@@ -84,6 +86,7 @@ class ModelSource:
                 if key not in files:
                     files[key] = path
                     waiting += _imports(path, module if package else module.rpartition(".")[0])
+
         texts = _read_loaded_sources({*files.values()}) if loaded else {}
         contents = {key: _content(path, texts.get(path)) for key, path in files.items()}
         return cls(address, files, contents, frozenset(local))
@@ -98,7 +101,9 @@ class ModelSource:
 
         Git converts line ends, and Python ignores the difference.
         """
-        contents = {key: as_recorded(each, checksums.get(key)) or each for key, each in self.contents.items()}
+        contents = {
+            key: as_recorded(content, checksums.get(key)) or content for key, content in self.contents.items()
+        }
         return replace(self, contents=contents)
 
     def matches(self, checksums: Mapping[str, str]) -> bool:
@@ -135,8 +140,8 @@ class ModelSource:
             with suppress(OSError, ValueError):
                 known += path.read_text(encoding="ascii").split()
         forms = zip(*map(line_end_forms, self.contents.values()), strict=True)
-        others = (replace(self, contents=dict(zip(self.contents, each, strict=True))) for each in forms)
-        return bool(self.files) and any(each._line in known for each in (self, *others))
+        others = (replace(self, contents=dict(zip(self.contents, form, strict=True))) for form in forms)
+        return bool(self.files) and any(source._line in known for source in (self, *others))
 
     @property
     def _line(self) -> str:
@@ -209,9 +214,11 @@ def _found(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, boo
         spec = spec or _find_spec(module, where)
         # a folder without __init__.py is a package without origin, which any other module replaces
         is_installed = spec is not None and spec.origin and not is_local_file(module, spec.origin)
-        own = PathFinder.find_spec(module, [folder]) if end == 1 and folder and not is_installed else None
-        is_local = own is not None and (spec is None or _places(spec) != _places(own))
-        spec = own or spec
+        in_folder = None
+        if end == 1 and folder and not is_installed:
+            in_folder = PathFinder.find_spec(module, [folder])
+        is_local = in_folder is not None and (spec is None or _places(spec) != _places(in_folder))
+        spec = in_folder or spec
         if spec is None:
             return
         yield module, spec, is_local

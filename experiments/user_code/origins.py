@@ -44,10 +44,12 @@ def list_changed_names(origins: Sequence[Mapping[str, Any]], *prefixes: str) -> 
     A larger sweep can have more names, and more checksums for a name.
     """
     names = []
-    for key in (key for key in origins[0]["code"] if key.startswith(prefixes)):
+    for key in origins[0]["code"]:
+        if not key.startswith(prefixes):
+            continue
         recorded = [origin["code"].get(key) or INCOMPLETE for origin in origins]
         sums = sorted(({*text.split()} for text in recorded if text != INCOMPLETE), key=len)
-        if not all(found <= sums[-1] for found in sums):
+        if not all(checksums <= sums[-1] for checksums in sums):
             names.append(key.partition(" ")[2])
     return names
 
@@ -102,11 +104,14 @@ def list_edited_user_code_names(origins: Sequence[Mapping[str, Any]]) -> list[st
 def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> dict[str, Any]:
     """Return the checksums for a folder that continues with the code of an identity."""
     then, now = recorded["code"], identity["code"]
-    kept = {
-        key: text for key, text in then.items() if key.startswith(("accord", INPUT)) or text == INCOMPLETE
-    }
-    # only folders of accord's first commit lack this key
-    return {key: text for key, text in now.items() if key != "model_source" or key in then} | kept
+    checksums = dict(now)
+    if "model_source" not in then:  # only folders of accord's first commit lack this key
+        checksums.pop("model_source", None)
+
+    def is_kept(key: str) -> bool:
+        return key.startswith(("accord", INPUT)) or then[key] == INCOMPLETE
+
+    return checksums | {key: then[key] for key in then if is_kept(key)}
 
 
 def describe_differing_versions(origins: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -125,19 +130,26 @@ def describe_differing_versions(origins: Sequence[Mapping[str, Any]]) -> list[st
     """
     keys = {name: f"{VALUE}{name}" for name in list_changed_names(origins, VALUE)}
     codes = [origin["code"] for origin in origins]
-    if list_edited_user_code_names(origins) or not any(
-        BYTECODE in code for code in codes
-    ):  # or all are from earlier versions
+    are_all_old = not any(BYTECODE in code for code in codes)  # earlier versions did not record this key
+    if list_edited_user_code_names(origins) or are_all_old:
         keys["model source"] = "model_source" if all("model_source" in code for code in codes) else "model"
     sums = [{name: str(code.get(key)).lower()[:8] for name, key in keys.items()} for code in codes]
-    known = [_versions_of(origin) | own for origin, own in zip(origins, sums, strict=True)]
-    shared = [name for name in known[0] if all(name in each for each in known)]
-    differing = [name for name in shared if len({each[name] for each in known}) > 1]
-    texts = [", ".join(f"{name} {each[name]}" for name in differing) for each in known]
+    known = [_versions_of(origin) | of_code for origin, of_code in zip(origins, sums, strict=True)]
+
+    differing = [name for name in known[0] if _differs(name, known)]
+    texts = [", ".join(f"{name} {versions[name]}" for name in differing) for versions in known]
     return [" and ".join(text.rsplit(", ", 1)) for text in texts]
 
 
+def _differs(name: str, known: Sequence[Mapping[str, str]]) -> bool:
+    """Return whether all origins have a version of something, and these versions are not all equal."""
+    if not all(name in versions for versions in known):
+        return False
+    return len({versions[name] for versions in known}) > 1
+
+
 def _versions_of(origin: Mapping[str, Any]) -> dict[str, str]:
-    versions, code = origin["versions"], origin["code"]
-    found = {"Python" if name == "python" else name: versions[name] for name in DECISIVE if name in versions}
-    return found | {"accord": f"{versions.get('accord')} (source {str(code.get('accord'))[:8]})"}
+    versions = origin["versions"]
+    names = [name for name in DECISIVE if name in versions]
+    shown = {"Python" if name == "python" else name: versions[name] for name in names}
+    return shown | {"accord": f"{versions.get('accord')} (source {str(origin['code'].get('accord'))[:8]})"}

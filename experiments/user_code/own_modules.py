@@ -85,13 +85,13 @@ class _Renamed(ast.NodeTransformer):
 
     def visit_Import(self, node: ast.Import) -> ast.Import:
         names = []
-        for each in node.names:
-            first, dot, rest = each.name.partition(".")
+        for alias in node.names:
+            first, dot, rest = alias.name.partition(".")
             if first not in self._names:
-                names.append(each)
+                names.append(alias)
                 continue
-            names.append(ast.alias(f"{self._names[first]}{dot}{rest}", each.asname or first))
-            if dot and not each.asname:  # `import a.b` loads `a.b`, but defines `a`
+            names.append(ast.alias(f"{self._names[first]}{dot}{rest}", alias.asname or first))
+            if dot and not alias.asname:  # `import a.b` loads `a.b`, but defines `a`
                 names.append(ast.alias(self._names[first], first))
         return ast.copy_location(ast.Import(names), node)
 

@@ -58,7 +58,7 @@ _guests: dict[str, str] = {}
 
 def is_guest(kind: Any) -> bool:
     """Return whether a class derives from a class of NegMAS."""
-    return any(each.__module__.startswith("negmas.") for each in getattr(kind, "__mro__", ()))
+    return any(base.__module__.startswith("negmas.") for base in getattr(kind, "__mro__", ()))
 
 
 def import_named_negmas_negotiators(factor: str, levels: Iterable[Any]) -> None:
@@ -67,7 +67,7 @@ def import_named_negmas_negotiators(factor: str, levels: Iterable[Any]) -> None:
     `import_classes_and_rename_levels` must have imported the files before. Raises InputError if NegMAS is
     missing, or a guest does not exist.
     """
-    texts = [repr({factor: each}) for each in levels if isinstance(each, str | Mapping)]
+    texts = [repr({factor: level}) for level in levels if isinstance(level, str | Mapping)]
     if factor.partition(".")[0] not in ("tactic", "rivals", "tactics"):
         return
 
@@ -77,11 +77,8 @@ def import_named_negmas_negotiators(factor: str, levels: Iterable[Any]) -> None:
             names = ["SAONegotiator"]
         for name in names:
             place, _, kind = name.rpartition(":")
-            if (
-                place not in ("", "__main__", *Negmas.homes)
-                and name not in _guests
-                and not place.endswith(".py")
-            ):
+            needs_import = place not in ("", "__main__", *Negmas.homes) and not place.endswith(".py")
+            if needs_import and name not in _guests:
                 _import(place, kind, Path())
             Negmas(agent=name or "SAONegotiator").negotiator()
 
@@ -99,14 +96,12 @@ def import_classes_and_rename_levels(levels: Any, folder: Path | None = None) ->
     if isinstance(levels, str):
         return _with_parts(levels, folder or Path())
     if isinstance(levels, Mapping):
-        return {
-            import_classes_and_rename_levels(key, folder): import_classes_and_rename_levels(each, folder)
-            for key, each in levels.items()
-        }
+        rename = partial(import_classes_and_rename_levels, folder=folder)
+        return {rename(key): rename(value) for key, value in levels.items()}
     if isinstance(levels, LabelledLevels):
         return replace_values(levels, import_classes_and_rename_levels([*levels], folder))
     if isinstance(levels, list | tuple):
-        return type(levels)(import_classes_and_rename_levels(each, folder) for each in levels)
+        return type(levels)(import_classes_and_rename_levels(level, folder) for level in levels)
     return levels
 
 
@@ -117,16 +112,17 @@ def _with_parts(text: str, folder: Path) -> str:
     if first and is_existing_permitted_file(str(folder / first[1])):
         return _import(first[1], first[2], folder) + _with_parts(text[first.end() :], folder)
 
-    def imported_name(found: re.Match[str]) -> str:
-        key, colon, path = found[1].partition(":")
-        if colon and _BEFORE_KEY.search(text, 0, found.start()) and not text.startswith(":", found.end()):
-            return (
-                f"{key}:{_import(path, found[2], folder)}"  # in {a:/x/mine.py:Liar}, the letter is no drive
-            )
-        is_prose = _IN_SENTENCE.search(text, 0, found.start()) and not is_existing_permitted_file(
-            str(folder / found[1])
-        )
-        return found[0] if is_prose else _import(found[1], found[2], folder)
+    def imported_name(match: re.Match[str]) -> str:
+        file, name = match.groups()
+        key, colon, path = file.partition(":")
+        # in {a:/x/mine.py:Liar}, the letter is no drive
+        starts_with_key = colon and _BEFORE_KEY.search(text, 0, match.start())
+        if starts_with_key and not text.startswith(":", match.end()):
+            return f"{key}:{_import(path, name, folder)}"
+
+        follows_word = _IN_SENTENCE.search(text, 0, match.start())
+        is_prose = follows_word and not is_existing_permitted_file(str(folder / file))
+        return match[0] if is_prose else _import(file, name, folder)
 
     return _PART.sub(imported_name, text)
 
@@ -137,8 +133,8 @@ def collect_part_origins(settings: Any, folder: Path) -> dict[str, Any]:
     named = {f"{file}:{name}" for file, name in _PART.findall(text)} | (_guests.keys() & _NAME.findall(text))
     addresses = {name: _address(name) for name in sorted(named & OWN.keys())}
     return {
-        name: {"address": relative(each, folder), "source": ModelSource.of(each, loaded=True).checksums}
-        for name, each in addresses.items()
+        name: {"address": relative(address, folder), "source": ModelSource.of(address, loaded=True).checksums}
+        for name, address in addresses.items()
     }
 
 
@@ -180,7 +176,9 @@ def import_trusted_parts(recorded: Mapping[str, Any], folder: Path) -> None:
             continue
         copy = locate_source_copies(folder.resolve(), origin["source"]) / Path(place).name
         if not Path(place).exists() and copy.exists():
-            place, address = str(copy), f"{copy}:{kind}"
+            place = str(copy)
+            address = f"{copy}:{kind}"
+
         source = ModelSource.of(address)
         if not source.files:
             raise InputError(f"{folder} needs the code of {address}, which is missing; restore this file")
@@ -216,17 +214,16 @@ def _import(file: str, name: str, folder: Path) -> str:
         raise InputError(
             f"{path} and {_address(short)} have the same name in results; rename one of the files"
         )
+
     kind = imported(f"{path}:{name}")
     if isinstance(kind, type) and issubclass(kind, Party):
         # a Mesa model can use any class of agents, and a catalogue raises the error again
         with suppress(InputError):
             kind = type(kind.as_part(kind))
     if is_guest(kind):
-        OWN[short], _guests[short], GUESTS[short] = (
-            kind,
-            f"{path}:{name}",
-            partial(imported, f"{path}:{name}"),
-        )
+        OWN[short] = kind
+        _guests[short] = f"{path}:{name}"
+        GUESTS[short] = partial(imported, f"{path}:{name}")
     elif isinstance(kind, FunctionType) and file_address(kind):
         setattr(kind, OWN_NAME, short)
     elif not (isinstance(kind, type) and issubclass(kind, Parameters | Agent) and file.endswith(".py")):
@@ -234,6 +231,7 @@ def _import(file: str, name: str, folder: Path) -> str:
             f"{file}:{name} is not part of a scenario; derive it from a class such as accord.Negotiator or "
             "accord.agents.Rule, or a NegMAS agent from negmas.sao.SAONegotiator"
         )
+
     if OWN.get(short) is not kind:
         if isinstance(kind, type) and not issubclass(kind, Agent):
             type.__setattr__(kind, OWN_NAME, short)

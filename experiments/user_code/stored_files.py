@@ -88,7 +88,7 @@ class StoredFiles:
         >>> StoredFiles.named_in(["file(path='/data/a.csv')", "/data/b.csv", "karate"]).names
         {'/data/a.csv': 'a.csv', '/data/b.csv': 'b.csv'}
         """
-        parts = (each for text in texts for each in (text, *texts_in_quotes(text)))
+        parts = (part for text in texts for part in (text, *texts_in_quotes(text)))
         return cls(Path(), {path: "" for path in parts if _ABSOLUTE.fullmatch(path)})
 
     def copy(self, path: str) -> Path:
@@ -113,15 +113,16 @@ class StoredFiles:
     @property
     def without_copy(self) -> list[str]:
         """The paths of the files of which no intact copy is stored."""
-        return [path for path, each in self.checksums.items() if not has_checksum(str(self.copy(path)), each)]
+        checksums = self.checksums
+        return [path for path in checksums if not has_checksum(str(self.copy(path)), checksums[path])]
 
     def store(self, contents: Mapping[str, bytes]) -> None:
         """Write the copies that are missing or damaged. `contents` has the content of each file, by path.
 
         Raises InputError if the content of a file does not have the recorded checksum.
         """
-        for path, found in contents.items():
-            content = as_recorded(found, self.checksums.get(path))
+        for path, present in contents.items():
+            content = as_recorded(present, self.checksums.get(path))
             if content is None:
                 raise InputError(
                     f"the content of {path} does not have the recorded SHA-256 checksum; do not change the file while "
@@ -143,16 +144,12 @@ class StoredFiles:
         paths = dict.fromkeys(self.checksums) | {name: path for path, name in self.names.items()}
         # the text of a missing file with a tab in its name is read as a path with a backslash
         paths = {repr(name)[1:-1]: path or name for name, path in paths.items()} | paths
-        found = _replace_paths(
-            settings, lambda path: self._source(paths[path] or path, exact) if path in paths else path
-        )
-        if self.arcs_are_edges and isinstance(network := getattr(found, "network", None), File):
-            return found.but(network=network.but(undirected="either"))
-        if self.arcs_are_edges and isinstance(found, Mapping) and "network" in found:
-            network = topologies.choose(found["network"])
-            if isinstance(network, File):
-                return {**found, "network": network.but(undirected="either")}
-        return found
+
+        def locate(path: str) -> str:
+            return self._source(paths[path] or path, exact) if path in paths else path
+
+        located = _replace_paths(settings, locate)
+        return _treat_arcs_as_edges(located) if self.arcs_are_edges else located
 
     def restore_original_paths(self, settings: Any) -> Any:
         """Return settings with the original paths and checksums instead of those of copies. This reverses `located`."""
@@ -181,13 +178,18 @@ class StoredFiles:
 
     def with_unix_checksums(self, settings: Any) -> Any:
         """Return recorded settings with checksums that do not depend on the line ends of the files."""
-        unix = {each: found[0] for path, each in self.checksums.items() if (found := self._digests(path))}
-        return _with_checksums(settings, lambda _, found: unix.get(found, found)) if unix else settings
+        unix = {}
+        for path, recorded in self.checksums.items():
+            if digests := self._digests(path):
+                unix[recorded] = digests[0]
+        if not unix:
+            return settings
+        return _with_checksums(settings, lambda _, checksum: unix.get(checksum, checksum))
 
     def intact(self, path: str) -> Path | None:
         """Return the copy of a file, or else the file itself, if it has the recorded content."""
         places = self.copy(path), Path(path).expanduser(), Path(unify_path(path)).expanduser()
-        return next((each for each in places if has_checksum(str(each), self.checksums[path])), None)
+        return next((place for place in places if has_checksum(str(place), self.checksums[path])), None)
 
     def _digests(self, path: str) -> tuple[str, ...]:
         file = self.intact(path) if path in self.checksums else None
@@ -220,8 +222,11 @@ class StoredFiles:
 
     def name_levels_without_absolute_paths(self, design: Design) -> dict[str, str]:
         """Return the text in frames of each level whose own text has an absolute path."""
-        texts = {str(level) for each in design.levels.values() for level in each} if self.names else ()
-        return {text: name for text in texts if (name := self.shown(text)) != text}
+        if not self.names:
+            return {}
+        texts = {str(level) for levels in design.levels.values() for level in levels}
+        names = {text: self.shown(text) for text in texts}
+        return {text: name for text, name in names.items() if name != text}
 
     def original_text(self, content: Any) -> Any:
         """Return a text, or JSON values with texts, in which the original paths replace the paths of the copies."""
@@ -245,6 +250,18 @@ NO_FILES = StoredFiles(Path(), {})
 """For runs that read no files of the user."""
 
 
+def _treat_arcs_as_edges(settings: Any) -> Any:
+    """Return a scenario or a mapping of settings in which the arcs in the file of a network count as edges."""
+    network = getattr(settings, "network", None)
+    if isinstance(network, File):
+        return settings.but(network=network.but(undirected="either"))
+    if isinstance(settings, Mapping) and "network" in settings:
+        network = topologies.choose(settings["network"])
+        if isinstance(network, File):
+            return {**settings, "network": network.but(undirected="either")}
+    return settings
+
+
 def contents(paths: Iterable[str]) -> dict[str, bytes]:
     """Return the content of each file that is not larger than `LIMIT`, by path."""
     files = {path: Path(path).expanduser() for path in paths}
@@ -259,15 +276,17 @@ def collect_file_checksums(settings: Any) -> dict[str, str]:
     >>> collect_file_checksums({"network": [{"name": "file", "path": "a.csv", "sha256": "3fa9"}]})
     {'a.csv': '3fa9'}
     """
-    found: dict[str, str] = {}
+    checksums: dict[str, str] = {}
     if isinstance(settings, Mapping):
-        found.update(_own_files(settings) if "sha256" in settings else ())
+        if "sha256" in settings:
+            checksums.update(_own_files(settings))
         settings = settings.values()
     elif not isinstance(settings, list | tuple):
-        return found
-    for each in settings:
-        found |= {} if isinstance(each, str) else collect_file_checksums(each)  # most values are texts
-    return found
+        return checksums
+    for value in settings:
+        if not isinstance(value, str):  # most values are texts
+            checksums |= collect_file_checksums(value)
+    return checksums
 
 
 def line_end_variants(settings: Any) -> list[Any]:
@@ -283,11 +302,12 @@ def line_end_variants(settings: Any) -> list[Any]:
 def _with_checksums(settings: Any, replace: Callable[[str, str], str]) -> Any:
     """Return canonical settings with other checksums. `replace` gets the path and the checksum of each file."""
     if isinstance(settings, list):
-        return [_with_checksums(each, replace) for each in settings]
+        return [_with_checksums(value, replace) for value in settings]
     if not isinstance(settings, Mapping):
         return settings
-    new = {key: _with_checksums(each, replace) for key, each in settings.items()}
-    if sums := [replace(*each) for each in _own_files(settings)]:
+    new = {key: _with_checksums(value, replace) for key, value in settings.items()}
+    sums = [replace(path, checksum) for path, checksum in _own_files(settings)]
+    if sums:
         new["sha256"] = sums[0] if isinstance(settings["sha256"], str) else sums
     return new
 
@@ -297,7 +317,7 @@ def _own_files(part: Mapping[str, Any]) -> list[tuple[str, str]]:
     sums = part.get("sha256") or ()
     paths = part.get("path", part.get("prompts")), *(part.get("profiles") or ())
     pairs = zip(paths, [sums] if isinstance(sums, str) else sums, strict=False)
-    return [(path, each) for path, each in pairs if isinstance(path, str)]
+    return [(path, checksum) for path, checksum in pairs if isinstance(path, str)]
 
 
 def with_relative_paths(content: Mapping[str, Any], folder: Path) -> Any:
@@ -327,11 +347,11 @@ def with_absolute_paths(content: Mapping[str, Any], folder: Path) -> Any:
     }
     sums = collect_file_checksums(content)
     for path in _paths(content):
-        own = str(_STUDIES / Path(path).name)
+        packaged = str(_STUDIES / Path(path).name)
         # earlier versions recorded the way to their installation
         is_earlier = path in names and Path(path).parent.match("experiments/studies")
-        if path.startswith(_PACKAGED) or (is_earlier and has_checksum(own, sums.get(path, ""))):
-            names[path] = own
+        if path.startswith(_PACKAGED) or (is_earlier and has_checksum(packaged, sums.get(path, ""))):
+            names[path] = packaged
     return renamed(content, names)
 
 
@@ -353,9 +373,9 @@ def renamed(content: Any, names: Mapping[str, str]) -> Any:
 
     def replaced(value: Any) -> Any:
         if isinstance(value, str):
-            return pattern.sub(lambda found: forms[found[0]], value)
+            return pattern.sub(lambda match: forms[match[0]], value)
         if isinstance(value, Mapping):
-            return {replaced(key): replaced(each) for key, each in value.items()}
+            return {replaced(key): replaced(value) for key, value in value.items()}
         return [*map(replaced, value)] if isinstance(value, list | tuple) else value
 
     return replaced(content)
@@ -386,7 +406,8 @@ def _replace_paths(settings: Any, replace: Any) -> Any:
         if path != settings or "(" not in settings:
             return path
         try:
-            if settings.startswith("{") and isinstance(by_party := text_to_value(settings), Mapping):
+            by_party = text_to_value(settings) if settings.startswith("{") else None
+            if isinstance(by_party, Mapping):
                 inner = _replace_paths(by_party, replace)
                 return settings if inner is by_party else inner
             name, values, named = parse_text_form(settings)
@@ -397,13 +418,13 @@ def _replace_paths(settings: Any, replace: Any) -> Any:
     if isinstance(settings, Parameters):
         fields = {field: getattr(settings, field) for field in type(settings).model_fields}
         inner = _replace_paths(fields, replace)
-        changes = {field: each for field, each in inner.items() if each is not fields[field]}
+        changes = {field: value for field, value in inner.items() if value is not fields[field]}
         return settings.but(**changes) if changes else settings
     if isinstance(settings, Mapping):
-        inner = {key: _replace_paths(each, replace) for key, each in settings.items()}
+        inner = {key: _replace_paths(value, replace) for key, value in settings.items()}
         return settings if all(inner[key] is settings[key] for key in settings) else inner
     if isinstance(settings, list | tuple):
-        items = [_replace_paths(each, replace) for each in settings]
+        items = [_replace_paths(value, replace) for value in settings]
         same = all(new is old for new, old in zip(items, settings, strict=True))
         return settings if same else type(settings)(items)
     return settings

@@ -44,9 +44,9 @@ def imported_names(tree: ast.Module, package: str) -> set[str]:
     names: set[str] = set()
     for node in ast.walk(tree):
         if isinstance(node, ast.Import):
-            names |= {each.name for each in node.names}
+            names |= {alias.name for alias in node.names}
         elif isinstance(node, ast.ImportFrom):
             with suppress(ImportError):
                 base = resolve_name("." * node.level + (node.module or ""), package or None)
-                names |= {base, *(f"{base}.{each.name}" for each in node.names)}
+                names |= {base, *(f"{base}.{alias.name}" for alias in node.names)}
     return names

@@ -134,11 +134,8 @@ class Players:
         players = sorted(zip((seat.label for seat in seats), seating, strict=True), key=lambda pair: pair[0])
         point = {}
         for name in sorted({"conduct", *parameters}):
-            setting = self.stages.space.settings.get(name, {})
-            if isinstance(setting, str):
-                parts = text_to_value(setting)
-            else:
-                parts = getattr(setting, "by_name", setting)
+            value = self.stages.space.settings.get(name, {})
+            parts = text_to_value(value) if isinstance(value, str) else getattr(value, "by_name", value)
             point[name] = {str(label): part for label, part in parts.items()}
             point[name] |= {label: choice.parts[name] for label, choice in players if name in choice.parts}
 
