@@ -85,7 +85,7 @@ class LinkFails(Event):
     def after(self, before: Situation) -> Situation | None:
         """Return the situation without the link."""
         network = before.network
-        one, other = (_node(each, network) for each in self.between)
+        one, other = (_node(end, network) for end in self.between)
         lost = network.link_numbers[(network.rows == one) & (network.indices == other)]
         if not len(lost):
             return None
@@ -101,9 +101,9 @@ class LinkFails(Event):
 _KINDS: dict[str, type[Event]] = {"demand": Demand, "unit-fails": UnitFails, "link-fails": LinkFails}
 
 
-def _node(given: int | str, network: Network) -> int:
+def _node(unit: int | str, network: Network) -> int:
     """Return the node with a name, or else with a number."""
-    return find_node(given, index_labels(network.node_labels), "unit in events", among=network.n)
+    return find_node(unit, index_labels(network.node_labels), "unit in events", among=network.n)
 
 
 def events_of(text: str | None) -> list[Event]:
@@ -115,22 +115,22 @@ def events_of(text: str | None) -> list[Event]:
     if not text:
         return []
 
-    found = []
+    events = []
     for part in split_outside_brackets(text, "+"):
         name, values, named = parse_text_form(part.strip())
         if name not in _KINDS:
             raise UnknownNameError("event", name, _KINDS)
-        found.append(_KINDS[name](*values, **named))
-    return sorted(found, key=lambda each: each.at)
+        events.append(_KINDS[name](*values, **named))
+    return sorted(events, key=lambda event: event.at)
 
 
-def _normalise_events(given: Any) -> str | None:
+def _normalise_events(text: Any) -> str | None:
     """Return the usual text form of events, so that equal events are equal settings."""
-    if given is not None and not isinstance(given, str):
-        raise InputError(f"{quote_value(given)} must be one text, such as '{_EXAMPLE}'")
-    if given is None or given.strip().lower() in ("", "none"):
+    if text is not None and not isinstance(text, str):
+        raise InputError(f"{quote_value(text)} must be one text, such as '{_EXAMPLE}'")
+    if text is None or text.strip().lower() in ("", "none"):
         return None
-    return " + ".join(map(str, events_of(given)))
+    return " + ".join(map(str, events_of(text)))
 
 
 Events = Annotated[str | None, BeforeValidator(_normalise_events)]
@@ -145,11 +145,13 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
     InputError
         If an event has no effect, names an unknown unit or splits the network, or if the demand cannot be met.
     """
-    found = [Situation(0, units, network)]
-    for at, group in groupby(events, key=lambda each: each.at):
-        now, together = found[-1]._replace(start=at), [*group]
-        if sum(isinstance(each, Demand) for each in together) > 1:
+    course = [Situation(0, units, network)]
+    for at, group in groupby(events, key=lambda event: event.at):
+        now = course[-1]._replace(start=at)
+        together = list(group)
+        if sum(isinstance(event, Demand) for event in together) > 1:
             raise InputError(f"events: the demand changes twice in round {at}; remove one of the changes")
+
         for event in together:
             after = event.after(now)
             if after is None:
@@ -157,6 +159,7 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
                     f"events: {event} has no effect, because {event.is_needless}; change or remove it"
                 )
             now = after
+
         least, most = now.units.low.sum(), now.units.high.sum()
         if not least - _ROUNDING <= now.units.demand <= most + _ROUNDING:
             raise InputError(
@@ -164,5 +167,5 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
                 f"demand of {now.units.demand:g} MW; use a demand in this range, such as "
                 f"demand(at={at}, to={np.clip(now.units.demand, least, most):g})"
             )
-        found.append(now)
-    return found
+        course.append(now)
+    return course

@@ -40,8 +40,10 @@ class FewUnits:
     def __init__(
         self, units: Units, quotes: Quotes, matrix: csr_array, *, feedback: float, opening: Values, step: int
     ) -> None:
-        self._lies, self._feedback = quotes.lies, feedback
+        self._lies = quotes.lies
+        self._feedback = feedback
         self._coming = _coming_quotes(quotes, opening, step)
+
         weights = matrix.toarray()
         heard = [
             [
@@ -50,9 +52,9 @@ class FewUnits:
             ]
             for node in range(units.n)
         ]
-        told = [np.flatnonzero(quotes.lies.speakers == node).tolist() for node in range(units.n)]
+        own_quotes = [np.flatnonzero(quotes.lies.speakers == node).tolist() for node in range(units.n)]
         costs = np.array([units.b, 2 * units.a, units.low, units.high]).T.tolist()
-        self._units = [*zip(range(units.n), heard, told, _rows(matrix), costs, strict=True)]
+        self._units = [*zip(range(units.n), heard, own_quotes, _rows(matrix), costs, strict=True)]
 
     @staticmethod
     def fits(units: Units, rule: Rule, conduct: Conduct, quotes: Quotes, matrix: csr_array) -> bool:
@@ -67,19 +69,18 @@ class FewUnits:
 
     def after(self, prices: Values, powers: Values, mismatches: Values) -> tuple[Values, Values, Values]:
         """Return the prices, powers and mismatches after the next round, each (n,)."""
-        said, power, missing = (
-            prices.tolist() + self._lies.quoted.tolist(),
-            powers.tolist(),
-            mismatches.tolist(),
-        )
+        said = prices.tolist() + self._lies.quoted.tolist()
+        power = powers.tolist()
+        missing = mismatches.tolist()
         quotes = self._lies.note(next(self._coming)).tolist()
+
         new_prices, new_powers, new_mismatches = [], [], []
-        for node, heard, told, row, (b, curvature, low, high) in self._units:
+        for node, heard, own_quotes, row, (b, curvature, low, high) in self._units:
             total = 0.0
-            if told:  # a traitor holds the mean of its quotes
-                for place in told:
+            if own_quotes:  # a traitor holds the mean of its quotes
+                for place in own_quotes:
                     total += quotes[place]
-                price = total / len(told)
+                price = total / len(own_quotes)
             else:
                 own = said[node]
                 for source, weight in heard:
@@ -87,6 +88,7 @@ class FewUnits:
                     if pull == pull:  # not NaN
                         total += pull
                 price = own + total + self._feedback * missing[node]
+
             wanted = (price - b) / curvature
             if wanted < low:
                 scheduled = low
@@ -94,6 +96,7 @@ class FewUnits:
                 scheduled = high
             else:
                 scheduled = wanted
+
             new_prices.append(price)
             new_powers.append(scheduled)
             new_mismatches.append(_product(row, missing) + power[node] - scheduled)
@@ -121,5 +124,8 @@ def _product(row: list[tuple[int, float]], values: list[float]) -> float:
 
 def _rounds_alike(matrix: csr_array) -> bool:
     """Return whether scipy rounds like Python. On some processors, it multiplies and adds with only one rounding."""
-    rows, probes = _rows(matrix), np.random.default_rng(0).standard_normal((20, matrix.shape[0]))
-    return all((matrix @ each).tolist() == [_product(row, each.tolist()) for row in rows] for each in probes)
+    rows = _rows(matrix)
+    for probe in np.random.default_rng(0).standard_normal((20, matrix.shape[0])):
+        if (matrix @ probe).tolist() != [_product(row, probe.tolist()) for row in rows]:
+            return False
+    return True

@@ -121,10 +121,13 @@ def judge(account: Account) -> list[Judgement]:
 
 
 def _agreement(account: Account) -> Judgement:
-    (low, high), honest = account.units.believed, account.honest
+    low, high = account.units.believed
+    honest = account.honest
     if not len(honest):
         return Judgement(Status.HELD, vacuous=True)
-    allowed, now = account.tolerance * (high - low), account.prices[-1]
+
+    allowed = account.tolerance * (high - low)
+    now = account.prices[-1]
     spread = np.ptp(now[honest])
     if not spread <= allowed:  # also true for NaN, after an overflow of prices
         apart = np.zeros(len(now), dtype=np.bool_)
@@ -135,9 +138,9 @@ def _agreement(account: Account) -> Judgement:
 
 def _validity(account: Account) -> Judgement:
     powers = account.powers
-    for step, each in enumerate(powers):
+    for step, scheduled in enumerate(powers):
         units = account.earlier[step] if account.earlier else account.units
-        beyond = (each < units.low) | (each > units.high)
+        beyond = (scheduled < units.low) | (scheduled > units.high)
         if beyond.any():
             reason = "a unit was scheduled outside its limits"
             return Judgement(Status.VIOLATED, step, tuple(np.flatnonzero(beyond).tolist()), reason)
@@ -145,7 +148,8 @@ def _validity(account: Account) -> Judgement:
 
 
 def _balance(account: Account) -> Judgement:
-    demand, supply = account.units.demand, float(account.delivered.sum())
+    demand = account.units.demand
+    supply = float(account.delivered.sum())
     allowed = account.tolerance * max(abs(demand), 1.0)
     if abs(supply - demand) > allowed:
         reason = f"{supply:.6g} MW are delivered, but the demand is {demand:.6g} MW"

@@ -112,18 +112,18 @@ class DispatchScenario(DealingScenario):
 
     @model_validator(mode="before")
     @classmethod
-    def _seated(cls, given: Any) -> Any:
+    def _seated(cls, settings: Any) -> Any:
         """Unless a network is given, link all units in a ring. Two units are simply linked with each other."""
-        if not isinstance(given, Mapping) or "network" in given or "case" not in given:
-            return given
+        if not isinstance(settings, Mapping) or "network" in settings or "case" not in settings:
+            return settings
         try:
-            case = cases.choose(given["case"])
+            case = cases.choose(settings["case"])
             if not isinstance(case, Case):
-                return given
+                return settings
             n = build(case, np.random.default_rng(0)).n
         except InputError:  # the validation of the field `case` raises the same error with the field's name
-            return given
-        return {**given, "network": f"ring(n={n})" if n > 2 else f"complete(n={max(n, 2)})"}
+            return settings
+        return {**settings, "network": f"ring(n={n})" if n > 2 else f"complete(n={max(n, 2)})"}
 
     @model_validator(mode="after")
     def _fits(self) -> "DispatchScenario":
@@ -136,12 +136,14 @@ class DispatchScenario(DealingScenario):
                 f"rule={self.rule} needs random neighbours or earlier opinions, which dispatch does not have; use one "
                 f"of {', '.join(self.choices('rule'))}"
             )
+
         events = events_of(self.events)
         if events and self.max_steps is not None and self.max_steps <= events[-1].at:
             raise InputError(
                 f"max_steps={self.max_steps} ends the run before the units can react to {events[-1]}; use more steps, "
                 "or none"
             )
+
         if self.network.is_random:  # all other checks must wait for the network of a run
             if not events:
                 self._check_payment(units)
@@ -170,7 +172,8 @@ class DispatchScenario(DealingScenario):
     def _units_by_round(self) -> dict[int, Units]:
         """Return the units and their demand, by the round from which they apply."""
         units: Units = build(self.case, np.random.default_rng(0))
-        if events := [event for event in events_of(self.events) if not isinstance(event, LinkFails)]:
+        events = [event for event in events_of(self.events) if not isinstance(event, LinkFails)]
+        if events:
             with suppress(InputError):  # a random network is checked later
                 network = self.seat(build_undirected_network(self.topology, np.random.default_rng(0)), units)
                 return {situation.start: situation.units for situation in situations(events, units, network)}
@@ -196,12 +199,13 @@ class DispatchScenario(DealingScenario):
         InputError
             If payments or the default feedback do not exist in some situation.
         """
-        for each in course:
-            self._check_payment(each.units)
+        for situation in course:
+            self._check_payment(situation.units)
+
         feedback = self.gentle(course)
-        for each in course:
-            if obstacle := self._obstacle(course[0].units, each, feedback):
-                since = f"from round {each.start}, " if each.start else ""
+        for situation in course:
+            if obstacle := self._obstacle(course[0].units, situation, feedback):
+                since = f"from round {situation.start}, " if situation.start else ""
                 warn_at_user_line(
                     f"dispatch cannot converge to the optimum: {since}{obstacle}", RuntimeWarning
                 )
@@ -217,12 +221,15 @@ class DispatchScenario(DealingScenario):
                 f"weights={self.weights} does not conserve the sum of the estimates of the mismatch on this network; "
                 "use weights='metropolis', or a leader"
             )
+
         # Other rules are not linear, and the quotes of traitors do not follow the feedback.
-        if not self.rule.is_linear or (self.traitors and self.conduct.quotes) or first.n > LARGEST:
+        has_false_quotes = self.traitors and self.conduct.quotes
+        if not self.rule.is_linear or has_false_quotes or first.n > LARGEST:
             return ""
         weights = matrix.toarray()
         if self.leader is None and feedback < feedback_limit(first, weights):
             return ""
+
         slopes = Supply(first).slopes
         leader = self.find_leader(now.network)
         for halved in range(_HALVINGS):
@@ -277,9 +284,8 @@ class DispatchScenario(DealingScenario):
         """
         if self.feedback is not None:
             return self.feedback
-        limit = min(
-            feedback_limit(course[0].units, self.weights.matrix(each.network).toarray()) for each in course
-        )
+        matrices = (self.weights.matrix(situation.network).toarray() for situation in course)
+        limit = min(feedback_limit(course[0].units, matrix) for matrix in matrices)
         if limit < _ROUNDING:
             raise InputError(
                 f"weights={self.weights}: on this network, averaging oscillates forever with any feedback; use "

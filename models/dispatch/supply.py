@@ -21,9 +21,8 @@ Values = NDArray[np.float64]
 
 MEMORY = 0.05
 """The share of the way to the scheduled power that a reference moves in each round."""
-_STEEPNESS = (
-    4  # the largest unit crosses its range if the price changes by a quarter of the range of marginal costs
-)
+# The largest unit crosses its range if the price changes by a quarter of the range of marginal costs.
+_STEEPNESS = 4
 
 
 class Supply:
@@ -68,12 +67,14 @@ class Supply:
         powers = units.schedule(prices)
         if not self._is_needed:
             return powers
+
         self.reference = np.clip(self.reference, units.low, units.high)  # a unit may have failed
         wanted = self.reference + self.slopes * (prices - units.b)
         for unit, curve in units.curves.items():
             # Dearer pieces want less power, so at most one piece is partly used.
-            each = self.reference[unit] + self.slopes[unit] * (prices[unit] - curve.slopes)
-            wanted[unit] = np.minimum(each, curve.powers[1:]).max()
+            wanted_by_piece = self.reference[unit] + self.slopes[unit] * (prices[unit] - curve.slopes)
+            wanted[unit] = np.minimum(wanted_by_piece, curve.powers[1:]).max()
+
         flat = self._flat & (units.a == 0)
         powers = np.where(flat, np.clip(wanted, units.low, units.high), powers)
         away = np.where(flat, powers - self.reference, 0.0)

@@ -37,13 +37,11 @@ def fits(scenario: ExchangeScenario, record: Collection[str]) -> bool:
     This is possible if parties exchange money, because such runs have the same length and no prices to check.
     """
     rule = scenario.exchange
-    return (
-        not rule.priced
-        and type(rule).wealth is ExchangeRule.wealth
-        and not (scenario.traitors and (scenario.conduct.quotes or isinstance(scenario.conduct, Several)))
-        and Detail.TRAJECTORIES not in record
-        and Detail.DEALS not in record
-    )
+    if rule.priced or type(rule).wealth is not ExchangeRule.wealth:
+        return False
+    if scenario.traitors and (scenario.conduct.quotes or isinstance(scenario.conduct, Several)):
+        return False
+    return Detail.TRAJECTORIES not in record and Detail.DEALS not in record
 
 
 def group_size(units: NDArray[np.int64]) -> int:
@@ -57,25 +55,27 @@ def play(models: Sequence["Exchange"], limit: int, record: Collection[str], tax:
     Return False, and leave the models unfinished, if strangers met or the amount of money changed. The audits of single
     runs then show what happened.
     """
-    runs, n = len(models), models[0].population.units.shape[1]
-    population = Population.joined([each.population for each in models])
+    runs = len(models)
+    n = models[0].population.units.shape[1]
+    population = Population.joined([model.population for model in models])
     held = population.units.reshape(-1, runs, n)
     totals = held.sum(axis=2)
-    exact = n * int(totals.max()) < _EXACT and not any(each.credit for each in models)
+    exact = n * int(totals.max()) < _EXACT and not any(model.credit for model in models)
+
     kept, broken, ginis = [], [], []
     for start in range(0, limit, _STEPS):
         steps = min(_STEPS, limit - start)
-        drawn = [each.draw(steps) for each in models]
-        if not all(
-            each.pairs.linked(first, second).all()
-            for each, (first, second, *_) in zip(models, drawn, strict=True)
-        ):
-            return False
-        first, second, luck, draws = (np.stack(each, axis=-2) for each in zip(*drawn, strict=True))
+        drawn = [model.draw(steps) for model in models]
+        for model, (first, second, *_) in zip(models, drawn, strict=True):
+            if not model.pairs.linked(first, second).all():
+                return False
+
+        first, second, luck, draws = (np.stack(arrays, axis=-2) for arrays in zip(*drawn, strict=True))
         offsets = np.arange(runs)[:, None] * n
         for number in range(steps):
             step = Encounters((first[number] + offsets).ravel(), (second[number] + offsets).ravel())
-            step.luck, step.draws = luck[number].ravel(), draws[number].reshape(4, -1)
+            step.luck = luck[number].ravel()
+            step.draws = draws[number].reshape(4, -1)
             for wave in waves(step.first, step.second, runs * n, runs):
                 population.play(step, wave, start + number + 1)
             if tax:
@@ -86,7 +86,9 @@ def play(models: Sequence["Exchange"], limit: int, record: Collection[str], tax:
             broken.append(np.count_nonzero(step.broken.reshape(runs, -1), axis=1))
             if Detail.STEPS in record:
                 ginis.append(_ginis(held[0]) if exact else _rounded_ginis(held[0], models))
-    exchanges, breached = np.array(kept).T.tolist(), np.sum(broken, axis=0).tolist()
+
+    exchanges = np.array(kept).T.tolist()
+    breached = np.sum(broken, axis=0).tolist()
     inequality = np.array(ginis).reshape(-1, runs).T.tolist()
     for run, model in enumerate(models):
         model.population.units[:] = held[:, run]
@@ -97,10 +99,11 @@ def play(models: Sequence["Exchange"], limit: int, record: Collection[str], tax:
 
 def _ginis(coins: NDArray[np.int64]) -> NDArray[np.float64]:
     """Return the Gini coefficient of each run, (runs,), for the coins of its parties, (runs, n)."""
-    values, n = np.sort(coins, axis=1), coins.shape[1]
+    values = np.sort(coins, axis=1)
+    n = coins.shape[1]
     ranks = 2 * np.arange(1, n + 1) - n - 1
-    found: NDArray[np.float64] = (values @ ranks) / (n * values.sum(axis=1))
-    return found
+    ginis: NDArray[np.float64] = (values @ ranks) / (n * values.sum(axis=1))
+    return ginis
 
 
 def _rounded_ginis(money: NDArray[np.int64], models: Sequence["Exchange"]) -> NDArray[np.float64]:

@@ -69,7 +69,8 @@ class Encounters:
     def __post_init__(self) -> None:
         pairs = len(self.first)
         self.luck, self.price = np.zeros((2, pairs))
-        self.moved, self.broken = np.zeros(pairs, dtype=np.int64), np.zeros(pairs, dtype=bool)
+        self.moved = np.zeros(pairs, dtype=np.int64)
+        self.broken = np.zeros(pairs, dtype=bool)
 
     @property
     def signed(self) -> NDArray[np.bool_]:
@@ -142,14 +143,20 @@ class Terms:
         units: Units,
         exponents: Values,
     ) -> None:
-        self.rule, self.conduct, self.pairs, self.exponents = rule, conduct, pairs, exponents
+        self.rule = rule
+        self.conduct = conduct
+        self.pairs = pairs
+        self.exponents = exponents
+
         self.lies = np.isin(np.arange(len(exponents)), traitors)
         self.honest: Any = ~self.lies if 0 < len(traitors) < len(exponents) else slice(None)
         self.any_lie = bool(len(traitors))
         self._quotes = self.any_lie and conduct.quotes
         self._quoting = np.isin(np.arange(len(exponents)), quoters(conduct, traitors))
+
         self._true_odds = exponents / (1 - exponents)
-        self.odds, rates = self._true_odds, self.rates(units)
+        self.odds = self._true_odds
+        rates = self.rates(units)
         self._hull = self.honest_rates(units)[:2]
         if rule.priced and self.any_lie:
             truth = rates[traitors]
@@ -165,7 +172,7 @@ class Terms:
         """Return the terms for the parties of several runs of a scenario. Traitors must not quote prices."""
         joined = copy(terms[0])
         for name in ("lies", "odds", "_true_odds", "exponents"):
-            setattr(joined, name, np.concatenate([getattr(each, name) for each in terms]))
+            setattr(joined, name, np.concatenate([getattr(of_run, name) for of_run in terms]))
         return joined
 
     def rates(self, units: Units) -> Values:
@@ -189,26 +196,27 @@ class Terms:
         amounts: tuple[Held, Held] = held
         if not self.rule.whole:
             amounts = held[0].astype(np.float64), held[1].astype(np.float64)
+
         price = self.rule.price(*amounts, *odds)
         luck = step.luck[wave]
         if self._quotes:
             price = self._insisted(step, wave, clock, amounts, odds, price)
             named = price > 0
-            moved = (
-                self.rule.transfer(TradingPairs(*amounts, *odds, np.where(named, price, 1.0), luck)) * named
-            )
+            pairs = TradingPairs(*amounts, *odds, np.where(named, price, 1.0), luck)
+            moved = self.rule.transfer(pairs) * named
         else:
             moved = self.rule.transfer(TradingPairs(*amounts, *odds, price, luck))
+
         breaks = np.zeros((2, len(ends[0])), dtype=bool)
         if self.any_lie:
             lies = self.lies[ends[0]], self.lies[ends[1]]
-            for nodes, own, lying, given in zip(ends, held, lies, (moved, -moved), strict=True):
+            for nodes, holdings, lying, handed_over in zip(ends, held, lies, (moved, -moved), strict=True):
                 # A traitor refuses deals that do not increase its true utility.
                 at = np.flatnonzero(lying)
-                better = self.rule.better(own[:, at], self._true_odds[nodes[at]], given[:, at])
+                better = self.rule.better(holdings[:, at], self._true_odds[nodes[at]], handed_over[:, at])
                 moved[:, at[~better]] = 0
-            for side, given in enumerate((moved, -moved)):
-                delivers = lies[side] & (given > 0).any(axis=0)
+            for side, handed_over in enumerate((moved, -moved)):
+                delivers = lies[side] & (handed_over > 0).any(axis=0)
                 breaks[side] = delivers & ~honoured_by(self.conduct, ends[side], step.draws[side][wave])
         return Outcome(ends, held, price, moved, breaks)
 
@@ -231,8 +239,8 @@ class Terms:
                 continue
             speaker, listener = ends[side][at], ends[other][at]
             rate = self.rule.rates(held[other], odds[other])
-            known = (np.full(len(at), each) for each in (*self._hull, *step.honest_rates))
-            low, high, honest_low, honest_high, honest_mean = known
+            low, high = (np.full(len(at), end) for end in self._hull)
+            honest_low, honest_high, honest_mean = (np.full(len(at), value) for value in step.honest_rates)
             view = View(
                 step=clock,
                 own=price[at],
@@ -247,11 +255,12 @@ class Terms:
                 luck=step.draws[2 + side][wave][at],
             )
             asked[side][at] = quotes_of(self.conduct, speaker, view)
-        for each in asked:
+
+        for quotes in asked:
             if self.rule.priced:  # An impossible price prevents a deal, but it is not silence.
-                each[(each <= 0) | np.isinf(each)] = 0.0
+                quotes[(quotes <= 0) | np.isinf(quotes)] = 0.0
             else:  # Money has no price, so a traitor can only choose whether it speaks.
-                each[~np.isnan(each)] = 1.0
+                quotes[~np.isnan(quotes)] = 1.0
         between = np.sqrt(asked[0]) * np.sqrt(asked[1])
         return np.select([lies[0] & lies[1], lies[0]], [between, asked[0]], asked[1])
 
@@ -264,6 +273,7 @@ class Terms:
         network = self.pairs.network
         if network.m > _MOST_LINKS or (self._quotes and self.conduct.needs_luck):
             return False
+
         first, second, _ = network.edge_list
         step = Encounters(first.astype(np.int64), second.astype(np.int64), self.honest_rates(units))
         step.draws = np.full((4, len(step.first)), np.nextafter(1, 0))

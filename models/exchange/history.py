@@ -38,7 +38,7 @@ class History:
         pairs, which = np.unique(np.concatenate(self._pairs), return_inverse=True)
         names = np.array([names_of([node]) for node in range(self._n)], dtype=object)
         return {
-            "step": np.repeat(np.arange(len(self._pairs)), [len(each) for each in self._pairs]),
+            "step": np.repeat(np.arange(len(self._pairs)), [len(of_step) for of_step in self._pairs]),
             "order": np.arange(len(which)),
             "parties": ((names + " ")[pairs // self._n] + names[pairs % self._n])[which],
             "outcome": np.concatenate(self._outcomes),

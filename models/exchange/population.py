@@ -19,7 +19,8 @@ class Population:
     """
 
     def __init__(self, units: Units, terms: Terms) -> None:
-        self.units, self.terms = units, terms
+        self.units = units
+        self.terms = terms
         self.flags = np.zeros((3, units.shape[1]), dtype=bool)
 
     @classmethod
@@ -28,8 +29,8 @@ class Population:
 
         Traitors must not quote prices, because quotes depend on the network of a run.
         """
-        units = np.concatenate([each.units for each in populations], axis=1)
-        return cls(units, Terms.joined([each.terms for each in populations]))
+        units = np.concatenate([population.units for population in populations], axis=1)
+        return cls(units, Terms.joined([population.terms for population in populations]))
 
     def play(self, step: Encounters, wave: Nodes, clock: int) -> None:
         """Play some encounters that have no party in common."""
@@ -38,7 +39,8 @@ class Population:
         step.moved[wave] = met.moved[0]
         if terms.rule.priced:
             step.price[wave] = met.price
-        kept = met.moved
+
+        delivered = met.moved
         if terms.any_lie:
             met_honest, spoke, defaulted = self.flags
             for side, (nodes, others) in enumerate((met.ends, met.ends[::-1])):
@@ -47,8 +49,10 @@ class Population:
                 spoke[nodes[seen & ~np.isnan(met.price)]] = True
                 defaulted[nodes[seen & met.breaks[side]]] = True
             broken = met.breaks.any(axis=0)
-            step.broken[wave], kept = broken, np.where(broken, 0, met.moved)
+            step.broken[wave] = broken
+            delivered = np.where(broken, 0, met.moved)
+
         first, second = met.ends
         for good, row in enumerate(self.units):
-            row[first] = met.held[0][good] - kept[good]
-            row[second] = met.held[1][good] + kept[good]
+            row[first] = met.held[0][good] - delivered[good]
+            row[second] = met.held[1][good] + delivered[good]

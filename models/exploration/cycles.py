@@ -32,48 +32,60 @@ def endless(
     if not done.cyclic:
         return None
     for states in _components(system, done, is_undecided):
-        moves = [
-            (state, move.after, move.event)
-            for state in states
-            for move in system.moves(state)
-            if move.after in states
-        ]
-        happen = reduce(or_, (event for _, _, event in moves), 0)
-        if not reduce(and_, map(system.required, states)) & ~happen:
+        moves = _list_moves_within(system, states)
+        happening = reduce(or_, (event for _, _, event in moves), 0)
+        always_pending = reduce(and_, map(system.required, states))
+        if not always_pending & ~happening:
             first = min(states, key=done.numbers.__getitem__)
             return done.path(first), _cycle(system, moves, first)
     return None
 
 
+def _list_moves_within(system: System, states: set[int]) -> list[tuple[int, int, int]]:
+    """Return the moves between these states: the state before, the state after, and the event."""
+    moves: list[tuple[int, int, int]] = []
+    for state in states:
+        moves += [(state, move.after, move.event) for move in system.moves(state) if move.after in states]
+    return moves
+
+
 def _components(system: System, done: Search, is_undecided: Callable[[int], bool]) -> Iterator[set[int]]:
     """Return the sets of strongly connected undecided states that have events between them."""
-    numbers, before, after = done.numbers, array("L"), array("L")
+    numbers = done.numbers
+    before, after = array("L"), array("L")
     for state, number in numbers.items():
         if is_undecided(state):
-            known = [numbers[each] for each in system.successors(state)[0] if each in numbers]
+            quiet_successors, _ = system.successors(state)
+            known = [numbers[successor] for successor in quiet_successors if successor in numbers]
             before.extend([number] * len(known))
             after.extend(known)
+
     sources, targets = np.array(before, dtype=np.int64), np.array(after, dtype=np.int64)
     links = coo_array((np.ones(len(sources)), (sources, targets)), shape=(len(numbers), len(numbers)))
     labels = connected_components(links, connection="strong")[1]
     inside = set(labels[sources[labels[sources] == labels[targets]]].tolist())
-    found: dict[int, set[int]] = {label: set() for label in inside}
+
+    components: dict[int, set[int]] = {label: set() for label in inside}
     if not inside:
         return iter(())
     for state, label in zip(numbers, labels.tolist(), strict=True):
-        if label in found:
-            found[label].add(state)
-    return iter(found.values())
+        if label in components:
+            components[label].add(state)
+    return iter(components.values())
 
 
 def _cycle(system: System, moves: list[tuple[int, int, int]], first: int) -> list[int]:
     """Return a closed walk on which no event stays pending all the time."""
     graph = nx.DiGraph((before, after) for before, after, _ in moves)
-    walk, waiting = [first], system.required(first)
+    walk = [first]
+    waiting = system.required(first)
+
+    def ends_some_wait(move: tuple[int, int, int]) -> bool:
+        _, after, event = move
+        return not waiting or bool(waiting & (event | ~system.required(after)))
+
     while waiting or len(walk) == 1:
-        before, after, event = next(
-            each for each in moves if not waiting or waiting & (each[2] | ~system.required(each[1]))
-        )
+        before, after, event = next(filter(ends_some_wait, moves))
         walk += [*nx.shortest_path(graph, walk[-1], before)[1:], after]
         waiting &= system.required(after) & ~event
     return walk + nx.shortest_path(graph, walk[-1], first)[1:]

@@ -64,6 +64,7 @@ class LockSearch:
         self._parents = [(0, 0)]  # the previous state, and the thread that acted
         self._after = array("q")  # for each state, the next state if each thread acts
         self._ends: list[int] = []  # states without next states, because the search ended there
+
         end = monotonic() + budget.seconds
         for number, state in enumerate(self._states):  # the list grows
             if not self.stopped and (len(self._states) > budget.states or monotonic() > end):
@@ -72,6 +73,7 @@ class LockSearch:
                 self._ends.append(number)
                 self._after.extend([number] * threads)
                 continue
+
             for thread, (_, after) in enumerate(self._moves(state)):
                 if after not in self.numbers:
                     self.numbers[after] = len(self._states)
@@ -110,23 +112,27 @@ class LockSearch:
         size, threads = after.shape
         before = np.arange(size)[:, None].repeat(threads, axis=1)
         for waiting in waits.T:
-            kept = waiting[:, None] & waiting[after]
-            parts = connected_components(_graph(before[kept], after[kept], size), connection="strong")[1]
-            kept &= parts[before] == parts[after]
-            needed = [*kept.T, (kept & enters).any(axis=1)]  # an operation of each thread, and an entry
+            allowed = waiting[:, None] & waiting[after]  # the operations during which this thread waits
+            links = _graph(before[allowed], after[allowed], size)
+            parts = connected_components(links, connection="strong")[1]
+            allowed &= parts[before] == parts[after]
+
+            needed = [*allowed.T, (allowed & enters).any(axis=1)]  # an operation of each thread, and an entry
             has = np.zeros((size, len(needed)), dtype=bool)
-            for place, found in enumerate(needed):
-                has[parts[found], place] = True
-            if has.all(axis=1).any():
-                kept &= parts[before] == np.argmax(has.all(axis=1))
-                return self._walk(
-                    kept, [*(kept & (np.arange(threads) == t) for t in range(threads)), kept & enters]
-                )
+            for place, is_possible in enumerate(needed):
+                has[parts[is_possible], place] = True
+
+            has_all = has.all(axis=1)
+            if has_all.any():
+                allowed &= parts[before] == np.argmax(has_all)
+                by_thread = [allowed & (np.arange(threads) == thread) for thread in range(threads)]
+                return self._walk(allowed, [*by_thread, allowed & enters])
         return None
 
     def path(self, state: LockState) -> tuple[str, ...]:
         """Return the operations on a shortest path to a visited state."""
-        number, steps = self.numbers[state], []
+        number = self.numbers[state]
+        steps = []
         while number:
             number, thread = self._parents[number]
             steps.append(self._text(number, thread))
@@ -152,19 +158,21 @@ class LockSearch:
         """For each state and thread: the state after its next operation, whether it then enters, whether it waits."""
         shape = len(self._states), len(self._threads)
         after = np.array(self._after, dtype=np.int64).reshape(shape)
-        waits, inside = (
-            np.array([[each.phase == phase for each in state.threads] for state in self._states])
-            for phase in (Phase.ENTER, Phase.INSIDE)
-        )
+        waits = self._are_in_phase(Phase.ENTER)
+        inside = self._are_in_phase(Phase.INSIDE)
         return after, inside[after, np.arange(shape[1])] & waits, waits
 
+    def _are_in_phase(self, phase: Phase) -> NDArray[np.bool_]:
+        """Return for each state and thread whether the thread is in a phase."""
+        return np.array([[thread.phase == phase for thread in state.threads] for state in self._states])
+
     def _walk(
-        self, kept: NDArray[np.bool_], needed: Iterable[NDArray[np.bool_]]
+        self, allowed: NDArray[np.bool_], needed: Iterable[NDArray[np.bool_]]
     ) -> tuple[LockState, tuple[str, ...]]:
         """Return a closed walk through connected states, with at least one of the operations in each array."""
         after = self._moved[0]
         actors = {
-            (before, int(after[before, thread])): thread for before, thread in np.argwhere(kept).tolist()
+            (before, int(after[before, thread])): thread for before, thread in np.argwhere(allowed).tolist()
         }
         graph = nx.DiGraph(actors.keys())
         first = at = min(graph)
@@ -173,10 +181,10 @@ class LockSearch:
         def go(path: Sequence[int]) -> None:
             walk.extend((before, actors[before, then]) for before, then in pairwise(path))
 
-        for each in needed:
-            if not any(each[step] for step in walk):
+        for operations in needed:
+            if not any(operations[step] for step in walk):
                 paths = nx.single_source_shortest_path(graph, at)
-                before, thread = min(np.argwhere(each).tolist(), key=lambda step: len(paths[step[0]]))
+                before, thread = min(np.argwhere(operations).tolist(), key=lambda step: len(paths[step[0]]))
                 go(paths[before])
                 walk.append((before, thread))
                 at = int(after[before, thread])
@@ -189,16 +197,19 @@ class LockSearch:
 
     def _moves(self, state: LockState) -> list[tuple[str, LockState]]:
         """Return the next operation of each thread, with the state after it."""
-        words, moves = dict(state.words), []
+        words = dict(state.words)
+        moves = []
         for thread, own in zip(self._threads, state.threads, strict=True):
             if own.phase is Phase.INSIDE:
                 after = self._next(state, thread, own._replace(phase=Phase.LEAVE), words)
                 moves.append((f"{thread} leaves", after))
                 continue
+
             operation = self._lock.operation(thread, own)
-            found = words.get(operation.word, () if operation.kind in (Kind.SEND, Kind.RECEIVE) else 0)
-            new = self._lock.after(thread, own, found)
-            after = self._next(state, thread, new, words | {operation.word: operation.result(found)})
+            is_mailbox = operation.kind in (Kind.SEND, Kind.RECEIVE)
+            content = words.get(operation.word, () if is_mailbox else 0)
+            new = self._lock.after(thread, own, content)
+            after = self._next(state, thread, new, words | {operation.word: operation.result(content)})
             text = f"{thread}: {operation}"
             if new.phase is Phase.INSIDE:
                 text += " and enters"

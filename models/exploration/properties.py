@@ -24,25 +24,31 @@ class StateJudge:
     """
 
     def __init__(self, system: System, setup: MessageSetup, properties: Collection[str]) -> None:
-        self._system, self._setup, self._properties = system, setup, frozenset(properties)
+        self._system = system
+        self._setup = setup
+        self._properties = frozenset(properties)
         self._known: dict[Any, frozenset[str]] = {}
         self.decisions: set[Value] = set()
 
     def violated(self, state: int) -> frozenset[str]:
         """Return the names of the properties that a state violates."""
         system = self._system
-        key = system.decisions(state), system.crashed(state), not system.required(state)
+        decisions = system.decisions(state)
+        crashed = system.crashed(state)
+        is_over = not system.required(state)
+
+        key = decisions, crashed, is_over
         if key not in self._known:
-            self.decisions.update(value for made in key[0] for value in made)
-            faulty = {*system.traitors, *key[1]}
-            self._known[key] = violations(self._setup, key[0], faulty, over=key[2]) & self._properties
+            self.decisions.update(value for values in decisions for value in values)
+            faulty = {*system.traitors, *crashed}
+            self._known[key] = violations(self._setup, decisions, faulty, over=is_over) & self._properties
         return self._known[key]
 
     def is_undecided(self, state: int) -> bool:
         """Return whether an honest party has not decided."""
         system = self._system
         faulty = {*system.traitors, *system.crashed(state)}
-        return any(not made for node, made in enumerate(system.decisions(state)) if node not in faulty)
+        return any(not values for node, values in enumerate(system.decisions(state)) if node not in faulty)
 
 
 def violations(
@@ -53,13 +59,15 @@ def violations(
     The `faulty` parties lie or have crashed. Termination can be violated only if no event must happen any more
     (`over`).
     """
-    protocol, everybody = setup.scenario.protocol, range(setup.parties)
+    protocol = setup.scenario.protocol
+    everybody = range(setup.parties)
     honest = [node for node in everybody if node not in faulty]
+    records = [[Decision(0.0, value, None) for value in values] for values in decisions]
     account = Account(
         problem=protocol.problem,
         inputs=setup.inputs,
         honest=honest,
-        decisions=[[Decision(0.0, value, None) for value in made] for made in decisions],
+        decisions=records,
         over=over,
         tolerance=protocol.tolerance,
         bound=everybody if is_safety_required_of_traitors(setup.scenario) else honest,
@@ -67,4 +75,4 @@ def violations(
         claims=setup.values if setup.scenario.traitors else (),
     )
     judged = zip(PROPERTIES, judge(account), strict=True)
-    return frozenset(each.name for each, judgement in judged if judgement.status is Status.VIOLATED)
+    return frozenset(prop.name for prop, judgement in judged if judgement.status is Status.VIOLATED)

@@ -101,7 +101,7 @@ class RoundGraph:
     _next: dict[tuple[int, ...], Parties] = field(default_factory=dict, repr=False)
 
     def __post_init__(self) -> None:
-        waiting = deque(self.initial(each) for each in self.inputs)
+        waiting = deque(self.initial(inputs) for inputs in self.inputs)
         end = monotonic() + self.budget.seconds
         while waiting:
             state = waiting.popleft()
@@ -110,12 +110,13 @@ class RoundGraph:
             if len(self.phases) >= self.budget.states or monotonic() > end:
                 self.stopped = "states" if len(self.phases) >= self.budget.states else "seconds"
                 return
-            found: dict[frozenset[tuple[Parties, float]], dict[Parties, float]] = {}
+
+            distinct: dict[frozenset[tuple[Parties, float]], dict[Parties, float]] = {}
             for options in self._choices(state, alike=self.alike):
                 after = self._after(options)
-                found.setdefault(frozenset(after.items()), after)
-            self.phases[state] = list(found.values())
-            waiting += [each for after in self.phases[state] for each in after]
+                distinct.setdefault(frozenset(after.items()), after)
+            self.phases[state] = list(distinct.values())
+            waiting += [successor for after in self.phases[state] for successor in after]
 
     # States -----------------------------------------------------------------------------------------
 
@@ -126,8 +127,8 @@ class RoundGraph:
     def _started(self, inputs: tuple[Value, ...]) -> Parties:
         parties = []
         for node, machine in enumerate(self._machines(inputs)):
-            (done,) = reactions(machine, None, START, prompt=False)
-            parties.append(self._party(node, Party(None), done))
+            (reaction,) = reactions(machine, None, START, prompt=False)
+            parties.append(self._party(node, Party(None), reaction))
         return self._fresh(parties)
 
     def is_decided(self, state: Parties) -> bool:
@@ -142,31 +143,37 @@ class RoundGraph:
         n = len(inputs)
         return [self.protocol.machine(Seat(node, n, self.f, value)) for node, value in enumerate(inputs)]
 
-    def _party(self, node: int, before: Party, done: Reaction) -> Party:
-        made = tuple(each.value for each in done.effects if isinstance(each, Decide))
-        sent = tuple(each.message for each in done.effects if isinstance(each, Send))
-        return Party(done.state, before.decisions + made, (*before.sent, *sent))
+    def _party(self, node: int, before: Party, reaction: Reaction) -> Party:
+        decided = tuple(effect.value for effect in reaction.effects if isinstance(effect, Decide))
+        sent = tuple(effect.message for effect in reaction.effects if isinstance(effect, Send))
+        return Party(reaction.state, before.decisions + decided, (*before.sent, *sent))
 
     def _canonical(self, state: Parties) -> Parties:
         return tuple(sorted(state, key=repr)) if self.alike else state
 
     def _fresh(self, parties: Sequence[Party]) -> Parties:
         """Return the state without old messages, and as if its round were the first."""
-        phases = [self._phase(message) for party in parties if not party.decisions for message in party.sent]
+        phases = self._list_undecided_phases(parties)
         if not phases:
             return tuple(Party(None, party.decisions) for party in parties)
+
         now = max(phases)
         rounds = (now - 2) // 2
-        return tuple(
-            Party(
-                self.protocol.renumbered(party.state, rounds),
-                party.decisions,
-                tuple(
-                    self.protocol.renumbered(each, rounds) for each in party.sent if self._phase(each) >= now
-                ),
-            )
-            for party in parties
-        )
+        renumber = self.protocol.renumbered
+        fresh = []
+        for party in parties:
+            state = renumber(party.state, rounds)
+            sent = tuple(renumber(message, rounds) for message in party.sent if self._phase(message) >= now)
+            fresh.append(Party(state, party.decisions, sent))
+        return tuple(fresh)
+
+    def _list_undecided_phases(self, parties: Sequence[Party]) -> list[int]:
+        """Return the phases of the messages that the undecided parties have sent."""
+        phases: list[int] = []
+        for party in parties:
+            if not party.decisions:
+                phases += map(self._phase, party.sent)
+        return phases
 
     def _phase(self, message: Message) -> int:
         return self.protocol.phase(message) or 0
@@ -180,34 +187,35 @@ class RoundGraph:
         """
         if self.is_decided(state):
             return iter([tuple(_Option((), ((1.0, (), party),)) for party in state)])
-        machines, said = self._machines([0] * len(state)), self._said(state)
+        machines = self._machines([0] * len(state))
+        said = self._said(state)
         options = [self._options(machines[node], party, said) for node, party in enumerate(state)]
         if not alike:
             return product(*options)
         groups = [(options[state.index(party)], count) for party, count in Counter(state).items()]
-        chosen = product(*(combinations_with_replacement(each, count) for each, count in groups))
+        chosen = product(*(combinations_with_replacement(shared, count) for shared, count in groups))
         return (tuple(chain(*parts)) for parts in chosen)
 
     def _said(self, state: Parties) -> dict[int, Message]:
         """Return the message of each party in the current phase."""
         now = self._now(state)
-        return {
-            sender: each
-            for sender, party in enumerate(state)
-            for each in party.sent
-            if self._phase(each) == now
-        }
+        said = {}
+        for sender, party in enumerate(state):
+            for message in party.sent:
+                if self._phase(message) == now:
+                    said[sender] = message
+        return said
 
     def _now(self, state: Parties) -> int:
-        sent = (self._phase(each) for party in state if not party.decisions for each in party.sent)
-        return min(sent, default=0)
+        return min(self._list_undecided_phases(state), default=0)
 
     def _options(self, machine: Machine, party: Party, said: dict[int, Message]) -> list[_Option]:
         """Return what can happen to a party, without options that lead to the same results."""
         if party.decisions:
             return [_Option((), ((1.0, (), party),))]
+
         node = machine.seat.node
-        found: dict[Any, tuple[tuple[int, ...], Any]] = {}
+        options: dict[Any, _Option] = {}
         waiting: list[tuple[tuple[int, ...], State]] = [((), party.state)]
         seen = set[Any]()
         while waiting:
@@ -215,19 +223,24 @@ class RoundGraph:
             if state in seen:
                 continue
             seen.add(state)
-            senders = [node] if self.prompt and node in said and not heard else [*(said.keys() - set(heard))]
+
+            hears_itself = self.prompt and node in said and not heard
+            senders = [node] if hears_itself else [*(said.keys() - set(heard))]
             for sender in senders:
-                results = [*reactions(machine, state, sender, said[sender], prompt=False)]
-                if len(results) == 1 and not results[0].effects:
-                    waiting.append(((*heard, sender), results[0].state))
+                possible = [*reactions(machine, state, sender, said[sender], prompt=False)]
+                if len(possible) == 1 and not possible[0].effects:
+                    waiting.append(((*heard, sender), possible[0].state))
                     continue
-                after = tuple((each.chance, each.coins, self._party(node, party, each)) for each in results)
-                found.setdefault(
-                    tuple((chance, each) for chance, _, each in after), ((*heard, sender), after)
+                results = tuple(
+                    (reaction.chance, reaction.coins, self._party(node, party, reaction))
+                    for reaction in possible
                 )
-        if not found:  # too few messages are left, so that the party waits forever
+                without_coins = tuple((chance, after) for chance, _, after in results)
+                options.setdefault(without_coins, _Option((*heard, sender), results))
+
+        if not options:  # too few messages are left, so that the party waits forever
             return [_Option((), ((1.0, (), party),))]
-        return [_Option(*each) for each in found.values()]
+        return list(options.values())
 
     def _after(self, options: tuple[_Option, ...]) -> dict[Parties, float]:
         """Return the next states and their probabilities for one choice of the adversary."""
@@ -237,11 +250,13 @@ class RoundGraph:
             [(chance, numbers.setdefault(party, len(numbers))) for chance, _, party in option.results]
             for option in options
         ]
+
         chances: dict[tuple[int, ...], float] = {}
-        for each in product(*results):
-            found = [number for _, number in each]
-            key = tuple(sorted(found) if self.alike else found)
-            chances[key] = chances.get(key, 0.0) + prod([chance for chance, _ in each])
+        for combination in product(*results):
+            parties = [number for _, number in combination]
+            key = tuple(sorted(parties) if self.alike else parties)
+            chances[key] = chances.get(key, 0.0) + prod([chance for chance, _ in combination])
+
         after: dict[Parties, float] = {}
         for key, chance in chances.items():
             if key not in self._next:
@@ -265,19 +280,21 @@ class RoundGraph:
         return self.is_decided(state) or self._now(state) % 2 == 0
 
     def _after_round(self, state: Parties) -> set[Parties]:
-        reached = {each for after in self.phases[state] for each in after}
-        return {
-            last
-            for each in reached
-            for last in (
-                [each] if self._begins(each) else {far for after in self.phases[each] for far in after}
-            )
-        }
+        reached = {successor for after in self.phases[state] for successor in after}
+        ends = set()
+        for successor in reached:
+            if self._begins(successor):
+                ends.add(successor)
+            else:
+                for last in {far for after in self.phases[successor] for far in after}:
+                    ends.add(last)
+        return ends
 
     def values(self, state: Parties) -> set[Value]:
         """Return all values that parties can still decide in the runs from a state. With two values it is bivalent."""
         reached = {state, *nx.descendants(self.rounds, state)}
-        return {value for each in reached for party in each for value in party.decisions}
+        parties = chain.from_iterable(reached)
+        return {value for party in parties for value in party.decisions}
 
     def endless(self, state: Parties) -> list[Parties] | None:
         """Return the states of an infinite run in which some party never decides; None if there is no such run.
@@ -290,13 +307,11 @@ class RoundGraph:
             return None
         path = [state]
         while len(set(path)) == len(path):
-            after = {
-                each
-                for chosen in self.phases[path[-1]]
-                if all(each in safe for each in chosen)
-                for each in chosen
-            }
-            path.append(min(after, key=lambda each: (each not in path, repr(each))))
+            successors: set[Parties] = set()
+            for after in self.phases[path[-1]]:
+                if safe.issuperset(after):
+                    successors.update(after)
+            path.append(min(successors, key=lambda successor: (successor not in path, repr(successor))))
         return path
 
     def path(self, start: Parties, state: Parties) -> list[Parties]:
@@ -309,26 +324,31 @@ class RoundGraph:
 
         The path begins with the initial state for the first entry of `inputs`.
         """
-        made: list[Choice | Coin] = [Choice(node, START, None) for node in range(len(path[0]))]
+        events: list[Choice | Coin] = [Choice(node, START, None) for node in range(len(path[0]))]
         state = self._started(self.inputs[0])
         for number, after in enumerate(path[1:]):
             said = self._said(state)
-            options, coins, state = next(
-                (options, coins, then)
-                for options in self._choices(state)
-                for coins, then in self._results(options)
-                if self._canonical(then) == after
-            )
+            options, coins, state = next(self._find_ways(state, after))
+            rounds = number // 2
             for node, option in enumerate(options):
                 for sender in option.heard:
-                    message = self.protocol.renumbered(said[sender], -(number // 2))
+                    message = self.protocol.renumbered(said[sender], -rounds)
                     if sender != node or not self.prompt:
-                        made.append(Choice(node, sender, message))
-                made += [
-                    each._replace(key=each.key + number // 2) if isinstance(each.key, int) else each
-                    for each in coins[node]
+                        events.append(Choice(node, sender, message))
+                events += [
+                    coin._replace(key=coin.key + rounds) if isinstance(coin.key, int) else coin
+                    for coin in coins[node]
                 ]
-        return made
+        return events
+
+    def _find_ways(
+        self, state: Parties, after: Parties
+    ) -> Iterator[tuple[tuple[_Option, ...], list[tuple[Coin, ...]], Parties]]:
+        """Yield the options and the coins that lead to a state that counts as `after`, and this state."""
+        for options in self._choices(state):
+            for coins, then in self._results(options):
+                if self._canonical(then) == after:
+                    yield options, coins, then
 
     def _results(self, options: tuple[_Option, ...]) -> Iterator[tuple[list[tuple[Coin, ...]], Parties]]:
         """Return the coins of each party and the next state, for each result of the coin flips."""
@@ -337,38 +357,42 @@ class RoundGraph:
 
     def _safe(self) -> set[Parties]:
         """Return the states from which the adversary can prevent that all parties decide, whatever the coins show."""
-        safe = {each for each in self.phases if not self.is_decided(each)}
+        safe = {state for state in self.phases if not self.is_decided(state)}
+
+        def can_stay_safe(state: Parties) -> bool:
+            return any(safe.issuperset(after) for after in self.phases[state])
+
         while True:
-            kept = {
-                each
-                for each in safe
-                if any(all(then in safe for then in after) for after in self.phases[each])
-            }
-            if kept == safe:
+            still_safe = set(filter(can_stay_safe, safe))
+            if still_safe == safe:
                 return safe
-            safe = kept
+            safe = still_safe
 
     def expected_rounds(self) -> dict[Parties, float]:
         """Return the largest expected number of rounds until all have decided, from each state.
 
         It is infinite if the adversary can reach a state from which it can prevent the decision forever.
         """
-        endless, graph = self._safe(), self._graph()
+        endless = self._safe()
+        graph = self._graph()
         for state in [*endless]:
             endless |= nx.ancestors(graph, state)
-        states = [each for each in self.phases if not self.is_decided(each) and each not in endless]
+
+        undecided = [state for state in self.phases if not self.is_decided(state)]
+        states = [state for state in undecided if state not in endless]
         place = {state: number for number, state in enumerate(states)}
         cost = np.array([float(self._begins(state)) for state in states])
         rows = [np.zeros((len(self.phases[state]), len(states))) for state in states]
         for state, choices in zip(states, rows, strict=True):
             for row, after in zip(choices, self.phases[state], strict=True):
-                for each, chance in after.items():
-                    if each in place:
-                        row[place[each]] += chance
+                for successor, chance in after.items():
+                    if successor in place:
+                        row[place[successor]] += chance
+
         # every policy ends with probability 1, because `_safe` has no state of this list
         policy = np.zeros(len(states), dtype=np.intp)
         while True:
-            step = np.array([choices[each] for choices, each in zip(rows, policy, strict=True)])
+            step = np.array([choices[chosen] for choices, chosen in zip(rows, policy, strict=True)])
             worth = np.linalg.solve(np.eye(len(states)) - step, cost)
             better = policy.copy()
             for number, choices in enumerate(rows):
@@ -378,10 +402,13 @@ class RoundGraph:
             if np.array_equal(better, policy):
                 break
             policy = better
+
         rounds = dict.fromkeys(self.phases, 0.0) | dict.fromkeys(endless, inf)
         return rounds | dict(zip(states, worth.tolist(), strict=True))
 
     def _graph(self) -> "nx.DiGraph[Parties]":
         """Return the graph of the states at the beginning of each phase."""
-        edges = ((each, then) for each, found in self.phases.items() for after in found for then in after)
-        return nx.DiGraph(edges)
+        graph: nx.DiGraph[Parties] = nx.DiGraph()
+        for state, choices in self.phases.items():
+            graph.add_edges_from((state, successor) for after in choices for successor in after)
+        return graph

@@ -72,19 +72,25 @@ def search(
     `is_bad` tests safety, in states in which a party has just decided. `is_stuck` tests liveness, in states in which no
     event must happen.
     """
-    numbers, parents = {system.initial: 0}, array("L", [0])
-    done, level = Search(numbers, parents), [system.initial]
-    end, successors, required, place = monotonic() + budget.seconds, system.successors, system.required, 0
+    numbers = {system.initial: 0}
+    parents = array("L", [0])
+    result = Search(numbers, parents)
+    end = monotonic() + budget.seconds
+    successors, required = system.successors, system.required
+
+    level = [system.initial]
+    place = 0  # the number of the state whose successors are visited
     while level:
         reached: list[int] = []
         first = len(numbers)  # the next level has the numbers from here on
         for state in level:
             if not required(state) and is_stuck(state):
-                done.found = state
-                return done
+                result.found = state
+                return result
             if place % _CHECKED == 0 and monotonic() > end:
-                done.stopped = "seconds"
-                return done
+                result.stopped = "seconds"
+                return result
+
             quiet, loud = successors(state)
             for after in quiet:
                 number = numbers.get(after)
@@ -93,7 +99,7 @@ def search(
                     parents.append(place)
                     reached.append(after)
                 elif number < first:
-                    done.cyclic = True
+                    result.cyclic = True
             for after in loud:
                 number = numbers.get(after)
                 if number is None:
@@ -101,18 +107,20 @@ def search(
                     parents.append(place)
                     reached.append(after)
                     if is_bad(after):
-                        done.found = after
-                        return done
+                        result.found = after
+                        return result
                 elif number < first:
-                    done.cyclic = True
+                    result.cyclic = True
+
             place += 1
             if len(parents) > budget.states:
-                done.stopped = "states"
-                return done
+                result.stopped = "states"
+                return result
+
         if reached:
-            done.widths.append(len(reached))
+            result.widths.append(len(reached))
         level = reached
-    return done
+    return result
 
 
 def expected_states(widths: list[int]) -> float:
@@ -128,10 +136,12 @@ def expected_states(widths: list[int]) -> float:
     last = widths[-6:]
     if len(last) < 4:
         return inf
+
     places = np.arange(len(last)) - len(last) + 1
-    bend, slope, height = np.polyfit(places, [log(each) for each in last], 2)
+    bend, slope, height = np.polyfit(places, [log(width) for width in last], 2)
     if bend >= -1e-3:
         return inf
+
     later = 0.0
     for place in range(1, 100_000):
         width = exp(min(bend * place**2 + slope * place + height, 600))

@@ -16,7 +16,7 @@ bound for delays, a timer expires only after the arrival of all messages that ar
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from itertools import chain, combinations
+from itertools import combinations
 from math import inf
 from typing import Any, NamedTuple
 
@@ -27,8 +27,10 @@ from .reactions import Reaction, reactions
 
 __all__ = ["Move", "System"]
 
-_WIDTH, _CLOCK = 20, 12  # bits of the fields for a party's own state and for the time
-_OWN, _TIME = (1 << _WIDTH) - 1, (1 << _CLOCK) - 1
+_WIDTH = 20  # bits of the field for a party's own state
+_CLOCK = 12  # bits of the field for the time
+_OWN = (1 << _WIDTH) - 1
+_TIME = (1 << _CLOCK) - 1
 
 
 class Move(NamedTuple):
@@ -136,17 +138,25 @@ class System:
         tidy: bool = True,
         lockstep: bool = False,
     ) -> None:
-        self.machines, self.traitors, self.crashes = tuple(machines), frozenset(traitors), crashes
-        self.bound, self.prompt, self.tidy, self.lockstep = bound, prompt, tidy, lockstep
+        self.machines = tuple(machines)
+        self.traitors = frozenset(traitors)
+        self.crashes = crashes
+        self.bound = bound
+        self.prompt = prompt
+        self.tidy = tidy
+        self.lockstep = lockstep
         self.n = n = len(self.machines)
+
         self._clock = n * _WIDTH
         self._crashed = self._clock + _CLOCK
         self._first = self._crashed + 2 * n
         self._all_crashed = ((1 << n) - 1) << self._crashed
         self._all_gone = ((1 << 2 * n) - 1) << self._crashed
+
         self._own: list[list[_Own]] = [[_Own()] for _ in range(n)]
         self._numbers: list[dict[_Own, int]] = [{_Own(): 0} for _ in range(n)]
-        self._times, self._later = [0.0], [0]
+        self._times = [0.0]
+        self._later = [0]
         self._pending: list[_Pending] = []
         self._places: dict[_Pending, int] = {}
         self._views = [_OWN << node * _WIDTH | _TIME << self._clock for node in range(n)]
@@ -156,6 +166,7 @@ class System:
         self._tables: list[dict[int, _Table]] = [{} for _ in range(n)]
         self._first_of: list[dict[int, list[_Change]]] = [{} for _ in range(n)]
         self._interrupted_in: list[dict[int, list[_Change]]] = [{} for _ in range(n)]
+
         self.initial = 0
         self.early: tuple[int, ...] = ()
         for node, machine in enumerate(self.machines):
@@ -194,9 +205,10 @@ class System:
         quiet: list[int] = []
         loud: list[int] = []
         if self.lockstep:
-            for each in self._in_order(state):
-                (loud if each.loud else quiet).append(self._changed(state, each))
+            for effect in self._in_order(state):
+                (loud if effect.loud else quiet).append(self._changed(state, effect))
             return quiet, loud
+
         views, tables = self._views, self._tables
         for node in range(self.n):
             view = state & views[node]
@@ -209,95 +221,96 @@ class System:
             for change, sent in changes[1]:
                 after = state ^ change
                 loud.append(after | sent if not after & sent else self._with(after, sent))
+
         gone = state & self._all_gone
         if gone and self.tidy:
             keep = self._keeping(gone)
             quiet, loud = [after & keep for after in quiet], [after & keep for after in loud]
+
         if state & self._later[state >> self._clock & _TIME]:
-            for each in self._expired(state, self._handled):
-                (loud if each.loud else quiet).append(self._changed(state, each))
+            for effect in self._expired(state, self._handled):
+                (loud if effect.loud else quiet).append(self._changed(state, effect))
         if self.crashes and (state & self._all_crashed).bit_count() < self.crashes:
-            for each in self._interruptions(state):
-                (loud if each.loud else quiet).append(self._changed(state, each))
+            for effect in self._interruptions(state):
+                (loud if effect.loud else quiet).append(self._changed(state, effect))
         return quiet, loud
 
     def moves(self, state: int) -> Iterator[Move]:
         """Return the possible next events with all details."""
         if self.lockstep:
-            yield from (self._move(state, each) for each in self._in_order(state))
+            yield from (self._move(state, effect) for effect in self._in_order(state))
             return
         for node in range(self.n):
-            for each in self._changes(node, state & self._views[node], self._handled):
-                yield self._move(state, each)
-        for each in self._expired(state, self._handled):
-            yield self._move(state, each)
+            for effect in self._changes(node, state & self._views[node], self._handled):
+                yield self._move(state, effect)
+        for effect in self._expired(state, self._handled):
+            yield self._move(state, effect)
         if (state & self._all_crashed).bit_count() < self.crashes:
-            for each in self._interruptions(state):
-                yield self._move(state, each)
+            for effect in self._interruptions(state):
+                yield self._move(state, effect)
 
-    def _move(self, state: int, each: _Change) -> Move:
-        choice, event = None, 0
-        if each.slot is not None:
-            event = 1 << self._first + each.slot
-            node, sender, what, due, _ = self._pending[each.slot]
+    def _move(self, state: int, effect: _Change) -> Move:
+        choice = None
+        event = 0
+        if effect.slot is not None:
+            event = 1 << self._first + effect.slot
+            node, sender, what, due, _ = self._pending[effect.slot]
             now = self._now(state)
             choice = Choice(node, sender, what, max(now, due) if sender == TIMER else now)
-        crashed = (each.change & self._all_crashed) >> self._crashed
-        return Move(
-            choice,
-            each.coins,
-            crashed.bit_length() - 1 if crashed else None,
-            self._changed(state, each),
-            event,
-        )
 
-    def _changed(self, state: int, each: _Change) -> int:
-        after = state ^ each.change
-        after = after | each.sent if not after & each.sent else self._with(after, each.sent)
+        crash_bits = (effect.change & self._all_crashed) >> self._crashed
+        crashed = crash_bits.bit_length() - 1 if crash_bits else None
+        return Move(choice, effect.coins, crashed, self._changed(state, effect), event)
+
+    def _changed(self, state: int, effect: _Change) -> int:
+        after = state ^ effect.change
+        after = after | effect.sent if not after & effect.sent else self._with(after, effect.sent)
         gone = after & self._all_gone
         return after & self._keeping(gone) if gone and self.tidy else after
 
     def _tabulated(self, node: int, view: int) -> "_Table":
         changes = self._changes(node, view, self._handled)
-        quiet = dict.fromkeys((each.change, each.sent) for each in changes if not each.loud)
-        loud = dict.fromkeys((each.change, each.sent) for each in changes if each.loud)
+        quiet = dict.fromkeys((effect.change, effect.sent) for effect in changes if not effect.loud)
+        loud = dict.fromkeys((effect.change, effect.sent) for effect in changes if effect.loud)
         table = self._tables[node][view] = tuple(quiet), tuple(loud)
         return table
 
     def _changes(self, node: int, view: int, handle: _Handler) -> list[_Change]:
         """Return the effects of all events that can be next for a party, except timers that must wait for others."""
-        own, now = self.own(view, node), self._now(view)
-        found: list[_Change] = []
+        own = self.own(view, node)
+        now = self._now(view)
+        changes: list[_Change] = []
         if own.gone:
-            return found
+            return changes
         for slot in self._slots(view):
-            each = self._pending[slot]
-            if (each.sender == START) is own.started:
+            event = self._pending[slot]
+            if (event.sender == START) is own.started:
                 continue
-            if each.sender == TIMER and self._waits(each, now):
+            if event.sender == TIMER and self._waits(event, now):
                 continue
-            another = self._places.get(each._replace(copy=each.copy + 1))
+            another = self._places.get(event._replace(copy=event.copy + 1))
             # of equal events, the last one is next
             if another is None or not view >> self._first + another & 1:
-                found += handle(node, view, slot, now)
-        return found
+                changes += handle(node, view, slot, now)
+        return changes
 
     def _handled(self, node: int, view: int, slot: int, now: float) -> list[_Change]:
         """Return the possible effects of an event on the state of the system."""
-        own, event = self.own(view, node), 1 << self._first + slot
-        found = []
-        for done in self._reactions(own, slot):
-            after = _Own(done.state, own.decisions + _list_decisions(done.effects), True)
-            stops = self.machines[node].is_stopped(done.state)
-            each = self._change(
-                node, own, after._replace(gone=stops), event, done.effects, now, slot, done.coins
-            )
+        own = self.own(view, node)
+        event = 1 << self._first + slot
+        changes = []
+        for reaction in self._reactions(own, slot):
+            decisions = own.decisions + _list_decisions(reaction.effects)
+            stops = self.machines[node].is_stopped(reaction.state)
+            after = _Own(reaction.state, decisions, started=True, gone=stops)
+            effect = self._change(node, own, after, event, reaction.effects, now, slot, reaction.coins)
             if stops:
                 inbox = self._inboxes[node] if self.tidy else 0
-                change = each.change ^ 1 << self._crashed + self.n + node ^ (view & inbox & ~event)
-                each = each._replace(change=change, sent=each.sent & ~inbox)
-            found.append(each)
-        return found
+                stop_bit = 1 << self._crashed + self.n + node
+                dropped = view & inbox & ~event
+                effect = effect._replace(change=effect.change ^ stop_bit ^ dropped, sent=effect.sent & ~inbox)
+            changes.append(effect)
+        return changes
 
     def _change(
         self,
@@ -310,7 +323,8 @@ class System:
         slot: int | None,
         coins: tuple[Coin, ...] = (),
     ) -> _Change:
-        sent, due = 0, round(now + self.bound, DIGITS)
+        sent = 0
+        due = round(now + self.bound, DIGITS)
         for effect in effects:
             if isinstance(effect, Send):
                 for to in effect.to:
@@ -331,28 +345,30 @@ class System:
         """Return the effects of all timers that had to wait for other events, and can expire next."""
         before = self._now(state)
         pending = [(slot, self._pending[slot]) for slot in self._slots(state)]
-        timers = [(slot, each) for slot, each in pending if each.sender == TIMER]
-        first = min((each.due for _, each in timers if each.node not in self.traitors), default=inf)
+        timers = [(slot, event) for slot, event in pending if event.sender == TIMER]
+        first = min((timer.due for _, timer in timers if timer.node not in self.traitors), default=inf)
         late = inf
         if self.bound < inf:
             messages = self.required(state) & ~self._later[0]
             late = min((self._pending[slot].due for slot in self._slots(messages)), default=inf)
-        found: list[_Change] = []
-        for slot, each in timers:
-            own = self.own(state, each.node)
-            if own.gone or each.due > first or each.due >= late or not self._waits(each, before):
+
+        changes: list[_Change] = []
+        for slot, timer in timers:
+            own = self.own(state, timer.node)
+            must_wait = timer.due > first or timer.due >= late
+            if own.gone or must_wait or not self._waits(timer, before):
                 continue
-            now = max(before, each.due)
+            now = max(before, timer.due)
             passed = (self._time(before) ^ self._time(now)) << self._clock
-            found += [
-                change._replace(change=change.change ^ passed)
-                for change in handle(each.node, state & self._views[each.node], slot, now)
+            changes += [
+                effect._replace(change=effect.change ^ passed)
+                for effect in handle(timer.node, state & self._views[timer.node], slot, now)
             ]
-        return found
+        return changes
 
     def _interruptions(self, state: int) -> list[_Change]:
         """Return the effects of all possible crashes: instead of an event, or while a party sends messages."""
-        found: list[_Change] = []
+        crashes: list[_Change] = []
         for node in range(self.n):
             view = state & self._views[node]
             changes = self._interrupted_in[node].get(view)
@@ -362,67 +378,70 @@ class System:
                 if not own.gone and node not in self.traitors:
                     changes = [self._crash(node, view), *self._changes(node, view, self._interrupted)]
                 self._interrupted_in[node][view] = changes
-            found += changes
+            crashes += changes
         if state & self._later[state >> self._clock & _TIME]:
-            found += self._expired(state, self._interrupted)
-        return found
+            crashes += self._expired(state, self._interrupted)
+        return crashes
 
     def _in_order(self, state: int) -> list[_Change]:
         """Return the effects of the first pending event, of its loss, and of crashes instead of it or during it."""
-        found: list[_Change] = []
+        first: list[_Change] = []
         for node in range(self.n):
             view = state & self._views[node]
             if view not in self._first_of[node]:
                 changes = self._changes(node, view, self._handled)
-                self._first_of[node][view] = [each for each in changes if each.slot == changes[0].slot]
-            if found := self._first_of[node][view]:
+                self._first_of[node][view] = [effect for effect in changes if effect.slot == changes[0].slot]
+            first = self._first_of[node][view]
+            if first:
                 break
-        handled = found or self._expired(state, self._handled)
+        handled = first or self._expired(state, self._handled)
+
         if not handled:
             return []
+
         slot = handled[0].slot
         assert slot is not None
-        handled = [each for each in handled if each.slot == slot]
+        handled = [effect for effect in handled if effect.slot == slot]
         event = self._pending[slot]
+
         if event.sender >= 0:
             loss = _Change(1 << self._first + slot, 0, False, None)
             return [*handled, loss] if {event.sender, event.node} & self.traitors else handled
         if event.node in self.traitors or (state & self._all_crashed).bit_count() >= self.crashes:
             return handled
+
         view = state & self._views[event.node]
-        cut = (
-            self._interrupted(event.node, view, slot, self._now(state))
-            if event.sender == START
-            else [each for each in self._expired(state, self._interrupted) if each.slot == slot]
-        )
+        if event.sender == START:
+            cut = self._interrupted(event.node, view, slot, self._now(state))
+        else:
+            cut = [effect for effect in self._expired(state, self._interrupted) if effect.slot == slot]
         return [*handled, self._crash(event.node, view), *cut]
 
     def _crash(self, node: int, view: int) -> _Change:
         own = self.own(view, node)
-        return self._change(
-            node, own, self._stopped(own), 1 << self._crashed + node, (), self._now(view), None
-        )
+        crash_bit = 1 << self._crashed + node
+        return self._change(node, own, self._stopped(own), crash_bit, (), self._now(view), None)
 
     def _interrupted(self, node: int, view: int, slot: int, now: float) -> list[_Change]:
         """Return the possible effects of an event if the party crashes while it sends messages."""
         own = self.own(view, node)
-        found: dict[tuple[int, int], _Change] = {}
+        distinct: dict[tuple[int, int], _Change] = {}
         flipped = 1 << self._crashed + node | 1 << self._first + slot
         if node in self.traitors:
             return []
-        for done in self._reactions(own, slot):
-            for place, effect in enumerate(done.effects):
+
+        for reaction in self._reactions(own, slot):
+            for place, effect in enumerate(reaction.effects):
                 if not isinstance(effect, Send):
                     continue
-                before = done.effects[:place]
-                after = self._stopped(_Own(done.state, own.decisions + _list_decisions(before), True))
-                for part in chain.from_iterable(
-                    combinations(effect.to, size) for size in range(len(effect.to))
-                ):
-                    sent = (*before, Send(part, effect.message))
-                    each = self._change(node, own, after, flipped, sent, now, slot, done.coins)
-                    found.setdefault((each.change, each.sent), each)
-        return list(found.values())
+                before = reaction.effects[:place]
+                after = self._stopped(_Own(reaction.state, own.decisions + _list_decisions(before), True))
+                for size in range(len(effect.to)):
+                    for reached in combinations(effect.to, size):
+                        sent = (*before, Send(reached, effect.message))
+                        crash = self._change(node, own, after, flipped, sent, now, slot, reaction.coins)
+                        distinct.setdefault((crash.change, crash.sent), crash)
+        return list(distinct.values())
 
     def _reactions(self, own: _Own, slot: int) -> Iterator[Reaction]:
         node, sender, what, _, _ = self._pending[slot]
@@ -469,7 +488,7 @@ class System:
             if len(self._times) > _TIME:
                 raise InputError(f"timers expire at more than {_TIME:,} times; explore a smaller system")
             self._times.append(now)
-            timers = (slot for slot, each in enumerate(self._pending) if each.sender == TIMER)
+            timers = (slot for slot, event in enumerate(self._pending) if event.sender == TIMER)
             self._later.append(
                 sum(1 << self._first + slot for slot in timers if self._waits(self._pending[slot], now))
             )
@@ -497,8 +516,10 @@ class System:
         """Add pending events. If an event is already pending, add a copy."""
         for slot in self._slots(sent):
             event = self._pending[slot]
-            while state & (bit := self._bit(event)):
+            bit = self._bit(event)
+            while state & bit:
                 event = event._replace(copy=event.copy + 1)
+                bit = self._bit(event)
             state |= bit
         return state
 
@@ -507,4 +528,4 @@ _Table = tuple[tuple[tuple[int, int], ...], tuple[tuple[int, int], ...]]
 
 
 def _list_decisions(effects: Sequence[Effect]) -> tuple[Value, ...]:
-    return tuple(each.value for each in effects if isinstance(each, Decide))
+    return tuple(effect.value for effect in effects if isinstance(effect, Decide))

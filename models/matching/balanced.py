@@ -97,26 +97,28 @@ def balanced(
     (0, 1, 2)
     """
     slack = _CLOSE * tolerance * links.top
-    found = _rest(links, np.zeros(2 * links.m), damping, tolerance, rounds)
-    if not found.stable:
-        cycle, gains = _core(links, slack)
-        if cycle:
-            return found._replace(cycle=cycle)
-        # Start again from a stable outcome. The messages then only have to balance it.
-        alternatives = links.greatest_of_others(np.maximum(links.worths - gains[links.targets], 0.0))
-        again = _rest(links, alternatives, damping, tolerance, rounds)
-        found = again._replace(rounds=found.rounds + again.rounds)
-    return found
+    first = _rest(links, np.zeros(2 * links.m), damping, tolerance, rounds)
+    if first.stable:
+        return first
+
+    cycle, gains = _core(links, slack)
+    if cycle:
+        return first._replace(cycle=cycle)
+
+    # Start again from a stable outcome. The messages then only have to balance it.
+    alternatives = links.greatest_of_others(np.maximum(links.worths - gains[links.targets], 0.0))
+    second = _rest(links, alternatives, damping, tolerance, rounds)
+    return second._replace(rounds=first.rounds + second.rounds)
 
 
 def _rest(links: Links, alternatives: Values, damping: float, tolerance: float, rounds: int) -> Balanced:
     """Return the fixed point that the messages reach from the given initial alternatives."""
-    alternatives, made = _settle_alternatives(links, alternatives, damping, tolerance * links.top, rounds)
+    alternatives, played = _settle_alternatives(links, alternatives, damping, tolerance * links.top, rounds)
     gains = links.greatest(offers(links, alternatives)[links.reverse])
     slack = _CLOSE * tolerance * links.top
     partners = pairs(links, gains, slack)
     worth = links.worths[partners[links.sources] == links.targets].sum() / 2
-    return Balanced(gains, partners, bool(gains.sum() <= worth + links.n * slack), (), made)
+    return Balanced(gains, partners, bool(gains.sum() <= worth + links.n * slack), (), played)
 
 
 def _settle_alternatives(
@@ -128,10 +130,10 @@ def _settle_alternatives(
     """
     if links.loops:
         return settled(links, alternatives, damping, tolerance, rounds)
-    for made in range(1, rounds + 1):
+    for played in range(1, rounds + 1):
         change = links.greatest_of_others(offers(links, alternatives)[links.reverse]) - alternatives
         if np.abs(change).max(initial=0.0) <= tolerance:
-            return alternatives, made
+            return alternatives, played
         alternatives = alternatives + damping * change
     return alternatives, rounds
 
@@ -146,7 +148,7 @@ def pairs(links: Links, asked: Values, slack: float) -> Nodes:
     low, high = links.sources[links.once], links.targets[links.once]
     worths = links.worths[links.once]
     willing = (asked[low] + asked[high] <= worths + slack) & (worths > 0)
-    key = [each.tobytes() for each in (low[willing], high[willing], worths[willing], asked > slack)]
+    key = [array.tobytes() for array in (low[willing], high[willing], worths[willing], asked > slack)]
     return _pairs(*key).copy()
 
 
@@ -164,9 +166,10 @@ def _pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes) -> Nodes:
 
     demanding = np.frombuffer(wants, dtype=bool)
     partners = np.full(len(demanding), -1)
-    low, high = (np.frombuffer(each, dtype=np.intp).tolist() for each in (lows, highs))
+    low, high = (np.frombuffer(ends, dtype=np.intp).tolist() for ends in (lows, highs))
     graph: nx.Graph[int] = nx.Graph()
     graph.add_weighted_edges_from(zip(low, high, np.frombuffer(worths).tolist(), strict=True))
+
     waiting = list(graph)  # saves work for the matching algorithm below, which is slow for thousands of nodes
     while waiting:
         one = waiting.pop()
@@ -175,6 +178,7 @@ def _pairs(lows: bytes, highs: bytes, worths: bytes, wants: bytes) -> Nodes:
             waiting += graph[other]
             partners[one], partners[other] = other, one
             graph.remove_nodes_from([one, other])
+
     for component in nx.connected_components(graph):
         for one, other in _matching(graph, component):
             partners[one], partners[other] = other, one
@@ -195,8 +199,8 @@ def _matching(graph: Any, component: set[int]) -> Iterable[tuple[int, int]]:
     places = {node: place for place, node in enumerate(nodes)}
     # neighbours have the same order in the graph as in its part, where each access is slow
     near = [[places[other] for other in graph[node]] for node in nodes]
-    found = matched(np.cumsum([0, *map(len, near)]), np.array([*chain.from_iterable(near)], dtype=np.intp))
-    return [(nodes[one], nodes[other]) for one, other in enumerate(found.tolist()) if other > one]
+    partners = matched(np.cumsum([0, *map(len, near)]), np.array([*chain.from_iterable(near)], dtype=np.intp))
+    return [(nodes[one], nodes[other]) for one, other in enumerate(partners.tolist()) if other > one]
 
 
 def _core(links: Links, slack: float) -> tuple[tuple[int, ...], Values]:

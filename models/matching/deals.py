@@ -37,13 +37,13 @@ class Deals:
     def __init__(self, deals: Iterable[Deal] = ()) -> None:
         self._rounds: list[Round] = []
         self._listed: list[Deal] = []
-        if given := list(deals):
-            self.add(
-                np.array([deal.parties for deal in given]),
-                np.array([deal.outcome for deal in given], dtype=float),
-                np.array([deal.round for deal in given]),
-                np.array([deal.ending is Ending.AGREED for deal in given]),
-            )
+        signed = list(deals)
+        if signed:
+            parties = np.array([deal.parties for deal in signed])
+            shares = np.array([deal.outcome for deal in signed], dtype=float)
+            periods = np.array([deal.round for deal in signed])
+            kept = np.array([deal.ending is Ending.AGREED for deal in signed])
+            self.add(parties, shares, periods, kept)
 
     def add(
         self,
@@ -59,31 +59,33 @@ class Deals:
         return iter(self._rounds)
 
     def __len__(self) -> int:
-        return sum(len(each.kept) for each in self)
+        return sum(len(round_.kept) for round_ in self)
 
     @property
     def broken(self) -> int:
         """Number of deals that a party broke."""
-        return len(self) - sum(int(each.kept.sum()) for each in self)
+        return len(self) - sum(int(round_.kept.sum()) for round_ in self)
 
     def latest(self, least: int) -> list[Deal]:
         """Return the deals of the latest rounds: at least `least` deals, or all deals if there are fewer."""
-        some = Deals()
-        for each in reversed(self._rounds):
+        latest = Deals()
+        for round_ in reversed(self._rounds):
             if least <= 0:
                 break
-            some._rounds.insert(0, each)
-            least -= len(each.kept)
-        return some.listed()
+            latest._rounds.insert(0, round_)
+            least -= len(round_.kept)
+        return latest.listed()
 
     def listed(self) -> list[Deal]:
         """Return the deals as a list of `Deal`. Further calls return the same list until there are new deals."""
         if len(self._listed) != len(self):
-            self._listed = [
-                Deal((one, other), (share, rest), period, Ending.AGREED if kept else Ending.BREACHED)
-                for each in self
-                for (one, other), (share, rest), period, kept in zip(
-                    *(column.tolist() for column in each), strict=True
-                )
-            ]
+            self._listed = [deal for round_ in self for deal in _list_deals(round_)]
         return self._listed
+
+
+def _list_deals(round_: Round) -> list[Deal]:
+    rows = zip(*(column.tolist() for column in round_), strict=True)
+    return [
+        Deal((one, other), (share, rest), period, Ending.AGREED if kept else Ending.BREACHED)
+        for (one, other), (share, rest), period, kept in rows
+    ]
