@@ -41,13 +41,14 @@ from ..verdict import Judgement, Property
 
 __all__ = ["Coalition"]
 
-_USUAL, _MOST = 10, 500  # numbers of countries
+_USUAL = 10  # default number of countries
+_MOST = 500  # greatest number of countries
 
 
-def _numbers(given: Any) -> Any:
+def _numbers(value: Any) -> Any:
     """Return one number or several as a tuple."""
-    given = text_to_value(given) if isinstance(given, str) else given
-    return (given,) if np.ndim(given) == 0 else tuple(given)
+    value = text_to_value(value) if isinstance(value, str) else value
+    return (value,) if np.ndim(value) == 0 else tuple(value)
 
 
 Numbers = Annotated[tuple[Annotated[float, Field(ge=1e-30, le=1e30)], ...], BeforeValidator(_numbers)]
@@ -89,9 +90,9 @@ class CoalitionScenario(PartyScenario):
 
     @field_validator("benefits", "costs", mode="wrap")
     @classmethod
-    def _from_table(cls, given: Any, usual: Any) -> Any:
-        is_named = isinstance(given, PerParty | Mapping) or str(given).startswith(("attribute(", "{"))
-        return numbers_in(given) if is_named else usual(given)
+    def _from_table(cls, value: Any, usual: Any) -> Any:
+        is_named = isinstance(value, PerParty | Mapping) or str(value).startswith(("attribute(", "{"))
+        return numbers_in(value) if is_named else usual(value)
 
     @field_serializer("benefits", "costs", mode="wrap")
     def _plain(self, value: Any, usual: Any) -> Any:
@@ -112,8 +113,9 @@ class CoalitionScenario(PartyScenario):
         if self.parties is None:
             return
         for name in self.per_party:
-            if isinstance(given := getattr(self, name), tuple) and len(given) > 1:
-                yield name, given
+            numbers = getattr(self, name)
+            if isinstance(numbers, tuple) and len(numbers) > 1:
+                yield name, numbers
 
     @cached_property
     def names(self) -> Sequence[str] | None:
@@ -123,8 +125,8 @@ class CoalitionScenario(PartyScenario):
     @property
     def numbers(self) -> list[tuple[float, ...]]:
         """The benefits and the costs."""
-        given: tuple[Any, ...] = self.benefits, self.costs
-        return [each.by_node if isinstance(each, PerParty) else each for each in given]
+        settings: tuple[Any, ...] = self.benefits, self.costs
+        return [setting.by_node if isinstance(setting, PerParty) else setting for setting in settings]
 
     @model_validator(mode="after")
     def _fits(self) -> Self:
@@ -133,15 +135,14 @@ class CoalitionScenario(PartyScenario):
             raise InputError(f"benefits and costs describe {n} countries; use at most {_MOST}")
         if self.names is not None and n != len(self.names):
             raise InputError(f"countries={n}, but the table has {len(self.names)} countries; omit countries")
-        for name, given in zip(self.per_party, self.numbers, strict=True):
-            if self.names is not None and not 1e-30 <= min(given) <= max(given) <= 1e30:
-                country = next(
-                    each for each, x in zip(self.names, given, strict=True) if not 1e-30 <= x <= 1e30
-                )
+        for name, numbers in zip(self.per_party, self.numbers, strict=True):
+            if self.names is not None and not 1e-30 <= min(numbers) <= max(numbers) <= 1e30:
+                named_numbers = zip(self.names, numbers, strict=True)
+                country = next(label for label, number in named_numbers if not 1e-30 <= number <= 1e30)
                 raise InputError(f"{name} of {country} must be from 1e-30 to 1e30; use a positive number")
-            if len(given) not in (1, n):
+            if len(numbers) not in (1, n):
                 raise InputError(
-                    f"{name} has {len(given)} numbers, but there are {n} countries; "
+                    f"{name} has {len(numbers)} numbers, but there are {n} countries; "
                     "give one number for all countries, or one for each"
                 )
         if self.minimum > n:
@@ -156,7 +157,7 @@ class CoalitionScenario(PartyScenario):
 
     def game(self) -> Abatement:
         """Return the game that the countries play."""
-        benefits, costs = (each * (self.size // len(each)) for each in self.numbers)
+        benefits, costs = (numbers * (self.size // len(numbers)) for numbers in self.numbers)
         return Abatement(benefits, costs, self.minimum, self.indifferent)
 
 
@@ -263,7 +264,7 @@ class Coalition(AgreementModel[CoalitionScenario]):
     @property
     def opinions(self) -> NDArray[np.float64]:
         """1 for each member and 0 for each other country, (n,)."""
-        return np.array([each in self.members for each in range(self.game.n)], dtype=np.float64)
+        return np.array([country in self.members for country in range(self.game.n)], dtype=np.float64)
 
     @property
     def has_names(self) -> bool:
@@ -295,24 +296,28 @@ class Coalition(AgreementModel[CoalitionScenario]):
     def outcome(self) -> dict[str, Any]:
         compared = self._compared()
         welfare = {end: sum(self.game.payoffs(members)) for end, members in compared.items()}
+        abatement = {end: sum(self.game.abatements(members)) for end, members in compared.items()}
         return {
             "countries": self.game.n,
             "members": len(self.members),
             "member_nodes": self.format_party_names(sorted(self.members)),
-            **{f"abatement{end}": float(sum(self.game.abatements(each))) for end, each in compared.items()},
-            **{f"welfare{end}": float(each) for end, each in welfare.items()},
+            **{f"abatement{end}": float(total) for end, total in abatement.items()},
+            **{f"welfare{end}": float(total) for end, total in welfare.items()},
             "gap_closed": float((welfare[""] - welfare["_alone"]) / (welfare["_full"] - welfare["_alone"])),
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the number of countries that want to move, and the members, abatement and welfare in each step."""
         history = self.memberships
+        movers = [len(self._movers[members]) for members in history]
+        abatement = [float(sum(self.game.abatements(members))) for members in history]
+        welfare = [float(sum(self.game.payoffs(members))) for members in history]
         return {
             "step": np.arange(self.clock + 1),
-            "disagreement": np.array([len(self._movers[each]) for each in history], dtype=np.float64),
-            "members": np.array([len(each) for each in history], dtype=np.int64),
-            "abatement": np.array([float(sum(self.game.abatements(each))) for each in history]),
-            "welfare": np.array([float(sum(self.game.payoffs(each))) for each in history]),
+            "disagreement": np.array(movers, dtype=np.float64),
+            "members": np.array([len(members) for members in history], dtype=np.int64),
+            "abatement": np.array(abatement),
+            "welfare": np.array(welfare),
         }
 
     def party_columns(self) -> dict[str, NDArray[Any]]:

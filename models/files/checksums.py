@@ -63,9 +63,10 @@ def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
     """Return content with the line ends with which it has a SHA-256 checksum; None if it differs in more than these."""
     if hashlib.sha256(content).hexdigest() == sha256:
         return content
-    return next(
-        (each for each in line_end_forms(content) if hashlib.sha256(each).hexdigest() == sha256), None
-    )
+    for form in line_end_forms(content):
+        if hashlib.sha256(form).hexdigest() == sha256:
+            return form
+    return None
 
 
 @lru_cache(maxsize=64)

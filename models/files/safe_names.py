@@ -29,19 +29,16 @@ def file_name(text: str, taken: Iterable[str] = ()) -> str:
     >>> file_name("mean price"), file_name("../../paper"), file_name("Gini", taken=["gini"])
     ('mean price', 'paper-d5b798d7', 'Gini-2')
     """
-    name = "".join("-" if each in _ILLEGAL or not each.isprintable() else each for each in text)
-    if (
-        name != text
-        or name != name.strip(". ")
-        or _DEVICE.match(name)
-        or not 0 < len(name.encode()) <= _BYTES
-    ):
+    name = "".join(char if _is_legal(char) else "-" for char in text)
+    is_usable = name == name.strip(". ") and not _DEVICE.match(name) and 0 < len(name.encode()) <= _BYTES
+    if name != text or not is_usable:
         start = re.sub(r"[-. ]+", "-", name).encode()[: _BYTES - 9].decode(errors="ignore").strip("-")
         checksum = hashlib.sha256(text.encode(errors="surrogatepass")).hexdigest()[:8]
         name = f"{start}-{checksum}" if start else checksum
-    used = {_normalise_name(each) for each in taken}
-    names = chain([name], (f"{name}-{number}" for number in count(2)))
-    return next(each for each in names if _normalise_name(each) not in used)
+
+    used = set(map(_normalise_name, taken))
+    candidates = chain([name], (f"{name}-{number}" for number in count(2)))
+    return next(candidate for candidate in candidates if _normalise_name(candidate) not in used)
 
 
 def with_same_suffix(name: str, taken: Iterable[str] = ()) -> str:
@@ -50,10 +47,14 @@ def with_same_suffix(name: str, taken: Iterable[str] = ()) -> str:
     >>> with_same_suffix("net.csv.gz"), with_same_suffix("Net.csv", taken=["net.csv"]), with_same_suffix("why?.csv")
     ('net.csv.gz', 'Net-2.csv', 'why-f5b2b98b.csv')
     """
-    found = re.search(r"(?<=.)(\.[A-Za-z0-9]{1,10}){1,2}\Z", name)
-    suffix = found[0] if found else ""
-    stems = [each[: len(each) - len(suffix)] for each in taken if each.lower().endswith(suffix.lower())]
+    match = re.search(r"(?<=.)(\.[A-Za-z0-9]{1,10}){1,2}\Z", name)
+    suffix = match[0] if match else ""
+    stems = [other[: len(other) - len(suffix)] for other in taken if other.lower().endswith(suffix.lower())]
     return file_name(name.removesuffix(suffix), stems) + suffix
+
+
+def _is_legal(char: str) -> bool:
+    return char not in _ILLEGAL and char.isprintable()
 
 
 def _normalise_name(name: str) -> str:

@@ -39,12 +39,12 @@ def json_values(file: Path, content: str) -> list[Any]:
 
     An InputError names the file and the mistake if the text is not valid JSON, or an object has a key twice.
     """
-    found: list[Any] = []
+    values: list[Any] = []
     end = 0
     try:
-        while value := _VALUE.search(content, end):
-            each, end = _DECODER.raw_decode(content, value.start())
-            found.append(each)
+        while beginning := _VALUE.search(content, end):
+            value, end = _DECODER.raw_decode(content, beginning.start())
+            values.append(value)
     except json.JSONDecodeError as error:
         raise InputError(
             f"{file}, line {error.lineno}: not valid JSON ({error.msg}); correct the text at column {error.colno}"
@@ -55,15 +55,15 @@ def json_values(file: Path, content: str) -> list[Any]:
         raise InputError(f"{file}: a whole number has too many digits; use a smaller number") from None
     except RecursionError:
         raise InputError(f"{file}: brackets are nested too deeply; use fewer levels of brackets") from None
-    return found
+    return values
 
 
 def _without_repeats(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    made = dict(pairs)
-    if len(made) < len(pairs):
+    by_key = dict(pairs)
+    if len(by_key) < len(pairs):
         ((twice, _),) = Counter(key for key, _ in pairs).most_common(1)
         raise InputError(f"an object has the key {quote_value(twice)} twice; remove one of them")
-    return made
+    return by_key
 
 
 _VALUE = re.compile(r"\S")  # the beginning of a value

@@ -54,12 +54,12 @@ def _open_compressed_file(file: Path) -> Iterator[IO[bytes] | None]:
     """Open the content of a compressed file. The result is None for other files."""
     with file.open("rb") as plain:
         start = plain.read(10)
-    opener = next((each for mark, each in _STREAMS.items() if re.match(mark, start)), None)
-    if opener is None and not (
-        start.startswith(ZIP) and start[5:6] == b"\0"
-    ):  # a small number is its version
+    opener = next((open_stream for mark, open_stream in _STREAMS.items() if re.match(mark, start)), None)
+    is_zip = start.startswith(ZIP) and start[5:6] == b"\0"  # a small number is its version
+    if opener is None and not is_zip:
         yield None
         return
+
     try:
         with _only_member(file) if opener is None else opener(file) as stream:  # type: ignore[operator]
             yield stream
@@ -74,7 +74,8 @@ def _open_compressed_file(file: Path) -> Iterator[IO[bytes] | None]:
 @contextmanager
 def _only_member(file: Path) -> Iterator[IO[bytes]]:
     with ZipFile(file) as archive:
-        names = [each for each in archive.namelist() if not each.endswith("/") and "__MACOSX/" not in each]
+        files = [name for name in archive.namelist() if not name.endswith("/")]
+        names = [name for name in files if "__MACOSX/" not in name]
         if len(names) != 1:
             raise InputError(f"{file}: this archive has {len(names)} files; unpack it, and name one of them")
         with archive.open(names[0]) as stream:

@@ -96,11 +96,13 @@ def judge(account: Account) -> list[Judgement]:
 
 
 def _agreement(account: Account) -> Judgement:
-    links, without = account.links, np.ones(account.links.n, dtype=bool)
+    links = account.links
+    without = np.ones(links.n, dtype=bool)
     without[account.traitors] = False
     honest = without[links.sources] & without[links.targets]
-    for each in account.signed:
-        without[each.parties[each.kept]] = False
+    for round_ in account.signed:
+        without[round_.parties[round_.kept]] = False
+
     failed = np.flatnonzero(without[links.sources] & without[links.targets])
     if not len(failed):
         return Judgement(Status.HELD, account.clock, vacuous=not honest.any())
@@ -115,16 +117,19 @@ def _validity(account: Account) -> Judgement:
     # the links are in this order; the last entry stands for all pairs that are no neighbours
     pairs = np.append(links.sources * links.n + links.targets, links.n**2)
     worths = np.append(claimed.worths, np.nan)
+
     for step, (parties, shares, periods, _) in enumerate(account.signed, 1):
         wanted = parties[:, 0].astype(np.intp) * links.n + parties[:, 1]
         place = np.searchsorted(pairs, wanted)
-        strangers, worth = pairs[place] != wanted, worths[place]
+        worth = worths[place]
+        strangers = pairs[place] != wanted
         negative = shares.min(axis=1) < 0
         unequal = np.abs(shares.sum(axis=1) - worth) > _ROUNDING * claimed.top
         busy = _busy(parties, periods)
         wrong = np.flatnonzero(strangers | negative | unequal | busy)
         if not len(wrong):
             continue
+
         first = int(wrong[0])
         if strangers[first]:
             reason = "the parties are not neighbours"

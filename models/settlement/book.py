@@ -64,7 +64,8 @@ class Book:
         self._endowments = endowments
         traders = len(endowments.units)
         self.servers = range(traders, traders + servers)
-        self.keys, self._signers = Keys((), secret), Keys(tuple(range(self.servers.stop)), secret)
+        self.keys = Keys((), secret)
+        self._signers = Keys(tuple(range(self.servers.stop)), secret)
         self.accounts = Accounts(endowments.goods, endowments.money)
         self.blocks: list[Block] = []
         self.rejected: list[tuple[int, tuple[int, ...], Result]] = []
@@ -85,18 +86,20 @@ class Book:
         have changed since the last call, the earlier checks are still valid. `verifiers` has the number of parties that
         check the claim of each trader.
         """
-        given = self.accounts.balances.tobytes(), claimed.tobytes()
-        if self._checked is None or self._checked[0] != given:
+        inputs = self.accounts.balances.tobytes(), claimed.tobytes()
+        if self._checked is None or self._checked[0] != inputs:
             leaves_shown = _leaves(*self._endowments.claimed(claimed))
-            tree, n = MerkleTree(_leaves(*self.accounts.balances)), len(claimed)
-            root, paths = tree.root(), [tree.inclusion_proof(index) for index in range(n)]
+            n = len(claimed)
+            tree = MerkleTree(_leaves(*self.accounts.balances))
+            root = tree.root()
+            paths = [tree.inclusion_proof(index) for index in range(n)]
             lengths = np.array([1 + len(path) for path in paths])
             self.hashes += 2 * n - 1 + int(lengths @ verifiers)
             proven = [
                 verify_inclusion(root, index, n, leaf, path)
                 for index, (leaf, path) in enumerate(zip(leaves_shown, paths, strict=True))
             ]
-            self._checked = given, np.array(proven)
+            self._checked = inputs, np.array(proven)
         return self._checked[1]
 
     def draft(self, deals: Sequence[Agreed], broken: Sequence[Broken] = ()) -> Draft:
@@ -113,7 +116,8 @@ class Book:
             it only by spending the same unit or money twice: first it transfers the amount to itself, with the same
             number.
         """
-        numbers, used = self.accounts.numbers.tolist(), [0] * len(self._endowments.units)
+        numbers = self.accounts.numbers.tolist()
+        used = [0] * len(self._endowments.units)
         last = np.maximum(self._endowments.units - 1, 0).tolist()
         rows: list[tuple[int, ...]] = []
         linked: list[bool] = []
@@ -160,19 +164,21 @@ class Book:
 
         `checked` says whether servers check that the payers signed the transfers in this period.
         """
-        genuine = not checked or [
-            is_intact
-            and (each.kind, each.signature.signer) == (self._kind, payer)
-            and each.is_genuine(self.keys)
-            for each, payer, is_intact in zip(
-                draft.statements, draft.transfers[:, 0].tolist(), draft.intact, strict=True
-            )
-        ]
+        genuine = self._check_signatures(draft) if checked else True
         accounts = self.accounts.copy()
         results = accounts.settle(draft.transfers, genuine, draft.linked)
         previous = self.blocks[-1].header if self.blocks else None
         block = Block.after(previous, draft.transfers[results == Result.SETTLED])
         return Entry(draft, results, block, accounts)
+
+    def _check_signatures(self, draft: Draft) -> list[bool]:
+        """Return for each transfer whether it is intact, and its payer signed it in this period."""
+        payers = draft.transfers[:, 0].tolist()
+        genuine = []
+        for statement, payer, is_intact in zip(draft.statements, payers, draft.intact, strict=True):
+            is_from_payer = is_intact and (statement.kind, statement.signature.signer) == (self._kind, payer)
+            genuine.append(is_from_payer and statement.is_genuine(self.keys))
+        return genuine
 
     def add(self, entry: Entry) -> None:
         """Add a block to the chain."""

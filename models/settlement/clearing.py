@@ -60,8 +60,13 @@ class Clearing:
         traitors: Sequence[int],
         catch: Callable[[int, Catch], None],
     ) -> None:
-        self._book, self._committee, self._lies, self._proofs = book, committee, lies, proofs
-        self.traitors, self._catch = frozenset(traitors), catch
+        self._book = book
+        self._committee = committee
+        self._lies = lies
+        self._proofs = proofs
+        self._catch = catch
+        self.traitors = frozenset(traitors)
+
         self.apart: set[tuple[int, int]] = set()
         self.evidence: dict[int, Evidence] = {}
         self.trades = self.settled = self.repeated = self.questions = self.undone = 0
@@ -83,21 +88,26 @@ class Clearing:
         self.apart.update((deal.buyer, deal.seller) for deal, _ in broken)
         if self._proofs:
             self.convict(proposed.draft.statements)
+
         entry = self._committed(period, len(deals), proposed)
         if entry is None:
             self.missing.append(period)
             self.stolen.append(0)
             return [False] * len(deals)
+
         before = book.accounts.totals
         book.add(entry)
         if book.accounts.totals != before:
             self.created.append((period, (), f"the totals changed from {before} to {book.accounts.totals}"))
         self.stolen.append(self._examine(period, entry))
+
         deceived = self._committee.alone is not None and entry is not proposed
         self._inform(period, deals, entry, deceived)
         if self._committee.alone is not None and self._proofs and deals:
             # honest traders compare the block that they were shown with the one that the server committed
-            self.convict(book.signed(self._committee.alone, each.block.header) for each in (proposed, entry))
+            headers = proposed.block.header, entry.block.header
+            self.convict(book.signed(self._committee.alone, header) for header in headers)
+
         return [
             place >= 0 and bool(entry.results[place] == Result.SETTLED)
             for place in entry.draft.places.tolist()
@@ -105,9 +115,9 @@ class Clearing:
 
     def convict(self, statements: Iterable[Statement]) -> None:
         """Keep the evidence in some statements, and exclude the servers that it convicts."""
-        found = contradictions(statements, self._book.keys)
-        self.evidence = {**found, **self.evidence}
-        for party in found:
+        new_evidence = contradictions(statements, self._book.keys)
+        self.evidence = {**new_evidence, **self.evidence}
+        for party in new_evidence:
             if party in self._book.servers:
                 self._committee.expel(party - self._book.servers[0])
 
@@ -121,6 +131,7 @@ class Clearing:
             for draft in (proposed.draft.without(self.traitors), book.repeated(deals)):
                 entry = book.execute(draft, self._proofs)
                 known.setdefault(entry.name, entry)
+
         lies = [name for name in known if name != proposed.name]
         # a lie needs two values, and no block has the hash 0 or 1
         entered = committee.commit(proposed.name, [*lies, 0, 1][:2] if committee.may_lie else ())
@@ -134,10 +145,13 @@ class Clearing:
 
     def _examine(self, period: int, entry: Entry) -> int:
         """Record the results of all transfers, and return the number of units that honest traders lost."""
-        draft, results, lost = entry.draft, entry.results.tolist(), 0
+        draft = entry.draft
+        results = entry.results.tolist()
+        lost = 0
         for row, result, is_intact in zip(draft.transfers.tolist(), results, draft.intact, strict=True):
             payer, payee, asset, _, number = row
-            self.undone += result == Result.CANCELLED or not is_intact
+            if result == Result.CANCELLED or not is_intact:
+                self.undone += 1
             if result != Result.SETTLED:
                 continue
             self.settled += 1
@@ -150,6 +164,7 @@ class Clearing:
                 self._lies.believe(period, (payee,), "the ledger accepted half of a deal")
                 self.apart.add((payer, payee) if asset == Asset.MONEY else (payee, payer))
                 self._catch(payee, Catch.SETTLEMENT)
+
         self.repeated += results.count(Result.REPLAYED)
         rejected = len(results) - results.count(Result.SETTLED) - results.count(Result.CANCELLED)
         self._lies.note(Check.LEDGER, rejected - draft.broken, lost)
@@ -160,13 +175,16 @@ class Clearing:
 
         `deceived` says whether one server signed the proposed block, and committed another one.
         """
-        settled, liars = entry.results == Result.SETTLED, self._committee.liars
+        settled = entry.results == Result.SETTLED
+        liars = self._committee.liars
         results = entry.results.tolist()
         index = (np.cumsum(settled) - 1).tolist()  # in the block, which contains only settled transfers
         asked = iter(self._committee.draw(2 * len(deals)))
+
         for deal, place in zip(deals, entry.draft.places.tolist(), strict=True):
             is_settled = place >= 0 and bool(settled[place])
-            self.trades += is_settled
+            if is_settled:
+                self.trades += 1
             for party, partner, other, server in (
                 (deal.buyer, deal.seller, place + 1, next(asked)),
                 (deal.seller, deal.buyer, place, next(asked)),
@@ -195,7 +213,8 @@ class Clearing:
         if self._proofs and not deceived:
             # the server shows an old ledger, and the trader asks an honest one
             caught = not self._book.proves(index or 0, behind=1)
-            self.questions += caught
+            if caught:
+                self.questions += 1
             self._lies.note(Check.RECEIPT, int(caught), int(not caught))
             return is_settled
         if self._proofs and is_settled:

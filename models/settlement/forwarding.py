@@ -57,7 +57,10 @@ class Forwarding:
         luck: np.random.Generator,
         signed: bool,
     ) -> None:
-        self._conduct, self._believed, self._luck, self.signed = conduct, believed, luck, signed
+        self._conduct = conduct
+        self._believed = believed
+        self._luck = luck
+        self.signed = signed
         self._network = network
         self._conducts = map_nodes_to_conducts(conduct, traitors)
         self._honest = np.delete(np.arange(network.n), traitors)
@@ -78,7 +81,9 @@ class Forwarding:
         if len(liars) and not self.direct:
             self._route(self._network)
         self.camp[self.liars] = -1
-        self.camp = np.unique(self.camp, return_inverse=True)[1] - (len(self.liars) > 0)
+        self.camp = np.unique(self.camp, return_inverse=True)[1]
+        if len(self.liars):  # the liars got the number 0
+            self.camp = self.camp - 1
 
     def _route(self, network: Network) -> None:
         """Find out who hears whom, and whose words a trader believes without signatures."""
@@ -86,10 +91,11 @@ class Forwarding:
         lies = np.isin(nodes, self.liars)
         ends = np.array([network.rows, network.indices])
         honest = ends[:, ~lies[ends].any(axis=0)]
-        links, true = (
-            csr_array((np.ones(each.shape[1]), each), shape=(network.n,) * 2) for each in (ends, honest)
-        )
-        self.camp = connected_components(true, directed=False)[1].astype(np.intp)
+        shape = network.n, network.n
+        links = csr_array((np.ones(ends.shape[1]), ends), shape=shape)
+        honest_links = csr_array((np.ones(honest.shape[1]), honest), shape=shape)
+        self.camp = connected_components(honest_links, directed=False)[1].astype(np.intp)
+
         members = np.zeros((network.n, self.camp.max() + 1))
         members[nodes, self.camp] = ~lies
         hears = (links @ members + members)[:, self.camp] > 0
@@ -97,6 +103,7 @@ class Forwarding:
         self._speakers = [np.where(hears, nodes[:, None], -1)]
         if self.signed:
             return
+
         far, before = shortest_path(links, directed=False, unweighted=True, return_predecessors=True)
         first = np.repeat(nodes[:, None], network.n, axis=1)
         for distance in range(2, int(far.max()) + 1):
@@ -115,7 +122,8 @@ class Forwarding:
         if len(liars) != len(self.liars):  # some traitors have crashed
             self._set_liars(liars)
 
-        n, shape = len(said), (len(self.liars), len(said))
+        n = len(said)
+        shape = len(self.liars), n
         told = np.repeat(said[:, None], n, axis=1)
         if len(self.liars):
             lies = quoted(
@@ -133,6 +141,7 @@ class Forwarding:
             told[self.liars] = np.clip(lies, *self._believed)
         if not self._speakers:
             return told
+
         heard = np.full((n, n), np.nan)
         for speaker in self._speakers:
             heard = np.where(np.isnan(heard) & (speaker >= 0), told[speaker, np.arange(n)], heard)

@@ -80,10 +80,15 @@ class PriceSearch:
         opening: Values,
         padding: Padding | None = None,
     ) -> None:
-        self._buys, self._ends, self._forwarding = buys, ends, forwarding
+        self._buys = buys
+        self._ends = ends
+        self._forwarding = forwarding
         self._table = NeighbourTable(rule, np.eye(len(buys), dtype=np.bool_), padding or Padding(rule))
         self._weights = (1 - np.eye(len(buys))) / len(buys)
-        self._opening, self.prices, self.sent = opening, opening, 0
+        self._opening = opening
+
+        self.prices = opening
+        self.sent = 0
         self._owners = self._units = np.empty(0, dtype=np.intp)
         self._bids = np.empty((0, len(buys)))
         self.contradictions: dict[int, tuple[int, float, float]] = {}
@@ -97,11 +102,11 @@ class PriceSearch:
 
         `bids` has one bid for each unit of each trader, the best unit first.
         """
-        units = np.array([len(each) for each in bids])
+        units = np.array([len(offers) for offers in bids])
         owners, numbers, heard = [], [], []
         for unit in range(units.max()):
             # a liar without such a unit can still change the bids of others
-            said = np.array([each[min(unit, len(each) - 1)] if each else np.nan for each in bids])
+            said = np.array([offers[min(unit, len(offers) - 1)] if offers else np.nan for offers in bids])
             [owner] = np.nonzero(units > unit)
             owners.append(owner)
             numbers.append(np.full(len(owner), unit))
@@ -111,18 +116,21 @@ class PriceSearch:
 
     def _compare(self) -> None:
         """Find contradictions. Neighbours of everybody compare hashes of all bids, and forward bids if these differ."""
-        camps, bids = self._forwarding.camp, len(self._owners)
+        camps = self._forwarding.camp
+        bids = len(self._owners)
         self.sent += bids * self._forwarding.copies
         if not self._forwarding.signed:  # anybody could have changed the bids
             return
+
         for camp in range(camps.max() + 1):
             heard = self._bids[:, camps == camp]
             low, high = np.fmin.reduce(heard, axis=1), np.fmax.reduce(heard, axis=1)
             for place in np.flatnonzero(high > low).tolist():
-                found = int(self._units[place]), float(low[place]), float(high[place])
-                self.contradictions.setdefault(int(self._owners[place]), found)
+                contradiction = int(self._units[place]), float(low[place]), float(high[place])
+                self.contradictions.setdefault(int(self._owners[place]), contradiction)
+
         if self._forwarding.direct:  # each trader sends a hash to each other one, and if necessary all bids
-            messages = 1 + bids * bool(self.contradictions)
+            messages = 1 + bids if self.contradictions else 1
             self.sent += messages * len(self.prices) * self._forwarding.copies
 
     @property
@@ -130,7 +138,7 @@ class PriceSearch:
         """The bids that honest traders heard: the bidder, its unit, and the lowest and the highest price."""
         bids = self._bids[:, self._forwarding.camp >= 0]
         low, high = (pick.reduce(bids, axis=1, initial=np.nan) for pick in (np.fmin, np.fmax))
-        columns = (each[~np.isnan(low)].tolist() for each in (self._owners, self._units, low, high))
+        columns = (column[~np.isnan(low)].tolist() for column in (self._owners, self._units, low, high))
         return list(zip(*columns, strict=True))
 
     @property
@@ -158,13 +166,17 @@ class PriceSearch:
 
     def run(self, excluded: Collection[int]) -> None:
         """Find a price for this period. Some traders can be excluded; their bids and prices then do not count."""
-        if self._excluded != (excluded := frozenset(excluded)):
-            self._excluded, self.prices = excluded, self._clearing(excluded)
+        excluded = frozenset(excluded)
+        if self._excluded != excluded:
+            self._excluded = excluded
+            self.prices = self._clearing(excluded)
+
         self.misquoting = set()
         for _ in range(ROUNDS):
             self.rounds += 1
             heard = self._forwarding.heard(self.rounds, self.prices, self._opening)
-            liars, honest = self._forwarding.liars, self._forwarding.camp >= 0
+            liars = self._forwarding.liars
+            honest = self._forwarding.camp >= 0
             self._heard = heard[liars]
             heard[list(excluded)] = np.nan
             if len(liars):

@@ -147,9 +147,10 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units
-        pairs = (
-            traders * (traders - 1) // 2 if self.network is None else count_nodes_and_edges(self.network)[1]
-        )
+        if self.network is None:
+            pairs = traders * (traders - 1) // 2
+        else:
+            _, pairs = count_nodes_and_edges(self.network)
         placed = self._placements * self.traitors + self.server_placement.tried * self.servers
         return {PARTIES: traders, SETTLED: units, TRADER_PAIRS: pairs, PLACED: placed}
 
@@ -170,6 +171,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 ),
                 FutureWarning,
             )
+
         if self.valuation.redraws:
             raise InputError(
                 f"valuation={self.valuation} draws new values in each period, but here values never change; use the "
@@ -195,6 +197,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
             raise InputError(
                 f"tick={self.tick:g} is too small to count the money of all traders exactly; use a larger tick"
             )
+
         if self.network is None or not self.network.is_random:
             network, _ = self.seat(schedules, np.random.default_rng(0), np.random.default_rng(0))
             self.check_parties_fit_network(network)
@@ -214,13 +217,13 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct of traders or servers that cannot act."""
-        sentences, conduct = super().idle_settings(), self.server_conduct
+        sentences = super().idle_settings()
+        conduct = self.server_conduct
         if not self.voting.traitors or not conduct.lies:
             return sentences
         if self.quorum:
-            sentences += [
-                each for single in conduct.singles for each in misread("server_conduct", single, self.voting)
-            ]
+            for single in conduct.singles:
+                sentences += misread("server_conduct", single, self.voting)
         elif conduct.adaptive or conduct.faults is not Faults.BYZANTINE:
             sentences.append(
                 Caution.idle(
@@ -233,13 +236,16 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
     def cautions(self) -> list[str]:
         """Also warn if a control run has lying servers, and if the price range or the tick size does not suit."""
-        sentences, faulty = super().cautions(), self.voting.traitors
-        if faulty and self.faulty_servers is None and self.server_conduct.lies and not self.conduct.lies:
+        sentences = super().cautions()
+        faulty = self.voting.traitors
+        only_servers_lie = self.server_conduct.lies and not self.conduct.lies
+        if faulty and self.faulty_servers is None and only_servers_lie:
             sentences.append(
                 f"servers still lie with conduct=honest, because traitors={self.traitors} also makes {faulty} of "
                 f"{self.servers} servers faulty; set faulty_servers, such as faulty_servers=0, or also use "
                 "server_conduct=honest"
             )
+
         (spread,) = spreads(self.valuation)
         if 0 < spread.span < _FEW_TICKS * self.tick:
             sentences.append(
@@ -267,12 +273,16 @@ class SettlementScenario(DealingScenario, FittedScenario):
 
     def traitors_by_kind(self) -> list[Traitors]:
         """Return the lying traders and the faulty servers. By default, the traders determine how many are faulty."""
-        faulty, conduct = self.voting.traitors, str(self.server_conduct)
+        faulty = self.voting.traitors
+        conduct = str(self.server_conduct)
         if self.faulty_servers is None:
             servers = Traitors("server", conduct, "server_conduct", implied=faulty)
         else:
             servers = Traitors("faulty server", conduct, "server_conduct")
-        return [*super().traitors_by_kind(), *([servers] if faulty else [])]
+        kinds = list(super().traitors_by_kind())
+        if faulty:
+            kinds.append(servers)
+        return kinds
 
     def largest_ring(self) -> float:
         """Return the greatest number of units that the traitors can have."""
@@ -295,7 +305,9 @@ class SettlementScenario(DealingScenario, FittedScenario):
             If the network does not have one node for each trader, the names differ, or it is not connected. Also if
             `ranked` would replace other names.
         """
-        n, names, source = schedules.n, schedules.names, f"valuation={self.valuation}"
+        n = schedules.n
+        names = schedules.names
+        source = f"valuation={self.valuation}"
         if self.network is None:
             network: Network = Everybody(n, f"complete(n={n})")
             names = schedules.labels
@@ -306,6 +318,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 f"network={network.name} has {network.components.max() + 1} components, whose traders cannot agree on "
                 "one price; use a connected network"
             )
+
         if self.ranked:
             if schedules.names or network.labels is not None:
                 owner = source if schedules.names else f"network={network.name}"
@@ -315,6 +328,7 @@ class SettlementScenario(DealingScenario, FittedScenario):
             names = _by_rank(schedules)
         if self.parties is not None and set(network.node_labels) == set(schedules.labels or ()):
             names = tuple(schedules.labels or ())  # such as "buyer 1"
+
         if names and network.labels is not None:
             return with_names(network, names, source), np.arange(n)
         if network.n != n:
@@ -323,7 +337,8 @@ class SettlementScenario(DealingScenario, FittedScenario):
                 f"nodes, such as network='complete(n={n})'"
             )
         traders = order.permutation(n)
-        return with_names(network, [names[each] for each in traders] if names else (), source), traders
+        names_by_node = [names[trader] for trader in traders] if names else ()
+        return with_names(network, names_by_node, source), traders
 
     def _cast(self) -> tuple[Network, Sequence[str]]:
         rng = np.random.default_rng(0)

@@ -52,22 +52,28 @@ def strike(
     [Agreed(buyer=0, seller=2, price=6), Agreed(buyer=1, seller=2, price=6)]
     """
     traded = [0] * len(worths)
-    wanted = sorted(((-worth, node) for node in sellers for worth in worths[node]), key=lambda each: each[0])
+    wanted = [(worth, buyer) for buyer in sellers for worth in worths[buyer]]
+    wanted.sort(key=lambda unit: -unit[0])  # the most valuable units first
+
     deals = []
-    for negative, buyer in wanted:
-        best: tuple[float, Agreed] | None = None
-        highest = floor(-negative + _ROUNDING)
+    for worth, buyer in wanted:
+        best: tuple[float, Agreed] | None = None  # the lowest cost so far, and its deal
+        highest = floor(worth + _ROUNDING)
         for seller in sellers[buyer]:
             left = traded[seller]
             if left == len(worths[seller]) or (buyer, seller) in apart:
                 continue
             cost = worths[seller][left]
-            if cost - _ROUNDING > highest or (best is not None and cost >= best[0]):
+            is_beaten = best is not None and cost >= best[0]
+            if cost - _ROUNDING > highest or is_beaten:
                 continue
-            found, lowest = round((prices[buyer] + prices[seller]) / 2), ceil(cost - _ROUNDING)
-            price = min(max(found, lowest), highest)
-            if abs(price - found) <= error:
+
+            mean_price = round((prices[buyer] + prices[seller]) / 2)
+            lowest = ceil(cost - _ROUNDING)
+            price = min(max(mean_price, lowest), highest)
+            if abs(price - mean_price) <= error:
                 best = cost, Agreed(buyer, seller, price)
+
         if best is not None:
             deals.append(best[1])
             traded[best[1].seller] += 1

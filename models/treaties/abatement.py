@@ -51,16 +51,18 @@ class Abatement:
         minimum: int = 2,
         indifferent: Indifferent = "stay",
     ) -> None:
-        self.benefits, self.costs = ([Fraction(str(each)) for each in given] for given in (benefits, costs))
-        self.n, self.minimum, self.indifferent = len(benefits), minimum, indifferent
+        self.benefits = [Fraction(str(benefit)) for benefit in benefits]
+        self.costs = [Fraction(str(cost)) for cost in costs]
+        self.n = len(benefits)
+        self.minimum = minimum
+        self.indifferent = indifferent
 
     def abatements(self, members: Collection[int]) -> list[Fraction]:
         """Return the abatement of each country."""
         bound = members if len(members) >= self.minimum else ()
-        joint = sum(self.benefits[each] for each in bound)
-        return [
-            (joint if each in bound else self.benefits[each]) / self.costs[each] for each in range(self.n)
-        ]
+        joint = sum(self.benefits[member] for member in bound)
+        considered = [joint if country in bound else self.benefits[country] for country in range(self.n)]
+        return [benefit / self.costs[country] for country, benefit in enumerate(considered)]
 
     def payoffs(self, members: Collection[int]) -> list[Fraction]:
         """Return the benefit minus the cost of each country."""
@@ -70,28 +72,36 @@ class Abatement:
 
     def incentives(self, members: Collection[int]) -> list[Fraction]:
         """Return each country's payoff as a member minus its payoff outside, if the others keep their choice."""
-        joint = sum(self.benefits[each] for each in members)
-        ease = sum(1 / self.costs[each] for each in members)
-        alone = sum(self.benefits[each] / self.costs[each] for each in members)
-        found = []
+        joint = sum(self.benefits[member] for member in members)
+        ease = sum(1 / self.costs[member] for member in members)
+        alone = sum(self.benefits[member] / self.costs[member] for member in members)
+
+        gains = []
         for country, (b, c) in enumerate(zip(self.benefits, self.costs, strict=True)):
-            inside = int(country in members)  # the sums must cover only the other members
-            others, their_joint, their_ease = len(members) - inside, joint - inside * b, ease - inside / c
+            others = len(members)
+            their_joint, their_ease, their_alone = joint, ease, alone
+            if country in members:  # the sums must cover only the other members
+                others -= 1
+                their_joint -= b
+                their_ease -= 1 / c
+                their_alone -= b / c
+
             # The others abate b / c_j more each. The country abates their_joint / c more, and loses by this.
             gain = b * b * their_ease - their_joint * their_joint / (2 * c)
-            if (
-                others + 1 == self.minimum
-            ):  # without this country, the others would not even cooperate with each other
-                gain += b * (their_joint * their_ease - (alone - inside * b / c))
-            found.append(gain if others + 1 >= self.minimum else Fraction(0))
-        return found
+            if others + 1 == self.minimum:
+                # Without this country, the others would not even cooperate with each other.
+                gain += b * (their_joint * their_ease - their_alone)
+            gains.append(gain if others + 1 >= self.minimum else Fraction(0))
+        return gains
 
     def movers(self, members: Collection[int]) -> list[int]:
         """Return the members that want to leave and the other countries that want to join, ascending."""
-        found = []
+        movers = []
         for country, gain in enumerate(self.incentives(members)):
-            is_free = len(members) + (country not in members) < self.minimum
-            wants_in = gain > 0 or (gain == 0 and (is_free or self.indifferent == "stay"))
-            if wants_in != (country in members):
-                found.append(country)
-        return found
+            is_member = country in members
+            size_with_it = len(members) if is_member else len(members) + 1
+            signs_at_tie = size_with_it < self.minimum or self.indifferent == "stay"
+            wants_in = gain > 0 or (gain == 0 and signs_at_tie)
+            if wants_in != is_member:
+                movers.append(country)
+        return movers

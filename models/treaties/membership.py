@@ -65,10 +65,12 @@ def judge(
             return Judgement(Status.VIOLATED, step, tuple(witnesses), reason)
         return Judgement(Status.INCONCLUSIVE, reason=f"not finished at step {step}; {reason}")
 
-    outside = [each for each in range(game.n) if each not in members]
+    outside = [country for country in range(game.n) if country not in members]
     pairs = zip(game.payoffs(members), game.payoffs(()), strict=True)
     losers = [country for country, (now, alone) in enumerate(pairs) if now < alone]
-    leaving, joining = ([each for each in movers if (each in members) == inside] for inside in (True, False))
+    leaving = [country for country in movers if country in members]
+    joining = [country for country in movers if country not in members]
+
     size = f"{len(members)} of {game.n} countries are members"
     agreement = unless(outside, size, vacuous=not moved)
     if movers and not outside:

@@ -93,19 +93,22 @@ def _owners(table: Spreadsheet, network: Network) -> NDArray[np.intp] | None:
         return None
     nodes = {str(node): node for node in range(network.n)}
     nodes |= {label: node for node, label in enumerate(network.node_labels)}
+
     names = table.entries(table.columns[0])
     # a table can write one party in several ways, such as 3 and 3.0
-    found = {
-        name: nodes.get(name if name in nodes else spelled_like([name], nodes)[0], -1) for name in set(names)
-    }
+    node_by_name = {}
+    for name in set(names):
+        spelling = name if name in nodes else spelled_like([name], nodes)[0]
+        node_by_name[name] = nodes.get(spelling, -1)
+
     for row, name in enumerate(names):
-        if found[name] < 0:
+        if node_by_name[name] < 0:
             raise table.fault(
                 row,
                 f"{network.name} has no party {quote_value(name)}; use the names of its nodes, or the numbers "
                 f"0..{network.n - 1}",
             )
-    return np.array([found[name] for name in names], dtype=np.intp)
+    return np.array([node_by_name[name] for name in names], dtype=np.intp)
 
 
 @lru_cache(maxsize=4)  # each run needs the samples
@@ -113,32 +116,48 @@ def _read(same: Same) -> _Content:
     part: Tabulated = same.part
     target, party = part.target, part.party
     table = part.spreadsheet((target, party))
-    for column, field in ((target, "target"), *([(party, "party")] if party != PARTY else [])):
+    required = {"target": target}
+    if party != PARTY:
+        required["party"] = party
+    for field, column in required.items():
         if column not in table.columns:
             unknown = UnknownNameError("column", column, table.columns, most=80)
             raise InputError(f"{table.file}: {unknown}; choose the column with data.{field}=COLUMN")
     if not table.rows:
         raise InputError(f"{table.file}: the table has no samples; add a line for each sample")
-    others = [each for each in table.columns if each not in (target, party)]
+
+    others = [column for column in table.columns if column not in (target, party)]
     for column in {*others} & {*table.tested}:  # a column such as wave or split only chooses the rows
-        if len(entries := {*table.entries(column)}) == 1 or not any(map(is_amount, entries)):
+        entries = {*table.entries(column)}
+        if len(entries) == 1 or not any(map(is_amount, entries)):
             others.remove(column)
-    indices = [each for each in others if each.lower() != "x" and table.is_index(each)]
-    unused = [each for each in indices if each in ("index", "#", "...1") or each.startswith("Unnamed: ")]
-    features = [_numbers(table, each) for each in others if each not in unused]
+
+    indices = [column for column in others if _may_number_rows(table, column)]
+    unused = [column for column in indices if _is_automatic_name(column)]
+    features = [_numbers(table, column) for column in others if column not in unused]
     doubts = (
-        f"the column {each} counts as a feature; delete it if it only numbers the rows"
-        for each in indices
-        if each not in unused
+        f"the column {column} counts as a feature; delete it if it only numbers the rows"
+        for column in indices
+        if column not in unused
     )
+
     names = [party] if party in table.columns else []
-    rows = [[each] for name in names for each in table.entries(name)]
+    rows = [[entry] for name in names for entry in table.entries(name)]
     return _Content(
         np.column_stack([np.empty((len(table.rows), 0)), *features]),
         _numbers(table, target),
         Spreadsheet(table.file, table.first, names, table.lines, rows, labels=table.labels),
         (*table.notes_with(unused), *doubts),
     )
+
+
+def _may_number_rows(table: Spreadsheet, column: str) -> bool:
+    return column.lower() != "x" and table.is_index(column)
+
+
+def _is_automatic_name(column: str) -> bool:
+    """Return whether programs give this name to a column of row numbers."""
+    return column in ("index", "#", "...1") or column.startswith("Unnamed: ")
 
 
 def _numbers(table: Spreadsheet, column: str) -> NDArray[np.float64]:
