@@ -137,7 +137,8 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         self._latest = (self.finished, self.finished, self.finished)
         self.rounds: deque[NDArray[np.int8]] = deque([np.zeros(n, dtype=np.int8)], maxlen=_ROUNDS)
         self._luck = self.seed.stream(Purpose.COIN)
-        self._ended, self._recovered = "open", np.nan
+        self._ended = "open"
+        self._recovered = np.nan
         self._steps = [(n, 0)]
 
     def advance(self) -> None:
@@ -145,9 +146,13 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         backs_off = np.zeros_like(self.finished)
         if not self.finished.any():
             backs_off, self.alone = self.scenario.recovery.respond(self.ages, self._luck)
+
         # a process finishes if the resource that it needs is free, and it has kept its own
         free = np.roll(self.finished | backs_off, -1)
-        finishing = free & ~backs_off & ~self.finished if self.alone is None else np.zeros_like(free)
+        finishing = free & ~backs_off & ~self.finished
+        if self.alone is not None:
+            finishing = np.zeros_like(free)
+
         self._latest = (self.finished.copy(), backs_off, self.finished | finishing)
         self.restarts += backs_off
         if finishing.any() and not self.finished.any():
@@ -155,6 +160,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         self.finished |= finishing
         self.rounds.append(np.where(self.finished, 2, backs_off).astype(np.int8))
         self._steps.append((int((~self.finished).sum()), int(self.restarts.sum())))
+
         if self.finished.all():
             self._ended = "finished"
         elif self.alone is not None:
@@ -169,7 +175,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         before, backs_off, after = self._latest
         during = np.where(before, "finished", np.where(backs_off, "backed-off", "waits"))
         first, last = (np.where(finished, "finished", "waits") for finished in (before, after))
-        return [" ".join(each.tolist()) for each in (first, during, last)]
+        return [" ".join(states.tolist()) for states in (first, during, last)]
 
     @property
     def opinions(self) -> NDArray[np.float64]:
@@ -191,6 +197,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
             if self.alone != victim:
                 reason = "a process took a resource whose owner did not know the plan"
                 owned = Judgement(Status.VIOLATED, self.clock, (self.alone, victim), reason)
+
         waiting = tuple(np.flatnonzero(~self.finished).tolist())
         reasons = {
             "repeats": f"the states repeat forever: {' -> '.join(self.states)}",

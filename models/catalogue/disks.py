@@ -202,23 +202,29 @@ class Disks(StoreModel[DisksScenario]):
 
     def outcome(self) -> dict[str, Any]:
         checked = list(self.told())
-        believed = [each.claim for each in checked if each.claim.believed]
-        lies = [each for each in checked if each.is_lie]
-        reads: defaultdict[Command, int] = defaultdict(int)
-        for each in checked:
-            if each.claim.command.value is None:
-                reads[each.claim.command] += each.claim.hashes
+        believed = [check.claim for check in checked if check.claim.believed]
+        rejected = [check.claim for check in checked if not check.claim.believed]
+        lies = [check.claim for check in checked if check.is_lie]
+        hashes = [claim.hashes for claim in believed]
+        proof_lengths = [claim.length for claim in believed]
+
+        hashes_by_read: defaultdict[Command, int] = defaultdict(int)
+        for check in checked:
+            if check.claim.command.value is None:
+                hashes_by_read[check.claim.command] += check.claim.hashes
+        answered = [total for read, total in hashes_by_read.items() if read in self.returned]
+
         return {
             **super().outcome(),
             "claims": len(checked),
-            "rejected": len(checked) - len(believed),
-            "old": sum(each.claim.old and not each.claim.believed for each in checked),
+            "rejected": len(rejected),
+            "old": sum(claim.old for claim in rejected),
             "lies": len(lies),
-            "accepted_false": sum(each.claim.believed for each in lies),
-            "hashes": _mean([each.hashes for each in believed]),
-            "hashes_max": max([float(each.hashes) for each in believed], default=nan),
-            "hashes_read": _mean([hashes for read, hashes in reads.items() if read in self.returned]),
-            "proof_bytes": _mean([each.length for each in believed]),
+            "accepted_false": sum(claim.believed for claim in lies),
+            "hashes": _mean(hashes),
+            "hashes_max": max(map(float, hashes), default=nan),
+            "hashes_read": _mean(answered),
+            "proof_bytes": _mean(proof_lengths),
         }
 
 

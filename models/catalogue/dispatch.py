@@ -50,8 +50,8 @@ from ..verdict import Judgement, Property
 
 __all__ = ["Dispatch"]
 
-# default limits of a run, without and with an estimate of its length
-_USUAL_LIMIT, _MOST_ROUNDS = 50_000, 500_000
+_USUAL_LIMIT = 50_000  # default limit of a run without an estimate of its length
+_MOST_ROUNDS = 500_000  # greatest default limit of a run with such an estimate
 _LONG = 50  # number of rounds after the last event from which it pays to prepare a faster form of the rounds
 
 Values = NDArray[np.float64]
@@ -156,13 +156,13 @@ class Dispatch(DealingModel[DispatchScenario]):
         """Place the units, let the traitors claim their costs, and start from equal shares of the demand."""
         scenario = self.scenario
         units: Units = build(scenario.case, np.random.default_rng(0))
-        network = scenario.seat(
-            build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK)), units
-        )
+        links = build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK))
+        network = scenario.seat(links, units)
         self.course = situations(events_of(scenario.events), units, network)
         if scenario.network.is_random:
             scenario.check_course(self.course)
         self.place(network)
+
         self.deals = []
         self._luck = self.seed.stream(Purpose.CONDUCT)
         self._fate = self._luck.random(len(self.liars))
@@ -170,9 +170,11 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._padding = Padding(self._rule, warns=self.issues_warnings)
         self._feedback = scenario.gentle(self.course)
         self._leader = scenario.find_leader(network)
-        self._coming = {each.start: each for each in self.course[1:]}
+        self._coming = {situation.start: situation for situation in self.course[1:]}
         self._supply = Supply(units)
-        self._exposed, self._spoken = set[int](), set[int]()  # traitors, before the latest failure of a link
+        # traitors, before the latest failure of a link
+        self._exposed: set[int] = set()
+        self._spoken: set[int] = set()
         self._claims = self._claimed_costs(units)
         self._equip(units)
         self._link(network)
@@ -180,15 +182,20 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._long = self.course[-1].start + _LONG
         self._few: FewUnits | None = None
 
-        self._at_rest, self._kept = False, np.ones(network.n, dtype=np.bool_)
+        self._at_rest = False
+        self._kept = np.ones(network.n, dtype=np.bool_)
         self._opening = self.claimed.marginal(self._supply.reference)
-        self.prices, self.powers, self.mismatches = list[Values](), list[Values](), list[Values]()
-        self.optima, self._earlier = list[Optimum](), list[Units]()
+        self.prices: list[Values] = []
+        self.powers: list[Values] = []
+        self.mismatches: list[Values] = []
+        self.optima: list[Optimum] = []
+        self._earlier: list[Units] = []
         self._hold(self._opening, np.full(units.n, units.demand / units.n))
 
     def _equip(self, units: Units) -> None:
         """Use the units and the demand of a situation."""
-        self.units, self.claimed = units, self._as_claimed(units)
+        self.units = units
+        self.claimed = self._as_claimed(units)
         self.best: Optimum = optimum(units)
 
     def _link(self, network: Network) -> None:
@@ -246,6 +253,7 @@ class Dispatch(DealingModel[DispatchScenario]):
             if self.clock in self._coming:
                 target += self._enter(self._coming[self.clock]) / self.units.n
             self._hold(averaged + self._feedback * missing, target)
+
         if self._is_still(price):
             self._at_rest = True
         if self._at_rest or self.clock >= self._limit:
@@ -269,7 +277,8 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def _is_still(self, before: Values) -> bool:
         """Return whether the prices have come to rest in this round."""
-        now, rest = self.prices[-1], self.scenario.rest
+        now = self.prices[-1]
+        rest = self.scenario.rest
         if abs(now.item(0) - before.item(0)) >= rest:  # one unit decides most rounds, which saves time
             return False
         # Prices react to an event only in the next round. They can also stand still while one unit without curvature
@@ -295,6 +304,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._kept[broken] = False
         ending = Ending.BREACHED if len(broken) else Ending.AGREED
         self.deals.append(Deal(tuple(range(self.units.n)), tuple(signed.tolist()), self.clock, ending))
+
         for by, nodes in (
             (Catch.SETTLEMENT, broken.tolist()),
             (Catch.COMPARISON, sorted(self._exposed | self._quotes.lies.exposed)),
@@ -405,12 +415,15 @@ class Dispatch(DealingModel[DispatchScenario]):
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the prices, the power and the cost in each round, and the optimum of that round."""
         prices, powers = np.array(self.prices), np.array(self.powers)
-        demand = np.array([each.demand for each in self._earlier])
-        costs, start = [], 0
+        demand = np.array([units.demand for units in self._earlier])
+
+        costs = []
+        start = 0
         for units, rounds in groupby(self._earlier):
             stop = start + len([*rounds])
             costs.append((units.running_costs(powers[start:stop]) + units.c).sum(axis=1))
             start = stop
+
         return {
             "step": np.arange(self.clock + 1),
             "disagreement": np.ptp(prices[:, self.compared], axis=1),
@@ -418,14 +431,14 @@ class Dispatch(DealingModel[DispatchScenario]):
             "mismatch": powers.sum(axis=1) - demand,
             "cost": np.concatenate(costs),
             "demand": demand,
-            "optimal_price": np.array([each.price for each in self.optima]),
-            "optimal_cost": np.array([each.cost for each in self.optima]),
+            "optimal_price": np.array([best.price for best in self.optima]),
+            "optimal_cost": np.array([best.cost for best in self.optima]),
         }
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `deals`. The only deal is the final schedule."""
-        schedules = [str(list(each.outcome)) for each in self.deals]
-        return build_deal_columns(self, self.deals, [each.round for each in self.deals], schedules)
+        schedules = [str(list(deal.outcome)) for deal in self.deals]
+        return build_deal_columns(self, self.deals, [deal.round for deal in self.deals], schedules)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the shared columns, and each unit's price, power and optimal power at the end."""

@@ -156,9 +156,11 @@ class Exchange(DealingModel[ExchangeScenario]):
         """Build the network and give the parties their endowments."""
         scenario = self.scenario
         self.place(build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK)))
-        self.rule, n = scenario.exchange, self.network.n
+        self.rule = scenario.exchange
+        n = self.network.n
         self.quantity = ("marginal rates of substitution" if self.rule.priced else "wealth", "1")
         self.pairs = Pairs(self.network)
+
         initial = self.seed.stream(Purpose.INITIAL)
         endowment = scenario.endowment.on(self.network)
         self.units, self.unit = counted(self.rule, endowment, n, initial, scenario.debt)
@@ -166,12 +168,14 @@ class Exchange(DealingModel[ExchangeScenario]):
         self.units += self.credit
         self.exponents = self.rule.exponents(n, initial)
         self._first_holdings = self.holdings
+
         self.terms = Terms(self.rule, self.conduct, self.liars, self.pairs, self.units, self.exponents)
         self.population = Population(self.units, self.terms)
         self.audit = Audit(self.terms, scenario.tolerance, self.units)
-        self._lots, self._luck, self._draws = (
-            self.seed.stream(purpose) for purpose in (Purpose.SCHEDULE, Purpose.COIN, Purpose.CONDUCT)
-        )
+        self._lots = self.seed.stream(Purpose.SCHEDULE)
+        self._luck = self.seed.stream(Purpose.COIN)
+        self._draws = self.seed.stream(Purpose.CONDUCT)
+
         self._latest: Encounters | None = None
         self._quoted = np.full(self.network.n, nan)
         self._history = History(n)
@@ -183,9 +187,8 @@ class Exchange(DealingModel[ExchangeScenario]):
     @property
     def holdings(self) -> Values:
         """The amount of each good that each party has, (n, goods)."""
-        held: Values = (self.units - self.credit if self.credit else self.units).T.astype(
-            np.float64
-        ) * self.unit
+        units = self.units - self.credit if self.credit else self.units
+        held: Values = units.T.astype(np.float64) * self.unit
         return held
 
     @property
@@ -206,11 +209,9 @@ class Exchange(DealingModel[ExchangeScenario]):
         """
         if not self.rule.priced:
             return self.wealth
-        return (
-            self._quoted.copy()
-            if self.scenario.conduct.quotes
-            else self.rule.rates(self.units, self.terms.odds)
-        )
+        if self.scenario.conduct.quotes:
+            return self._quoted.copy()
+        return self.rule.rates(self.units, self.terms.odds)
 
     def gains(self) -> Values:
         """Return the change of each party's wealth since the start, (n,)."""
@@ -221,7 +222,8 @@ class Exchange(DealingModel[ExchangeScenario]):
 
         If parties exchange money, there is no price, and the function returns the expected gain.
         """
-        first, components = self._first_holdings, self.network.components
+        first = self._first_holdings
+        components = self.network.components
         if self.scenario.tax:  # the tax levels the expected wealth of all parties, even of unconnected ones
             return np.asarray(first.mean() - first[:, 0])
         due = np.empty(self.network.n)
@@ -239,19 +241,23 @@ class Exchange(DealingModel[ExchangeScenario]):
 
     def advance(self) -> None:
         """Play the encounters of one step: half as many as there are parties."""
-        first, second, luck, draws = (each[0] for each in self.draw())
+        first, second, luck, draws = (by_step[0] for by_step in self.draw())
         step = Encounters(first, second)
-        step.luck, step.draws = luck, draws
-        if self.terms.any_lie and self.scenario.conduct.quotes:
+        step.luck = luck
+        step.draws = draws
+        has_false_quotes = self.terms.any_lie and self.scenario.conduct.quotes
+        if has_false_quotes:
             step.honest_rates = self.terms.honest_rates(self.units)
+
         for wave in waves(first, second, self.network.n):
             self.population.play(step, wave, self.clock)
         if self.scenario.tax:
             redistribute(self.units, self.scenario.tax)
-        if self.terms.any_lie and self.scenario.conduct.quotes:
-            for own, other in ((first, second), (second, first)):
-                insists = self.terms.lies[own] & ~self.terms.lies[other]
-                self._quoted[own[insists]] = step.price[insists]
+
+        if has_false_quotes:
+            for speakers, listeners in ((first, second), (second, first)):
+                insists = self.terms.lies[speakers] & ~self.terms.lies[listeners]
+                self._quoted[speakers[insists]] = step.price[insists]
         self._latest = step
         self._watch(step)
 
@@ -299,7 +305,8 @@ class Exchange(DealingModel[ExchangeScenario]):
         breached
             Number of deals that were signed but not honoured, in all steps.
         """
-        self.clock, self.running = len(exchanges), False
+        self.clock = len(exchanges)
+        self.running = False
         self.audit.kept += exchanges
         self.audit.apart += [nan] * len(exchanges)
         self.audit.breached += breached
@@ -314,13 +321,15 @@ class Exchange(DealingModel[ExchangeScenario]):
         """Run a scenario once for each seed. Runs in which few parties exchange money are simulated together."""
         if cls is not Exchange or len(seeds) == 1 or not batch.fits(scenario, record):
             return super().run_many(scenario, seeds, record)
-        records, left = [], list(seeds)
+
+        records = []
+        left = list(seeds)
         while left:
             model = cls(scenario, rng=left[0], record=record)
             group = left[: batch.group_size(model.units)]
             models = [model, *(cls(scenario, rng=seed, record=record) for seed in group[1:])]
             if len(group) == 1 or batch.play(models, scenario.max_steps, record, model.scenario.tax):
-                records += [each.run().recorded() for each in models]
+                records += [member.run().recorded() for member in models]
             else:
                 records += super().run_many(scenario, group, record)
             left = left[len(group) :]
@@ -362,8 +371,14 @@ class Exchange(DealingModel[ExchangeScenario]):
         return DealCounts(sum(self.audit.kept), self.breached)
 
     def outcome(self) -> dict[str, Any]:
-        wealth, priced = self.wealth, self.rule.priced
+        wealth = self.wealth
+        price = spread = competitive_price = nan
         logs = np.log(self.terms.rates(self.units)[self.terms.honest])
+        if self.rule.priced:
+            price = float(np.exp(logs.mean()))
+            spread = float(logs.max() - logs.min())
+            competitive_price = walras_price(self._first_holdings, self.exponents)
+
         return {
             **self.shared(),
             "encounters": self.clock * max(self.network.n // 2, 1),
@@ -373,9 +388,9 @@ class Exchange(DealingModel[ExchangeScenario]):
             "top_share": top_share(wealth),
             "broke": float((wealth <= 0).mean()),
             "traitor_wealth": float(wealth[self.traitors].mean()) if len(self.traitors) else nan,
-            "price": float(np.exp(logs.mean())) if priced else nan,
-            "spread": float(logs.max() - logs.min()) if priced else nan,
-            "walras_price": walras_price(self._first_holdings, self.exponents) if priced else nan,
+            "price": price,
+            "spread": spread,
+            "walras_price": competitive_price,
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
@@ -404,4 +419,4 @@ class Exchange(DealingModel[ExchangeScenario]):
         past = self._past
         if not past or past[-1]["step"][0] != self.clock:
             past = [*past, self._looks()]
-        return {name: np.concatenate([each[name] for each in past]) for name in past[0]}
+        return {name: np.concatenate([columns[name] for columns in past]) for name in past[0]}

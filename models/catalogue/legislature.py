@@ -98,7 +98,8 @@ class Legislature(AgreementModel[LegislatureScenario]):
         self.continuation = scenario.continuation(self.seed.stream(Purpose.NETWORK))
         self.network: Network = self.continuation.network
         self.quota = self.continuation.quota
-        self._lots, self._luck = self.seed.stream(Purpose.SCHEDULE), self.seed.stream(Purpose.COIN)
+        self._lots = self.seed.stream(Purpose.SCHEDULE)
+        self._luck = self.seed.stream(Purpose.COIN)
         self.proposals: list[Proposal] = []
         self.deal: Deal | None = None
 
@@ -121,8 +122,11 @@ class Legislature(AgreementModel[LegislatureScenario]):
         If waiting is better for the member, or if it has too few neighbours, it buys no votes and proposes to keep the
         whole dollar. The payments never exceed one dollar, even with a high generosity.
         """
-        n, prices = self.network.n, self.continuation.after(number)
-        partners, shares = self.continuation.drawn_partners(number, proposer, self._luck), np.zeros(n)
+        n = self.network.n
+        prices = self.continuation.after(number)
+        partners = self.continuation.drawn_partners(number, proposer, self._luck)
+
+        shares = np.zeros(n)
         shares[partners] = self.scenario.generosity * prices[partners]
         shares /= max(shares.sum(), 1.0)
         shares[proposer] = max(1 - shares.sum(), 0.0)
@@ -218,12 +222,14 @@ class Legislature(AgreementModel[LegislatureScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, votes and the proposer's share."""
-        votes = np.array([0, *(self.continuation.weights[each.votes].sum() for each in self.proposals)])
+        weights = self.continuation.weights
+        votes = np.array([0, *(weights[proposal.votes].sum() for proposal in self.proposals)])
+        proposer_shares = [proposal.shares[proposal.proposer] for proposal in self.proposals]
         return {
             "step": np.arange(self.clock + 1),
             "disagreement": np.maximum(self.quota - votes, 0).astype(float),
             "votes": votes,
-            "proposer_share": np.array([nan, *(each.shares[each.proposer] for each in self.proposals)]),
+            "proposer_share": np.array([nan, *proposer_shares]),
         }
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
@@ -233,8 +239,8 @@ class Legislature(AgreementModel[LegislatureScenario]):
         """
         n, clock = self.network.n, self.clock
         steps = np.arange(clock + 1) if Detail.TRAJECTORIES in self.record else np.unique([0, clock])
-        shares = np.array([np.zeros(n), *(each.shares for each in self.proposals)])
-        votes = np.array([np.zeros(n, dtype=bool), *(each.votes for each in self.proposals)])
+        shares = np.array([np.zeros(n), *(proposal.shares for proposal in self.proposals)])
+        votes = np.array([np.zeros(n, dtype=bool), *(proposal.votes for proposal in self.proposals)])
         return {
             "step": np.repeat(steps, n),
             "party": np.tile(np.arange(n), len(steps)),
@@ -247,15 +253,16 @@ class Legislature(AgreementModel[LegislatureScenario]):
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `deals`. It has one row if the negotiation has ended, also without a deal."""
-        deals, outcome = self.deals, self.outcome()
-        divisions = [
-            ", ".join(
-                f"{self.label(node)}={share:.6g}" for node, share in enumerate(each.outcome or ()) if share
-            )
-            for each in deals
-        ]
+        deals = self.deals
+        outcome = self.outcome()
+        divisions = [self._format_division(deal) for deal in deals]
         return {
-            **build_deal_columns(self, deals, [each.round + 1 for each in deals], divisions),
+            **build_deal_columns(self, deals, [deal.round + 1 for deal in deals], divisions),
             "proposer_label": np.full(len(deals), outcome["proposer_label"], dtype=object),
             "proposer_share": np.full(len(deals), outcome["proposer_share"]),
         }
+
+    def _format_division(self, deal: Deal) -> str:
+        """Return the members that get something, with their shares, as a text."""
+        shares = enumerate(deal.outcome or ())
+        return ", ".join(f"{self.label(node)}={share:.6g}" for node, share in shares if share)

@@ -173,12 +173,14 @@ class Matching(DealingModel[MatchingScenario]):
         self.place(build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK)))
         self._deals = Deals()
         self.links = Links.of(self.network)
+
         self._luck = self.seed.stream(Purpose.CONDUCT)
         self._lying = np.flatnonzero(np.isin(self.links.sources, self.liars))
         brought = self._claims()
         self._hidden = self.links.worths / 2 - brought
         self.claimed = self.links.but(brought + brought[self.links.reverse])
         self.play = scenario.matching.begin(self.claimed, self.seed.stream(Purpose.SCHEDULE))
+
         self._opening: Values | None = None
         self._lies = Lies(self.network, self.liars, self.conduct, self._luck)
         self._quoting = self._lying[np.isin(self.links.sources[self._lying], self._lies.speakers)]
@@ -191,12 +193,8 @@ class Matching(DealingModel[MatchingScenario]):
         brought = self.links.worths / 2
         if len(self._lying):
             truth = brought[self._lying]
-            claims = Claims(
-                truth,
-                np.ones(len(truth), dtype=bool),
-                np.zeros(len(truth)),
-                np.full(len(truth), self.links.top),
-            )
+            k = len(truth)
+            claims = Claims(truth, np.ones(k, dtype=bool), np.zeros(k), np.full(k, self.links.top))
             brought = brought.copy()
             brought[self._lying] = claims_of(self.conduct, self.links.sources[self._lying], claims)
         return brought
@@ -222,9 +220,11 @@ class Matching(DealingModel[MatchingScenario]):
         """
         if not len(self._lies.speakers):
             return own
-        lying, links = self._quoting, self.links
+        lying = self._quoting
+        links = self.links
         if self._opening is None:
             self._opening = own[lying].copy()
+
         quotes = self._lies.tell(
             self.clock,
             own=own[lying],
@@ -234,6 +234,7 @@ class Matching(DealingModel[MatchingScenario]):
             honest=np.delete(own, self._lying),
             seen=_ROUNDING * links.top,
         )
+
         if self.scenario.matching.same_to_all:
             for node in sorted(self._lies.exposed):
                 self.catch(node, Catch.COMPARISON)
@@ -252,6 +253,7 @@ class Matching(DealingModel[MatchingScenario]):
         ends = np.stack([links.sources[signed.links], links.targets[signed.links]], axis=1)
         amounts = signed.shares + self._hidden[np.stack([signed.links, back], axis=1)]
         kept = np.ones(len(ends), dtype=bool)
+
         lies = np.isin(ends, self.liars)
         if lies.any():
             broken = lies & ~honoured_by(self.conduct, ends, self._luck.random(ends.shape))
@@ -273,7 +275,7 @@ class Matching(DealingModel[MatchingScenario]):
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `deals`."""
-        steps = np.repeat(np.arange(1, self.clock + 1), [len(each.kept) for each in self._deals])
+        steps = np.repeat(np.arange(1, self.clock + 1), [len(round_.kept) for round_ in self._deals])
         columns = build_deal_columns(self, self.deals, steps)
         columns["outcome"], columns["rest"] = columns["outcome"].reshape(-1, 2).T
         return columns
@@ -347,7 +349,7 @@ class Matching(DealingModel[MatchingScenario]):
         snapshots = self._snapshots
         if not snapshots or snapshots[-1]["step"][0] != self.clock:
             snapshots = [*snapshots, self._snapshot()]
-        return {name: np.concatenate([each[name] for each in snapshots]) for name in snapshots[0]}
+        return {name: np.concatenate([snapshot[name] for snapshot in snapshots]) for name in snapshots[0]}
 
     def _snapshot(self) -> dict[str, NDArray[Any]]:
         return {**self.build_shared_party_columns(), "asked": self.play.asked}
@@ -356,7 +358,6 @@ class Matching(DealingModel[MatchingScenario]):
 @lru_cache(maxsize=32)
 def _same(topology: Same, matching: Same) -> Theory:
     """Return the theoretical results for a network that is the same in every run."""
-    theory: Theory = matching.part.theory(
-        Links.of(build_undirected_network(topology.part, np.random.default_rng(0)))
-    )
+    network = build_undirected_network(topology.part, np.random.default_rng(0))
+    theory: Theory = matching.part.theory(Links.of(network))
     return theory

@@ -32,9 +32,8 @@ from ..verdict import Judgement, Property, Status
 if TYPE_CHECKING:
     from ...agents.stores.registers.base import RegisterProtocol
 else:
-    RegisterProtocol = (
-        Protocol  # the field accepts all protocols, so that the check of `problems` can explain a misfit
-    )
+    # The field accepts all protocols, so that the check of `problems` can explain a misfit.
+    RegisterProtocol = Protocol
 
 __all__ = ["Registers"]
 
@@ -132,10 +131,12 @@ class Registers(StoreModel[RegistersScenario]):
 
     def _kept(self, node: int, version: Version) -> None:
         """Record that a server has stored a version."""
-        key, newest = version.key, self._newest.get(version.key)
+        key = version.key
+        newest = self._newest.get(key)
         if newest is None or version.stamp > newest.stamp:
             self._current.subtract(self._holders.get(key, ()))
-            self._newest[key], self._holders[key] = version, set()
+            self._newest[key] = version
+            self._holders[key] = set()
         if version.stamp == self._newest[key].stamp:
             self._holders[key].add(node)
             self._current[node] += 1
@@ -146,19 +147,20 @@ class Registers(StoreModel[RegistersScenario]):
 
     def ledger(self, node: int) -> list[Version]:
         """Return the versions that a server stores, in order of their keys."""
-        kept = {version.key: version for _, _, version in self.simulation.ledgers[node]}
-        return [kept[key] for key in sorted(kept)]
+        by_key = {version.key: version for _, _, version in self.simulation.ledgers[node]}
+        return [by_key[key] for key in sorted(by_key)]
 
     def judge(self) -> list[Judgement]:
         return judge(Account(self.answers(), self.history, self.scenario.protocol.promise))
 
     def outcome(self) -> dict[str, Any]:
-        history, overlapping = self.history, self.scenario.protocol.promise > Consistency.SAFE
+        history = self.history
+        overlapping = self.scenario.protocol.promise > Consistency.SAFE
         results = [end[2] for command, end in self.returned.items() if command.value is None]
         seen = (
-            each.name.lower()
-            for each in sorted(Consistency, reverse=True)
-            if CHECKS[each](history, initial=0).status is Status.HELD
+            level.name.lower()
+            for level in sorted(Consistency, reverse=True)
+            if CHECKS[level](history, initial=0).status is Status.HELD
         )
         return {
             **super().outcome(),

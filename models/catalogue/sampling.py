@@ -183,11 +183,13 @@ class Sampling(AgreementModel[SamplingScenario]):
     def setup(self) -> None:
         """Give the voters their first opinions, in random order."""
         scenario = self.scenario
-        n, liars = scenario.voters, scenario.traitors
+        n = scenario.voters
+        liars = scenario.traitors
         honest = n - liars
         first = np.arange(honest) < round(scenario.split * honest)
         self._ones = np.zeros(n, dtype=np.bool_)
         self._ones[liars:] = self.seed.stream(Purpose.INITIAL).permutation(first)
+
         self.traitors: NDArray[np.intp] = np.arange(liars)
         self._stated = np.nan
         self.decided = np.zeros(n, dtype=np.bool_)
@@ -195,14 +197,13 @@ class Sampling(AgreementModel[SamplingScenario]):
         self._last = self._ones.copy()  # the opinion of the latest success
         self._row = np.zeros(n, dtype=np.int64)
         self._lead = np.zeros(n, dtype=np.int64)  # successes of opinion 1 minus successes of opinion 0
-        self._luck, self._luck_of_liars = (
-            self.seed.stream(Purpose.SCHEDULE),
-            self.seed.stream(Purpose.CONDUCT),
-        )
-        self._messages, self._at = 0, 0
-        self._first_decisions: dict[
-            bool, int
-        ] = {}  # the step in which an honest voter first decided each opinion
+        self._luck = self.seed.stream(Purpose.SCHEDULE)
+        self._luck_of_liars = self.seed.stream(Purpose.CONDUCT)
+
+        self._messages = 0
+        self._at = 0
+        # the step in which an honest voter first decided each opinion
+        self._first_decisions: dict[bool, int] = {}
         self._steps = [self._measured()]
 
     def advance(self) -> None:
@@ -212,9 +213,11 @@ class Sampling(AgreementModel[SamplingScenario]):
         active = ~self.decided
         active[:liars] = False
         self._messages += 2 * scenario.k * int(active.sum())
+
         ones = int(self._ones[liars:].sum())
         zeros = len(self._ones) - liars - ones
-        # of a success for opinion 1 and for opinion 0, by the opinion of the asking voter
+
+        # the chances of a success for opinion 1 and for opinion 0, by the opinion of the asking voter
         chances = np.zeros((2, 2))
         lies = self._lies_to(ones, zeros)
         if any(lies[0]):
@@ -222,12 +225,14 @@ class Sampling(AgreementModel[SamplingScenario]):
         for opinion, (for_one, for_zero) in enumerate(lies):
             if (zeros, ones)[opinion]:
                 answers = ones - opinion + for_one, zeros - (1 - opinion) + for_zero
-                chances[opinion] = [self._chance(each) for each in answers]
-        own = self._ones.astype(np.intp)
-        luck = self._luck.random(len(own))
-        for_one = active & (luck < chances[own, 0])
-        for_zero = active & (luck >= 1 - chances[own, 1])
+                chances[opinion] = [self._chance(count) for count in answers]
+
+        opinions = self._ones.astype(np.intp)
+        luck = self._luck.random(len(opinions))
+        for_one = active & (luck < chances[opinions, 0])
+        for_zero = active & (luck >= 1 - chances[opinions, 1])
         self._learn(for_one, for_zero, active)
+
         if self.decided[liars:].any() and active.any():
             self._at = self.clock
             chosen = self._ones[liars:][self.decided[liars:]]
@@ -252,12 +257,12 @@ class Sampling(AgreementModel[SamplingScenario]):
         if lie == "opposite":
             return [(liars, 0), (0, liars)]
         if lie == "random":
-            some = int(self._luck_of_liars.binomial(liars, 0.5))
+            for_one = int(self._luck_of_liars.binomial(liars, 0.5))
         elif lie == "balance":  # both opinions get equally many answers, if there are enough liars
-            some = min(max((liars + zeros - ones + 1) // 2, 0), liars)
+            for_one = min(max((liars + zeros - ones + 1) // 2, 0), liars)
         else:
-            some = liars * (ones < zeros)
-        return [(some, liars - some)] * 2
+            for_one = liars if ones < zeros else 0
+        return [(for_one, liars - for_one)] * 2
 
     def _learn(
         self, for_one: NDArray[np.bool_], for_zero: NDArray[np.bool_], active: NDArray[np.bool_]
@@ -299,26 +304,31 @@ class Sampling(AgreementModel[SamplingScenario]):
             (Traitor if voter < self.scenario.traitors else Negotiator)(self, voter)
 
     def judge(self) -> list[Judgement]:
+        return [self._judge_agreement(), self._judge_validity(), self._judge_termination()]
+
+    def _judge_agreement(self) -> Judgement:
         honest = slice(self.scenario.traitors, None)
-        ones, first, decided = self._ones[honest], self._first[honest], self.decided[honest]
-        chosen = ones[decided]
-        apart = len(chosen) > 0 and chosen.any() and not chosen.all()
-        same = bool(first.all() or not first.any())
-        wrong = np.flatnonzero(decided & (ones != first[0])) + self.scenario.traitors
-        left = int((~decided).sum())
-        return [
-            Judgement(Status.VIOLATED, max(self._first_decisions.values()), self._examples())
-            if apart
-            else Judgement(Status.HELD, vacuous=len(chosen) < 2),
-            Judgement(Status.VIOLATED, self._first_decisions[not first[0]], tuple(wrong[:1].tolist()))
-            if same and len(wrong)
-            else Judgement(Status.HELD, vacuous=not same or not len(chosen)),
-            Judgement(Status.HELD, self._at)
-            if not left
-            else Judgement(
-                Status.INCONCLUSIVE, reason=f"{left} honest voters have not decided after {self.clock} rounds"
-            ),
-        ]
+        chosen = self._ones[honest][self.decided[honest]]
+        if chosen.any() and not chosen.all():
+            return Judgement(Status.VIOLATED, max(self._first_decisions.values()), self._examples())
+        return Judgement(Status.HELD, vacuous=len(chosen) < 2)
+
+    def _judge_validity(self) -> Judgement:
+        honest = slice(self.scenario.traitors, None)
+        first = self._first[honest]
+        decided = self.decided[honest]
+        began_alike = bool(first.all() or not first.any())
+        wrong = np.flatnonzero(decided & (self._ones[honest] != first[0])) + self.scenario.traitors
+        if began_alike and len(wrong):
+            return Judgement(Status.VIOLATED, self._first_decisions[not first[0]], tuple(wrong[:1].tolist()))
+        return Judgement(Status.HELD, vacuous=not began_alike or not decided.any())
+
+    def _judge_termination(self) -> Judgement:
+        left = int((~self.decided[self.scenario.traitors :]).sum())
+        if not left:
+            return Judgement(Status.HELD, self._at)
+        reason = f"{left} honest voters have not decided after {self.clock} rounds"
+        return Judgement(Status.INCONCLUSIVE, reason=reason)
 
     def _examples(self) -> tuple[int, ...]:
         """Return one honest voter that decided for 0, and one that decided for 1."""

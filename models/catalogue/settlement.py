@@ -223,27 +223,23 @@ class Settlement(DealingModel[SettlementScenario]):
         network, traders = scenario.seat(self.schedules, self.seed.stream(Purpose.NETWORK), initial)
         self.place(network, self.schedules.sides(traders))
         self.deals = []
+
         worths = (*self.schedules.values, *self.schedules.costs)
         buys = traders < self.schedules.buyers
         self.endowments = Endowments([worths[trader] for trader in traders.tolist()], buys, scenario.tick)
         self._due = dues(self.schedules)[traders]
-        self._sellers = {
-            node: [each for each in network.neighbours(node).tolist() if not buys[each]]
-            for node in np.flatnonzero(buys).tolist()
-        }
+        self._sellers: dict[int, list[int]] = {}
+        for buyer in np.flatnonzero(buys).tolist():
+            self._sellers[buyer] = [node for node in network.neighbours(buyer).tolist() if not buys[node]]
+
         self._luck = self.seed.stream(Purpose.CONDUCT)
         ends = self.schedules.low, self.schedules.high
         forwarding = Forwarding(network, super().liars, self.conduct, ends, self._luck, scenario.proofs)
         self._rule: Rule = scenario.rule.facing(tolerated(network.n))
         self._padding = Padding(self._rule, warns=self.issues_warnings)
-        self.search = PriceSearch(
-            buys,
-            ends,
-            self._rule,
-            forwarding,
-            np.array([float(np.mean(units)) for units in self.endowments.worths]),
-            self._padding,
-        )
+        opening = np.array([float(np.mean(units)) for units in self.endowments.worths])
+        self.search = PriceSearch(buys, ends, self._rule, forwarding, opening, self._padding)
+
         # the servers' votes use other keys, so that no vote is a signature of a trader
         secret = f"settlement {self.seed.number}/{self.seed.replicate}".encode()
         self.book = Book(self.endowments, secret, scenario.servers)
@@ -267,12 +263,13 @@ class Settlement(DealingModel[SettlementScenario]):
         if self.clock == 1:
             self.search.collect(self._bids(offered))
         self.search.run([node for node in self.evidence if node < self.network.n])
+
         self.clearing.traitors = frozenset(self.liars.tolist())
         self._prices.append(self.search.prices)
         truthful = np.setdiff1d(np.arange(self.network.n), self.liars)
-        self._imbalances.append(
-            self.endowments.imbalance(truthful, self.search.prices[truthful], self._tolerance)
-        )
+        imbalance = self.endowments.imbalance(truthful, self.search.prices[truthful], self._tolerance)
+        self._imbalances.append(imbalance)
+
         self._trade(offered)
         self._gained.append(self.endowments.gains(*(self.book.accounts.balances - before)))
         if self.clock == 1:
@@ -283,7 +280,8 @@ class Settlement(DealingModel[SettlementScenario]):
 
     def _compare(self) -> None:
         """Catch the traitors that signed no bid, or two different bids for the same unit."""
-        search, silent = self.search, self.search.silent
+        search = self.search
+        silent = search.silent
         exposed = search.contradictions
         self.clearing.convict(
             self.book.bid(node, unit, price) for node, (unit, *prices) in exposed.items() for price in prices
@@ -298,13 +296,15 @@ class Settlement(DealingModel[SettlementScenario]):
 
         A traitor that claims more units than it owns values each additional unit like its best one.
         """
-        liars, owned = self.liars, self.endowments.units
+        liars = self.liars
+        owned = self.endowments.units
         claimed = owned.copy()
         if len(liars):
             truth = owned[liars].astype(float)
             # a trader can leave units out of its bids, and needs no claim for it
             claims = Claims(truth, np.zeros(len(liars), dtype=np.bool_), truth, 2 * truth)
             claimed[liars] = np.ceil(np.maximum(claims_of(self.conduct, liars, claims), truth))
+
         false = np.flatnonzero(claimed > owned).tolist()
         if self.scenario.proofs:
             proven = self.book.proven(claimed, self.network.degrees)
@@ -316,15 +316,18 @@ class Settlement(DealingModel[SettlementScenario]):
             for node in false:
                 self.lies.believe(self.clock, (node,), "traders believed that it owns more than it has")
             self.lies.note(Check.OWNERSHIP, 0, len(false))
+
         convicted = self.evidence
-        return [
-            () if node in convicted else (*units[:1] * (count - len(units)), *units[:count])
-            for node, (units, count) in enumerate(zip(self.endowments.worths, claimed.tolist(), strict=True))
-        ]
+        offered: list[tuple[float, ...]] = []
+        for node, (units, count) in enumerate(zip(self.endowments.worths, claimed.tolist(), strict=True)):
+            additional = units[:1] * (count - len(units))
+            offered.append(() if node in convicted else (*additional, *units[:count]))
+        return offered
 
     def _bids(self, offered: list[tuple[float, ...]]) -> list[tuple[float, ...]]:
         """Return the bids that all traders would send if they lied only in their claims: values and costs."""
-        bids, liars = list(offered), self.liars.tolist()
+        bids = list(offered)
+        liars = self.liars.tolist()
         truth = np.array([worth for node in liars for worth in offered[node]])
         if len(truth):
             owners = np.repeat(liars, [len(offered[node]) for node in liars])
@@ -338,18 +341,20 @@ class Settlement(DealingModel[SettlementScenario]):
     def _trade(self, offered: list[tuple[float, ...]]) -> None:
         """Let neighbours make deals, which traitors can break, and let the servers settle them."""
         tick = self.scenario.tick
-        worths = [[each / tick for each in units] for units in offered]
-        prices, error = (self.search.prices / tick).tolist(), self._tolerance / tick
+        worths = [[worth / tick for worth in units] for units in offered]
+        prices = (self.search.prices / tick).tolist()
+        error = self._tolerance / tick
         agreed = strike(self._sellers, worths, prices, self.clearing.apart, error)
+
         ends = np.array([(deal.buyer, deal.seller) for deal in agreed], dtype=np.intp).reshape(-1, 2)
         honours = honoured_by(self.conduct, ends, self._luck.random(ends.shape)).tolist()
-        kept, broken = dict[int, Agreed](), list[Broken]()  # the keys are indices of `self.deals`
+        kept: dict[int, Agreed] = {}  # the keys are indices of `self.deals`
+        broken: list[Broken] = []
         liars = set(self.liars.tolist())
         for deal, honoured in zip(agreed, honours, strict=True):
             parties = deal.buyer, deal.seller
-            breaking = [
-                node for node, keeps in zip(parties, honoured, strict=True) if node in liars and not keeps
-            ]
+            unwilling = [node for node, keeps in zip(parties, honoured, strict=True) if not keeps]
+            breaking = [node for node in unwilling if node in liars]
             ending = Ending.BREACHED if breaking else Ending.UNSETTLED
             self.deals.append(Deal(parties, deal.price * tick, self.clock, ending))
             if not breaking:
@@ -358,6 +363,7 @@ class Settlement(DealingModel[SettlementScenario]):
                 broken.append((deal, breaking))
             for node in breaking:
                 self.catch(node, Catch.SETTLEMENT)
+
         settled = self.clearing.settle(self.clock, [*kept.values()], broken)
         for index in compress(kept, settled):
             self.deals[index] = self.deals[index]._replace(ending=Ending.AGREED)
@@ -382,7 +388,8 @@ class Settlement(DealingModel[SettlementScenario]):
     @property
     def _unbounded(self) -> str:
         """The reason why no theorem limits the imbalance; empty if one does."""
-        liars, most = len(self.liars), ignored(self._rule)
+        liars = len(self.liars)
+        most = ignored(self._rule)
         if liars and not self.scenario.proofs:
             return "traders check no signatures and proofs"
         if liars > most:
@@ -464,7 +471,9 @@ class Settlement(DealingModel[SettlementScenario]):
     # Columns ------------------------------------------------------------------------------------
 
     def outcome(self) -> dict[str, Any]:
-        surplus, greatest = float(self.gains().sum()), self.equilibrium.surplus * self.clock
+        surplus = float(self.gains().sum())
+        greatest = self.equilibrium.surplus * self.clock
+        efficiency = surplus / greatest if greatest else nan
         price, lies, clearing = self.price, self.lies, self.clearing
         return {
             **self.shared(),
@@ -476,7 +485,7 @@ class Settlement(DealingModel[SettlementScenario]):
             "imbalance_bound": None if self._unbounded else self._lying_units,
             "trades": clearing.trades,
             "surplus": surplus,
-            "efficiency": surplus / greatest if greatest else nan,
+            "efficiency": efficiency,
             "stolen": sum(clearing.stolen),
             "lies": lies.told,
             "lies_caught": lies.caught.total(),
@@ -492,7 +501,8 @@ class Settlement(DealingModel[SettlementScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, price, efficiency and stolen units."""
-        prices, greatest = np.array(self._prices), self.equilibrium.surplus
+        prices = np.array(self._prices)
+        greatest = self.equilibrium.surplus
         surplus = np.sum(self._gained, axis=1)
         return {
             "step": np.arange(self.clock + 1),
@@ -516,13 +526,16 @@ class Settlement(DealingModel[SettlementScenario]):
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `deals` or `evidence`."""
         if frame == "deals":
-            return build_deal_columns(self, self.deals, [each.round for each in self.deals])
+            return build_deal_columns(self, self.deals, [deal.round for deal in self.deals])
+
         traders = self.network.n
-        rows = [
-            {**each.row(), "label": self.label(party) if party < traders else f"server {party - traders}"}
-            for party, each in sorted(self.evidence.items())
-        ]
-        return {
-            name: np.array([row[name] for row in rows], dtype=np.int64 if column.dtype == "int64" else object)
-            for name, column in self.frame_outcomes[frame].items()
-        }
+        rows = []
+        for party, evidence in sorted(self.evidence.items()):
+            label = self.label(party) if party < traders else f"server {party - traders}"
+            rows.append({**evidence.row(), "label": label})
+
+        columns: dict[str, NDArray[Any]] = {}
+        for name, column in self.frame_outcomes[frame].items():
+            dtype = np.int64 if column.dtype == "int64" else object
+            columns[name] = np.array([row[name] for row in rows], dtype=dtype)
+        return columns

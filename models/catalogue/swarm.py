@@ -183,7 +183,8 @@ class Swarm(AgreementModel[SwarmScenario]):
         """Place the robots at random positions."""
         scenario = self.scenario
         self.quantity = (f"horizontal {scenario.behaviour.quantity}", "distance")
-        n, rng = scenario.robots, self.seed.stream(Purpose.INITIAL)
+        n = scenario.robots
+        rng = self.seed.stream(Purpose.INITIAL)
         self.plane = Plane(scenario.side, wraps=scenario.behaviour.wraps)
         self.positions: Values = self.plane.scatter(n, scenario.clearance, rng)
         self.traitors: NDArray[np.intp] = np.arange(scenario.traitors)
@@ -192,7 +193,9 @@ class Swarm(AgreementModel[SwarmScenario]):
         if scenario.behaviour.is_flock:
             self.velocities = scenario.speed * _headings(rng.uniform(0, 2 * np.pi, n))
         self._opening = self.velocities[self.traitors].ravel()
-        self._noise, self._luck = self.seed.stream(Purpose.MOTION), self.seed.stream(Purpose.CONDUCT)
+        self._noise = self.seed.stream(Purpose.MOTION)
+        self._luck = self.seed.stream(Purpose.CONDUCT)
+
         self._nearest: tuple[float, int, tuple[int, ...]] = (np.inf, 0, ())
         self._at_rest = False
         self._see()
@@ -205,6 +208,7 @@ class Swarm(AgreementModel[SwarmScenario]):
         scenario = self.scenario
         if self.clock == 1:
             self._see()  # the user can have changed the positions
+
         scene = self.scene
         wanted = scenario.behaviour.velocities(scene)
         if scenario.noise:
@@ -212,10 +216,12 @@ class Swarm(AgreementModel[SwarmScenario]):
         if scenario.traitors:
             wanted = np.concatenate([self._false_velocities(wanted), wanted[self._honest]])
         self.velocities = _limit_lengths(wanted, scenario.speed)
+
         moves = self.velocities
         if scenario.clearance:
             moves = keep_apart(moves, scene.pairs, scene.gaps, scenario.clearance)
         self.positions = self.plane.inside(self.positions + moves)
+
         self._see()
         self._steps.append(self._measured())
         self._at_rest = float(np.abs(moves).max()) <= _REST * scenario.tolerance
@@ -244,9 +250,10 @@ class Swarm(AgreementModel[SwarmScenario]):
     def _false_velocities(self, wanted: Values) -> Values:
         """Return the velocities of the traitors, (k, 2). A silent traitor stands still."""
         speed = self.scenario.speed
-        own, honest = wanted[self.traitors].ravel(), wanted[self._honest]
-        known = honest.min(axis=0), honest.max(axis=0), honest.mean(axis=0)
-        low, high, mean = (np.tile(each, len(self.traitors)) for each in known)
+        own = wanted[self.traitors].ravel()
+        honest = wanted[self._honest]
+        summaries = honest.min(axis=0), honest.max(axis=0), honest.mean(axis=0)
+        low, high, mean = (np.tile(summary, len(self.traitors)) for summary in summaries)
         luck = self._luck.random(len(own)) if self.scenario.conduct.needs_luck else np.zeros(len(own))
         chosen = self.scenario.conduct.quote(
             View(
@@ -281,6 +288,7 @@ class Swarm(AgreementModel[SwarmScenario]):
             directions = np.compress(moving, velocities, axis=0)
             directions /= np.compress(moving, lengths)[:, None]
             order = float(np.hypot(*directions.mean(axis=0)))
+
         common = self._common()
         if not np.ptp(common, axis=0).max() <= self.scenario.tolerance:
             self._apart = self.clock
@@ -372,7 +380,8 @@ def _headings(angles: Values) -> Values:
 
 def _rotate_vectors(vectors: Values, angles: Values) -> Values:
     """Return the vectors, each turned by its angle."""
-    (x, y), (cosines, sines) = vectors.T, _headings(angles).T
+    x, y = vectors.T
+    cosines, sines = _headings(angles).T
     return np.column_stack([cosines * x - sines * y, sines * x + cosines * y])
 
 

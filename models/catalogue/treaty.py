@@ -240,10 +240,10 @@ class Treaty(MessageModel[TreatyScenario]):
 
     def holding(self, node: int) -> str:
         """Return the deal that a party has ratified, as a short text. If it is not a draft, traitors invented it."""
-        made = self.simulation.decisions[node]
-        if not made:
+        decisions = self.simulation.decisions[node]
+        if not decisions:
             return "no draft ratified"
-        deal = self._deal(made[0])
+        deal = self._deal(decisions[0])
         return "invented deal" if np.isnan(deal) else f"deal {deal:g}"
 
     # Results --------------------------------------------------------------------------------------
@@ -251,8 +251,9 @@ class Treaty(MessageModel[TreatyScenario]):
     @property
     def opinions(self) -> NDArray[np.float64]:
         """The number of the draft that each party has ratified, (n,); NaN if it has ratified no draft."""
-        decisions = self.simulation.decisions
-        return np.array([self._deal(made[0]) if made else np.nan for made in decisions], dtype=np.float64)
+        by_party = self.simulation.decisions
+        drafts = [self._deal(decisions[0]) if decisions else np.nan for decisions in by_party]
+        return np.array(drafts, dtype=np.float64)
 
     @property
     def deals(self) -> list[Deal]:
@@ -311,6 +312,7 @@ class Treaty(MessageModel[TreatyScenario]):
         honest, deals = self.honest, self.deals
         times = [decision.time for decision in self.collect_decisions().first.values()]
         only = deals[0].outcome if len(deals) == 1 else np.nan
+        deal = None if np.isnan(only) else only
         return {
             **summarise_gains(
                 self.network,
@@ -328,7 +330,7 @@ class Treaty(MessageModel[TreatyScenario]):
             "covered": not self.uncovered,
             "uncovered": self.uncovered,
             "ended": self._ended(),
-            "deal": None if np.isnan(only) else only,
+            "deal": deal,
             "deals": len(deals),
             "ratified": len(times),
             "votes": sum(bool(self.drafts_of(node)) for node in honest),
@@ -358,7 +360,7 @@ class Treaty(MessageModel[TreatyScenario]):
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return each party's gain, approval, ratified deal and number of messages, at the current step."""
-        decisions = self.simulation.decisions
+        times = [decisions[0].time if decisions else np.nan for decisions in self.simulation.decisions]
         return {
             **tabulate_gains(
                 self.network,
@@ -370,14 +372,14 @@ class Treaty(MessageModel[TreatyScenario]):
             ),
             "approves": self.party_setup.surplus[0] >= 0,
             "deal": self.opinions,
-            "time": np.array([made[0].time if made else np.nan for made in decisions], dtype=np.float64),
+            "time": np.array(times, dtype=np.float64),
             "messages": np.array(self.simulation.sent, dtype=np.int64),
         }
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `deals`: each ratified deal, with the honest parties that ratified it."""
         deals = self.deals
-        return build_deal_columns(self, deals, [each.round for each in deals])
+        return build_deal_columns(self, deals, [deal.round for deal in deals])
 
 
 def _step(decision: Decision) -> int:

@@ -61,7 +61,8 @@ class VectorsScenario(AveragingScenario):
     has_coordinates: ClassVar[bool] = True
 
     def _assign_party_values(self) -> None:
-        if isinstance(self.initial, Attribute) and (columns := len(self.initial.columns)) > 1:
+        columns = len(self.initial.columns) if isinstance(self.initial, Attribute) else 1
+        if columns > 1:
             self._set_default("dimensions", columns)
             if self.dimensions != columns:
                 raise InputError(
@@ -184,8 +185,10 @@ class Vectors(AgreementModel[VectorsScenario]):
         The coordinates share the random numbers of the rule, so that a party hears the same neighbours in all of them.
         They also share the changes of the links.
         """
-        scenario, network = self.scenario, setting.network
-        initial, lies = self.seed.stream(Purpose.INITIAL), self.seed.stream(Purpose.CONDUCT)
+        scenario = self.scenario
+        network = setting.network
+        initial = self.seed.stream(Purpose.INITIAL)
+        lies = self.seed.stream(Purpose.CONDUCT)
         return [
             replace(
                 setting,
@@ -210,24 +213,27 @@ class Vectors(AgreementModel[VectorsScenario]):
     @property
     def opinions(self) -> NDArray[np.float64]:
         """The current opinions, (n, dimensions)."""
-        return np.stack([self._batch.now(each) for each in self._each], axis=1)
+        return np.stack([self._batch.now(axis) for axis in self._axes], axis=1)
 
     @property
     def mean_quotes(self) -> NDArray[np.float64]:
         """The mean of the opinions that each traitor quoted in the last step, (n, dimensions); NaN means silence."""
-        said, nobody = self._batch.opinions, np.full(self.network.n, np.nan)
-        own = [said.runs == each for each in self._each]
-        return np.stack(
-            [average_quotes(nobody, said.speakers[each], said.quotes[each]) for each in own], axis=1
-        )
+        said = self._batch.opinions
+        nobody = np.full(self.network.n, np.nan)
+        means = []
+        for axis in self._axes:
+            is_on_axis = said.runs == axis
+            means.append(average_quotes(nobody, said.speakers[is_on_axis], said.quotes[is_on_axis]))
+        return np.stack(means, axis=1)
 
     @property
-    def _each(self) -> range:
+    def _axes(self) -> range:
+        """The numbers of the coordinates. Each coordinate is one run of the batch."""
         return range(self.scenario.dimensions)
 
     def holding(self, node: int) -> str:
         """Return a party's opinion as a short text."""
-        return ", ".join(f"{value:.6g}" for value in (self._batch.now(each)[node] for each in self._each))
+        return ", ".join(f"{self._batch.now(axis)[node]:.6g}" for axis in self._axes)
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:
@@ -241,52 +247,53 @@ class Vectors(AgreementModel[VectorsScenario]):
 
     def judge(self) -> list[Judgement]:
         """Judge the four properties. A property holds if it holds in each coordinate."""
-        found = [judge(self._batch.build_account_for_judge(each)) for each in self._each]
-        return [_combine_judgements(each) for each in zip(*found, strict=True)]
+        by_axis = [judge(self._batch.build_account_for_judge(axis)) for axis in self._axes]
+        return [_combine_judgements(judgements) for judgements in zip(*by_axis, strict=True)]
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return self._batch.opinions.padding.cautions
 
     def outcome(self) -> dict[str, Any]:
-        found = [self._batch.outcome(each) for each in self._each]
-        messages = found[0]["messages"]
+        outcomes = [self._batch.outcome(axis) for axis in self._axes]
+        shared = {name: outcomes[0][name] for name in ("nodes", "edges", "messages", "traitor_nodes")}
+        initial = [outcome["initial_disagreement"] for outcome in outcomes]
+        final = [outcome["final_disagreement"] for outcome in outcomes]
+        shifts = [outcome["final_mean"] - outcome["initial_mean"] for outcome in outcomes]
         return {
-            **{name: found[0][name] for name in ("nodes", "edges", "messages", "traitor_nodes")},
-            "bytes": 8 * messages * len(found),
-            **{
-                name: float(np.linalg.norm([each[name] for each in found]))
-                for name in ("initial_disagreement", "final_disagreement")
-            },
-            "final_range": max(each["final_high"] - each["final_low"] for each in found),
-            "shift": float(np.linalg.norm([each["final_mean"] - each["initial_mean"] for each in found])),
+            **shared,
+            "bytes": 8 * shared["messages"] * len(outcomes),
+            "initial_disagreement": float(np.linalg.norm(initial)),
+            "final_disagreement": float(np.linalg.norm(final)),
+            "final_range": max(outcome["final_high"] - outcome["final_low"] for outcome in outcomes),
+            "shift": float(np.linalg.norm(shifts)),
         }
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and range of the honest opinions."""
-        found = [self._batch.step_columns(each) for each in self._each]
+        by_axis = [self._batch.step_columns(axis) for axis in self._axes]
         return {
-            "step": found[0]["step"],
-            "disagreement": np.linalg.norm([each["disagreement"] for each in found], axis=0),
-            "range": np.max([each["range"] for each in found], axis=0),
+            "step": by_axis[0]["step"],
+            "disagreement": np.linalg.norm([columns["disagreement"] for columns in by_axis], axis=0),
+            "range": np.max([columns["range"] for columns in by_axis], axis=0),
         }
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, party, label, role, coordinate and opinion."""
-        found = [self._batch.party_columns(each) for each in self._each]
-        rows = len(found[0]["step"])
+        by_axis = [self._batch.party_columns(axis) for axis in self._axes]
+        rows = len(by_axis[0]["step"])
         # a new column of `Averaging` must not appear here without a declaration
         names = ("step", "party", "label", "role", "opinion")
         return {
-            **{name: np.concatenate([each[name] for each in found]) for name in names},
-            "coordinate": np.repeat(np.arange(len(found)), rows),
+            **{name: np.concatenate([columns[name] for columns in by_axis]) for name in names},
+            "coordinate": np.repeat(np.arange(len(by_axis)), rows),
         }
 
 
 def _combine_judgements(judgements: tuple[Judgement, ...]) -> Judgement:
     """Return the judgement on a property from those on its coordinates: the first of the worst ones."""
     for status in (Status.VIOLATED, Status.INCONCLUSIVE):
-        for each in judgements:
-            if each.status is status:
-                return each
-    tested = [each for each in judgements if not each.vacuous]
+        for judgement in judgements:
+            if judgement.status is status:
+                return judgement
+    tested = [judgement for judgement in judgements if not judgement.vacuous]
     return tested[0] if tested else judgements[0]

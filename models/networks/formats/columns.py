@@ -23,19 +23,23 @@ FRAME: Final = Path("given")
 _SHOWN: Final = 3  # number of rows in a message
 
 
-def _text(given: Any) -> Any:
-    return str(given) if type(given) is int else given
+def _text(value: Any) -> Any:
+    return str(value) if type(value) is int else value
 
 
-def _several(given: Any) -> Any:
-    if given is None:
+def _several(value: Any) -> Any:
+    if value is None:
         return None
-    return tuple(map(_text, given if isinstance(given, list | tuple) else [given]))
+    return tuple(map(_text, value if isinstance(value, list | tuple) else [value]))
+
+
+def _to_weight_column(value: Any) -> Any:
+    return None if isinstance(value, str) and value == "none" else _text(value)
 
 
 Weight = Annotated[
     str | None,
-    BeforeValidator(lambda given: None if isinstance(given, str) and given == "none" else _text(given)),
+    BeforeValidator(_to_weight_column),
     Field(
         description="column or edge attribute with the weights, or the number of a column; none: all weights are 1"
     ),
@@ -79,12 +83,14 @@ class Asked:
     @property
     def ends(self) -> tuple[str, ...]:
         """The columns that the user has named."""
-        return (*([] if self.source is None else [self.source]), *(self.target or ()))
+        sources = () if self.source is None else (self.source,)
+        return (*sources, *(self.target or ()))
 
     def refuse(self, name: object, kind: str) -> None:
         """Raise an InputError if the user has said anything, although the network is of another `kind`."""
-        if given := [key for key, value in vars(self).items() if value is not None]:
-            raise InputError(f"{name}: this is {kind}; leave out {' and '.join(given)}")
+        stated = [key for key, value in vars(self).items() if value is not None]
+        if stated:
+            raise InputError(f"{name}: this is {kind}; leave out {' and '.join(stated)}")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -116,14 +122,17 @@ class Columns:
 
     def called(self, columns: Sequence[int]) -> str:
         """Return the names of columns for a note."""
-        return shorten_text(", ".join(self.name(each) or f"column {each + self.first}" for each in columns))
+        names = [self.name(column) or f"column {column + self.first}" for column in columns]
+        return shorten_text(", ".join(names))
 
     def find(self, name: str) -> int:
         """Return the place of the column that a user means by a name, or by a number from 1."""
         names = [*(self.header or ())]
         for form in (str, str.lower):
-            if form(name) in (forms := [*map(form, names)]):
+            forms = [*map(form, names)]
+            if form(name) in forms:
                 return forms.index(form(name))
+
         number = re.fullmatch(r"(?:column )?([0-9]{1,9})", name)
         if number and 0 <= int(number[1]) - self.first < self.width:
             return int(number[1]) - self.first
@@ -166,8 +175,8 @@ def advice(file: Path, asked: Asked, source: str | int, targets: Sequence[str | 
     ends = {"source": source, "target": targets[0] if len(targets) == 1 else [*targets]}
     if file is FRAME:
         return ", ".join(f"{key}={value!r}" for key, value in ends.items())
-    given = {"path": file.as_posix(), **vars(asked), **ends}
-    words = ", ".join(f"{key}={written(value)}" for key, value in given.items() if value is not None)
+    parameters = {"path": file.as_posix(), **vars(asked), **ends}
+    words = ", ".join(f"{key}={written(value)}" for key, value in parameters.items() if value is not None)
     return f'network="file({words})"'
 
 
@@ -175,6 +184,6 @@ def texts(column: "pd.Series[Any]") -> "pd.Series[Any]":
     """Return the entries of a column as names. Programs write the number 5 as 5.0 if another entry is missing."""
     if column.dtype.kind in "iu" and not column.hasnans:
         return column.astype(str)
-    found = column.astype(str).where(column.notna(), "").astype(str).str.strip()
-    has_numbers = any(map(is_amount, found.iloc[:100])) or is_amount(str(found.max()))
-    return found.str.replace(r"^(-?\d+)\.0+$", r"\1", regex=True) if has_numbers else found
+    names = column.astype(str).where(column.notna(), "").astype(str).str.strip()
+    has_numbers = any(map(is_amount, names.iloc[:100])) or is_amount(str(names.max()))
+    return names.str.replace(r"^(-?\d+)\.0+$", r"\1", regex=True) if has_numbers else names

@@ -50,7 +50,8 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     start = re.search(r"\bdata\s*:", text, re.IGNORECASE)
     if start is None:
         raise InputError(f"{file}: this DL file has no data; write them below a line DATA:")
-    header, data = _header(file, text[: start.start()]), text[start.end() :]
+    header = _header(file, text[: start.start()])
+    data = text[start.end() :]
     if header.format == "fullmatrix":
         return _matrix(file, header, data, weight, directed)
     return _links(file, header, data, text.count("\n", 0, start.end()) + 1).network(weight, directed)
@@ -75,46 +76,47 @@ class _Header:
     def has_two_modes(self) -> bool:
         """Whether the rows and the columns of the matrix are different nodes."""
         rows, columns = (self.labels.get(axis) for axis in ("row", "col"))
-        return (
-            self.format[-1] == "2"
-            or self.rows != self.columns
-            or (rows != columns and bool(rows and columns))
-        )
+        have_different_labels = bool(rows and columns) and rows != columns
+        return self.format[-1] == "2" or self.rows != self.columns or have_different_labels
 
 
 def _header(file: Path, text: str) -> _Header:
-    found = {(one or other).lower(): value.lower() for one, other, value in _SETTING.findall(text)}
-    kind = found.get("format", "fullmatrix")
+    settings = {(one or other).lower(): value.lower() for one, other, value in _SETTING.findall(text)}
+    kind = settings.get("format", "fullmatrix")
     if kind not in _FORMATS:
         raise InputError(
             f"{file}: accord does not read the DL format {kind:.40}; save the data as a fullmatrix"
         )
-    sizes = [found.get(key, found.get("n", "")) for key in ("nr", "nc")] + [found.get("nm", "1")]
+
+    sizes = [settings.get(key, settings.get("n", "")) for key in ("nr", "nc")] + [settings.get("nm", "1")]
     if not all(size.isdecimal() and int(size) > 0 for size in sizes):
         raise InputError(f"{file}: this DL file has no number of nodes; write N=5 in the first line")
     rows, columns, levels = map(int, sizes)
     require_room(str(file), rows + columns, 0)
+
     labels: dict[str, list[str]] = {}
     embedded: set[str] = set()
     parts = _LABELS.split(_SETTING.sub("", text))[1:]
     for name, is_embedded, content in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
-        axis = "level" if (name or "").lower() == "matrix" else (name or "").lower()
-        for each in [axis] if axis else ["row", "col"]:
+        word = (name or "").lower()
+        named_axis = "level" if word == "matrix" else word
+        for axis in [named_axis] if named_axis else ["row", "col"]:
             if is_embedded:
-                embedded.add(each)
+                embedded.add(axis)
             else:
-                size = {"row": rows, "col": columns, "level": levels}[each]
-                labels[each] = _names(file, content, size)
-    return _Header(
-        kind, rows, columns, levels, found.get("diagonal") != "absent", labels, frozenset(embedded)
-    )
+                size = {"row": rows, "col": columns, "level": levels}[axis]
+                labels[axis] = _names(file, content, size)
+
+    has_diagonal = settings.get("diagonal") != "absent"
+    return _Header(kind, rows, columns, levels, has_diagonal, labels, frozenset(embedded))
 
 
 def _names(file: Path, text: str, size: int) -> list[str]:
     """Return the labels in a text. They have one line each if they contain blanks."""
-    for found in (_entries(text), [line.strip(' ,"') for line in text.split("\n") if line.strip(" ,")]):
-        if len(found) == size:
-            return found
+    by_line = [line.strip(' ,"') for line in text.split("\n") if line.strip(" ,")]
+    for labels in (_entries(text), by_line):
+        if len(labels) == size:
+            return labels
     raise InputError(
         f"{file}: {len(_entries(text))} labels for {size} rows or columns; write one label for each"
     )
@@ -131,8 +133,9 @@ def _matrix(file: Path, header: _Header, data: str, weight: str | None, directed
         "col": [str(column + 1) for column in range(header.columns)],
         **header.labels,
     }
-    width = header.columns - (not header.has_diagonal)
+    width = header.columns if header.has_diagonal else header.columns - 1
     entries = data.replace(",", " ").split()
+
     if header.embedded:
         entries = _entries(data)
         if "col" in header.embedded:
@@ -141,17 +144,20 @@ def _matrix(file: Path, header: _Header, data: str, weight: str | None, directed
             labels["row"] = entries[:: width + 1]
             del entries[:: width + 1]
     try:
-        found = np.array(entries, dtype=np.float64).reshape(header.levels, header.rows, width)
+        matrices = np.array(entries, dtype=np.float64).reshape(header.levels, header.rows, width)
     except ValueError:
         raise InputError(
             f"{file}: by its first lines, this DL file has {header.levels * header.rows} rows with {width} numbers, "
             "but the data differ; correct one of them"
         ) from None
+
     level, notes = _level(file, header, weight)
-    matrix, weight = found[level], weight and "weight"
+    matrix = matrices[level]
+    weight = weight and "weight"
     if not header.has_diagonal:
         matrix = np.zeros((header.rows, header.columns))
-        matrix[~np.eye(header.rows, dtype=np.bool_)] = found[level].ravel()
+        matrix[~np.eye(header.rows, dtype=np.bool_)] = matrices[level].ravel()
+
     if not header.has_two_modes:
         return of_matrix(file, matrix, weight, directed, labels=tuple(labels["row"]), notes=notes)
     links: Any = csr_array(matrix)
@@ -181,15 +187,17 @@ def _links(file: Path, header: _Header, data: str, first_line: int) -> Edges:
             links.append((first, others[0], others[1] if len(others) > 1 else "1", line))
         else:
             links += [(first, other, "1", line) for other in others]
+
     sources, targets, weights, lines = zip(*links, strict=True) if links else ((),) * 4
     if header.has_two_modes:
         heads, names = _number_ends(file, header, "row", sources, lines)
         tails, others = _number_ends(file, header, "col", targets, lines)
-        tails, names = tails + header.rows, [*names, *others]
+        tails = tails + header.rows
+        names = [*names, *others]
     else:
         ends = [end for pair in zip(sources, targets, strict=True) for end in pair]
-        found, names = _number_ends(file, header, "row", ends, [line for line in lines for _ in range(2)])
-        heads, tails = found.reshape(-1, 2).T
+        nodes, names = _number_ends(file, header, "row", ends, [line for line in lines for _ in range(2)])
+        heads, tails = nodes.reshape(-1, 2).T
     return Edges(
         file=file,
         n=len(names),
@@ -210,13 +218,19 @@ def _number_ends(
     labels = header.labels.get(axis, [])
     if axis in header.embedded:
         places = {label: place for place, label in enumerate(labels)}
-        found = [places.setdefault(end, len(places)) for end in ends]
+        nodes = [places.setdefault(end, len(places)) for end in ends]
         labels = [*places]
     else:
-        found = [int(end) - 1 if end.isdecimal() and len(end) < 18 else -1 for end in ends]
-    wrong = next((place for place, number in enumerate(found) if not 0 <= number < size), None)
+        nodes = [_to_node(end) for end in ends]
+
+    wrong = next((place for place, number in enumerate(nodes) if not 0 <= number < size), None)
     if wrong is not None:
         raise InputError(
             f"{file}, line {lines[wrong]}: {ends[wrong]!r:.80} is not one of the {size} nodes; correct it"
         )
-    return np.array(found, dtype=np.int64), [*labels, *map(str, range(len(labels) + 1, size + 1))]
+    return np.array(nodes, dtype=np.int64), [*labels, *map(str, range(len(labels) + 1, size + 1))]
+
+
+def _to_node(end: str) -> int:
+    """Return the node that a file means by a number from 1; -1 if the text is no such number."""
+    return int(end) - 1 if end.isdecimal() and len(end) < 18 else -1

@@ -110,9 +110,11 @@ class Edges:
             notes.append(f"weights from `{chosen}`")
         if weight is not None:
             notes.extend(self.unused(chosen))
+
         arcs = np.broadcast_to(self.arcs, self.sources.shape)
         sources, targets = self.sources, self.targets
-        if is_default := directed is None:
+        is_default = directed is None
+        if directed is None:
             directed = bool(arcs.any())
             if directed and not arcs.all():
                 both = ~arcs
@@ -124,7 +126,9 @@ class Edges:
                 notes.append(f"{count(int(both.sum()), 'undirected edge')} read as two arcs each")
         elif not directed and arcs.any():
             notes.append(arcs_as_edges(int(arcs.sum())))
-        if is_default and not directed and values is not None and _lists_both_ways(sources, targets, values):
+
+        is_undirected_file = is_default and not directed
+        if is_undirected_file and values is not None and _lists_both_ways(sources, targets, values):
             notes.append(
                 "weights doubled, because each link is listed both ways (directed=true and link-delay keep them)"
             )
@@ -145,20 +149,22 @@ class Edges:
 
     def unused(self, chosen: str | None) -> tuple[str, ...]:
         """Return the note that names all other columns than the chosen one, if there are any."""
-        unused = [
-            f"{name:.40} (times)" if name in self.times else f"{name:.40}"
-            for name in self.columns
-            if name != chosen and name.lower() not in ("id", "label")  # the number and the name of the edge
-        ]
+        # The columns id and label have the number and the name of the edge.
+        data = [name for name in self.columns if name.lower() not in ("id", "label")]
+        others = [name for name in data if name != chosen]
+        unused = [f"{name:.40} (times)" if name in self.times else f"{name:.40}" for name in others]
         more = f" and {len(unused) - _SHOWN} more" if len(unused) > _SHOWN else ""
         return (f"columns not used: {', '.join(unused[:_SHOWN])}{more}",) if unused else ()
 
     def weight_column(self, weight: str) -> str | None:
         """Return the name of the column with the weights; None if the edges have no weights."""
         names = {re.sub(r"[\W_]|^edge", "", name.lower()): name for name in reversed([*self.columns])}
-        for each in (weight, self.numbers.get(weight, f"column {weight}")):
-            if each in self.columns or each.lower() in names:
-                return each if each in self.columns else names[each.lower()]
+        for candidate in (weight, self.numbers.get(weight, f"column {weight}")):
+            if candidate in self.columns:
+                return candidate
+            if candidate.lower() in names:
+                return names[candidate.lower()]
+
         if weight != "weight":
             known = ", ".join(f"{name:.40}" for name in self.columns) or "none"
             raise InputError(
@@ -169,7 +175,7 @@ class Edges:
             return self.weights
         if "value" in names and not has_numbers(self.columns[names["value"]]):
             del names["value"]  # it describes the edge in words
-        return next((names[each] for each in WEIGHTS if each in names), None)
+        return next((names[usual] for usual in WEIGHTS if usual in names), None)
 
     def _numbers(self, column: str) -> NDArray[np.float64]:
         """Return the weights in a column, or raise an error that names the first wrong one and its line."""
@@ -206,16 +212,20 @@ def of_matrix(
         )
     asked = asked or Asked()
     Asked(nobody=asked.nobody).refuse(file, "a matrix")
+
     if asked.where is not None:
-        links, names = coo_array(matrix), labels or range(max(matrix.shape))
+        links = coo_array(matrix)
+        names = labels or range(max(matrix.shape))
         rows = [
             [str(names[u]), str(names[v]), f"{w:.16e}"]
             for u, v, w in zip(*links.coords, links.data, strict=True)
         ]
         kept, _, note = choose(file, ("source", "target", "weight"), rows, asked.where)
         links.data = np.where(np.isin(np.arange(len(rows)), [*kept]), links.data, 0)
-        matrix, notes = links.tocsr(), (*notes, note.replace(" rows ", " entries ", 1))
+        matrix = links.tocsr()
+        notes = (*notes, note.replace(" rows ", " entries ", 1))
         matrix.eliminate_zeros()
+
     if directed is None:
         directed = not _is_symmetric(matrix)
     network = Network.from_adjacency(matrix, name=str(file), directed=directed)
@@ -242,7 +252,10 @@ def _is_symmetric(matrix: Any) -> bool:
     if matrix.ndim != 2 or matrix.shape[0] != matrix.shape[1] or matrix.dtype.kind not in "biuf":
         return True  # `Network.from_adjacency` explains the mistake
     entries: Any = csr_array(matrix, dtype=np.float64)
-    return not (abs(entries - entries.T) > 1e-12 * abs(entries).max()).nnz if entries.nnz else True
+    if not entries.nnz:
+        return True
+    differences = abs(entries - entries.T) > 1e-12 * abs(entries).max()
+    return not differences.nnz
 
 
 def _unless_ids(labels: Sequence[str] | None) -> Sequence[str] | None:
@@ -263,11 +276,13 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
 
     if isinstance(values, list) and set(map(type, values)) - {type(None)} == {str}:
         # Most lists have only plain numbers. To read them all is faster than to find the different ones first.
-        entries, numbers = np.array(values, dtype=object), np.ones(len(values))
-        given = np.not_equal(entries, np.array(None))
-        numbers[given] = pd.to_numeric(entries[given], errors="coerce")
+        entries = np.array(values, dtype=object)
+        numbers = np.ones(len(values))
+        is_present = np.not_equal(entries, np.array(None))
+        numbers[is_present] = pd.to_numeric(entries[is_present], errors="coerce")
         if not np.isnan(numbers).any():
             return numbers
+
     series: pd.Series[Any] = pd.Series(values)
     if pd.api.types.is_numeric_dtype(series):
         return series.to_numpy(dtype=np.float64)
@@ -287,7 +302,11 @@ def has_numbers(values: Any) -> bool:
     if pd.api.types.is_numeric_dtype(series):
         return len(series) > 0
     texts = map(str, series.dropna().unique())
-    return any((is_amount(text) and not currency_of(text)) or text.lower() in _SPECIAL for text in texts)
+    return any(map(_is_number, texts))
+
+
+def _is_number(text: str) -> bool:
+    return (is_amount(text) and not currency_of(text)) or text.lower() in _SPECIAL
 
 
 def _entry(values: Any, edge: int) -> str:
