@@ -46,15 +46,18 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, 
     """
     if columns.asked.ends:
         return _find_named_ends(columns, guess), ()
+
     is_named = columns.header is not None and known_ends(columns.header) is not None
-    if columns.width == 2 or (is_named and not (columns.is_in_comment and max(guess) > 1)):
+    could_be_sentence = columns.is_in_comment and max(guess) > 1
+    if columns.width == 2 or (is_named and not could_be_sentence):
         return (guess[0], guess[1:]), ()
+
     evidence = _Evidence(columns)
-    if is_named:  # a comment such as "edges from to" need not name the columns
-        is_sentence = columns.name(0).lower() in ("edges", "links", "arcs") or (
-            not evidence.is_other(0) and evidence.shared(0, 1) > max(evidence.shared(*guess), _SHARED)
-        )
-        return ((0, (1,)) if is_sentence else (guess[0], guess[1:])), ()
+    if is_named:
+        if _is_sentence(columns, evidence, guess):
+            return (0, (1,)), ()
+        return (guess[0], guess[1:]), ()
+
     traders = find_traders(columns)
     if traders is None:
         return _infer_ends(columns, evidence, guess)
@@ -63,6 +66,13 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, 
         if _have_same_links(columns, (source, *targets), traders):
             return (source, targets), notes
     return (traders[0], traders[1:]), (f"{TRADERS_AS_ENDS} in {columns.called(traders)}",)
+
+
+def _is_sentence(columns: Columns, evidence: "_Evidence", guess: tuple[int, int]) -> bool:
+    """Return whether the header is a comment such as "edges from to", whose words do not name the columns."""
+    if columns.name(0).lower() in ("edges", "links", "arcs"):
+        return True
+    return not evidence.is_other(0) and evidence.shared(0, 1) > max(evidence.shared(*guess), _SHARED)
 
 
 def find_traders(columns: Columns) -> tuple[int, int] | None:
@@ -90,8 +100,9 @@ def _infer_ends(
     columns: Columns, evidence: "_Evidence", guess: tuple[int, int]
 ) -> tuple[Ends, tuple[str, ...]]:
     """Return the columns with the ends of links as the entries suggest them, and notes."""
-    if (found := neighbours.columns_of(columns, has_index=guess == (1, 2))) is not None:
-        return found, ()
+    lists = neighbours.columns_of(columns, has_index=guess == (1, 2))
+    if lists is not None:
+        return lists, ()
     (source, target), notes = _weigh_evidence(columns, evidence, guess)
     if (source, target) != guess:
         notes = (f"ends of links in {columns.called((source, target))}", *notes)
@@ -103,16 +114,19 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
     asked = columns.asked
     targets = [*map(columns.find, asked.target or ())]
     source = None if asked.source is None else columns.find(asked.source)
-    named = [*targets, *([] if source is None else [source])]
+    named = targets if source is None else [*targets, source]
     if len({*named}) < len(named):
         raise InputError(f"{columns.file}: source and target name a column twice; name each column once")
     if source is not None and targets:
         return source, (*targets,)
-    free = [each for each in range(columns.width) if each not in named]
-    free = [each for each in free if columns.name(each).lower() not in WEIGHTS] or free
+
+    free = [column for column in range(columns.width) if column not in named]
+    without_weights = [column for column in free if columns.name(column).lower() not in WEIGHTS]
+    free = without_weights or free
     if not free:
         raise InputError(f"{columns.file}: target names all columns; leave out the column with the sources")
-    usual = guess[source is not None]
+
+    usual = guess[0] if source is None else guess[1]
     is_named = columns.header is not None and known_ends(columns.header) is not None and usual in free
     other = usual if is_named else free[0]
     ends = (other, (*targets,)) if source is None else (source, (other,))
@@ -156,7 +170,7 @@ class _Evidence:
 
     def is_spread(self, column: int) -> bool:
         """Return whether a column has no numbers, or numbers with large gaps. The ids of nodes have few gaps."""
-        numbers = [number for name in self.names(column) if (number := number_in(name)) is not None]
+        numbers = [number for number in map(number_in, self.names(column)) if number is not None]
         return not numbers or max(numbers) - min(numbers) >= 3 * len(numbers)
 
     def counts_rows(self, column: int) -> bool:
@@ -176,11 +190,15 @@ class _Evidence:
             return True
         if not all(entry.isascii() and entry.isdecimal() and len(entry) < 19 for entry in entries):
             values = [number_in(entry) for entry in entries[:50]]
-            return None not in values and any(value % 1 for value in values if value)
+            if None in values:
+                return False
+            return any(value % 1 for value in values if value)
+
         numbers = np.array(entries, dtype=np.int64)
         steps = np.diff(numbers)
         is_clock = (steps >= 0).all() and np.gcd.reduce(steps, initial=0) >= 5
-        return bool(is_clock or (numbers.min() >= 1800 and numbers.max() <= 2100))
+        are_years = numbers.min() >= 1800 and numbers.max() <= 2100
+        return bool(is_clock or are_years)
 
 
 def _weigh_evidence(
@@ -189,73 +207,89 @@ def _weigh_evidence(
     """Return the two columns that the evidence supports, and notes."""
     if max(guess) >= evidence.width:
         return guess, ()
-    own = evidence.shared(*guess)
+    shared_by_guess = evidence.shared(*guess)
     if guess == (1, 2) and plain(columns.name(0)) == "id" and not evidence.loops(0, 1):
         # the id can be that of a respondent
-        if names_friends(columns.name(1)) and evidence.shared(0, 1) > own:
+        if names_friends(columns.name(1)) and evidence.shared(0, 1) > shared_by_guess:
             return (0, 1), ()
-        if evidence.shared(0, 1) >= max(0.5, 3 * own):
+        if evidence.shared(0, 1) >= max(0.5, 3 * shared_by_guess):
             raise _doubt(columns, (0, 1), guess)
-    suspects = [each for each in guess if evidence.is_other(each)]
-    free = [
-        each
-        for each in range(evidence.width)
-        if evidence.names(each)
-        and not evidence.is_named_other(each)
-        and (each in guess or not evidence.counts_rows(each))
-    ]
+
+    # Look for a pair of columns that shares more names than the guess.
+    suspects = [column for column in guess if evidence.is_other(column)]
+    free = [column for column in range(evidence.width) if _could_have_ends(evidence, column, guess)]
     for pair in combinations(free, 2):
-        if pair != guess and (verdict := _rival(columns, evidence, guess, pair, suspects)):
-            if verdict == "doubtful":
-                raise _doubt(columns, pair, guess)
+        verdict = None if pair == guess else _rival(columns, evidence, guess, pair, suspects)
+        if verdict == "doubtful":
+            raise _doubt(columns, pair, guess)
+        if verdict == "better":
+            return pair, ()
+        if verdict == "possible":
             note = f"the ends of links could also be in {columns.called(pair)}; source= and target= choose"
-            return (pair, ()) if verdict == "better" else (guess, (note,))
-    free = [each for each in free if each not in suspects]
-    if not suspects or own >= _SHARED or len(free) < 2:
+            return guess, (note,)
+
+    # Without such a pair, the guess is still wrong if one of its columns has times or measured values.
+    free = [column for column in free if column not in suspects]
+    if not suspects or shared_by_guess >= _SHARED or len(free) < 2:
         return guess, ()
-    pair, is_named = (free[0], free[1]), any(map(evidence.is_named_other, suspects))
+    pair = free[0], free[1]
+    is_named = any(map(evidence.is_named_other, suspects))
     kinds = {*map(evidence.has_numbers, pair)}
     if is_named and len(free) == 2 and (len(kinds) == 1 or is_measure(columns.name(suspects[0]))):
         return pair, ()
-    if is_named or (kinds == {False} and not own):
+    if is_named or (kinds == {False} and not shared_by_guess):
         raise _doubt(columns, pair, guess)
     return guess, ()
+
+
+def _could_have_ends(evidence: _Evidence, column: int, guess: tuple[int, int]) -> bool:
+    """Return whether a column has names, and neither its header nor its entries show another meaning."""
+    if not evidence.names(column) or evidence.is_named_other(column):
+        return False
+    return column in guess or not evidence.counts_rows(column)
 
 
 def _rival(
     columns: Columns, evidence: _Evidence, guess: tuple[int, int], pair: tuple[int, int], suspects: list[int]
 ) -> str | None:
     """Return whether two columns are "better" than the guess, "doubtful" or "possible"; None if they are not."""
-    own, shared = evidence.shared(*guess), evidence.shared(*pair)
-    if shared <= 1.5 * own:
+    shared_by_guess = evidence.shared(*guess)
+    shared = evidence.shared(*pair)
+    if shared <= 1.5 * shared_by_guess:
         return None
-    dropped = [each for each in guess if each not in pair]
+
+    dropped = [column for column in guess if column not in pair]
+    unsuspected = [column for column in dropped if column not in suspects]
     has_words = not any(map(evidence.has_numbers, pair))
     is_adjacent = pair[1] == pair[0] + 1
     if all(map(evidence.is_named_other, dropped)):
         return "better"
-    if has_words and all(each in suspects or evidence.has_numbers(each) for each in dropped):
+    if has_words and all(map(evidence.has_numbers, unsuspected)):
         # in "1 2 red blue", the words can describe the two ends
-        is_plain = len(dropped) == 1 or (not own and bool(suspects))
+        is_plain = len(dropped) == 1 or (not shared_by_guess and bool(suspects))
         return "better" if is_plain else None
+
     is_strong = evidence.avoid_loops(*pair)
-    if shared < _SHARED or evidence.loops(*pair) > _LOOPS or not (is_strong or shared >= 3 * own):
+    is_convincing = is_strong or shared >= 3 * shared_by_guess
+    if shared < _SHARED or evidence.loops(*pair) > _LOOPS or not is_convincing:
         return None
-    if is_adjacent and all(
-        each in suspects or (is_strong and evidence.counts_rows(each)) for each in dropped
-    ):
+    drops_only_indices = is_strong and all(map(evidence.counts_rows, unsuspected))
+    if is_adjacent and (not unsuspected or drops_only_indices):
         return "better"
     if len(dropped) > 1 or not (is_adjacent or has_words or is_strong):
         return None
-    is_apart = not own and not evidence.loops(*pair)
-    common = evidence.names(pair[0]) & evidence.names(pair[1])
-    if is_strong or (is_apart and (has_words or (len(common) > 1 and evidence.is_spread(dropped[0])))):
+    if is_strong:
         return "doubtful"
-    return "possible" if is_apart and is_adjacent and len(common) > 1 else None
+
+    if shared_by_guess or evidence.loops(*pair):
+        return None
+    share_several = len(evidence.names(pair[0]) & evidence.names(pair[1])) > 1
+    if has_words or (share_several and evidence.is_spread(dropped[0])):
+        return "doubtful"
+    return "possible" if is_adjacent and share_several else None
 
 
 def _doubt(columns: Columns, *pairs: tuple[int, int]) -> InputError:
-    reason = (
-        f"the ends of the links could be in ({columns.called(pairs[0])}) or in ({columns.called(pairs[1])})"
-    )
+    one, other = map(columns.called, pairs[:2])
+    reason = f"the ends of the links could be in ({one}) or in ({other})"
     return columns.doubt(reason, *((source, [target]) for source, target in pairs))

@@ -60,32 +60,39 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
     holes: list[tuple[int, int, str]] = []  # the start, the end and the pattern of each
 
     def hole(start: int, end: int, pattern: str) -> Hole:
-        made = Hole("…")
-        made.number = len(holes)
+        new_hole = Hole("…")
+        new_hole.number = len(holes)
         holes.append((start, end, pattern))
-        return made
+        return new_hole
 
-    end, depth = position, 0
+    end = position
+    depth = 0
     while depth > 0 or not events:
         tag = _TAG.match(text, end, position + _LONGEST)
-        if tag is None or (name := tag["name"].rpartition(":")[2]) not in known:
+        if tag is None:
             return None
+        name = tag["name"].rpartition(":")[2]
+        if name not in known:
+            return None
+
         content = ""
         if tag["text"].strip(" \t\n"):
             has_only_text = tag["closing"] and events and isinstance(events[-1][1], dict)
             if not (has_only_text and re.fullmatch(_TEXT, tag["text"])):
                 return None
             content = hole(*tag.span("text"), _TEXT)
+
         if not tag["closing"]:
             if events and name in ("node", "edge"):  # a form stands for a single record
                 return None
             attributes = {}
-            for each in _ATTRIBUTE.finditer(text, *tag.span("attributes")):
-                key, quote, value = each[1], each[2][0], each[2][1:-1]
-                is_fixed = key in known[name] or not value
-                attributes[key] = (
-                    value if is_fixed else hole(each.start(2) + 1, each.end() - 1, _VALUES[quote])
-                )
+            for match in _ATTRIBUTE.finditer(text, *tag.span("attributes")):
+                key, quoted = match[1], match[2]
+                value = quoted[1:-1]
+                if key in known[name] or not value:
+                    attributes[key] = value
+                else:
+                    attributes[key] = hole(match.start(2) + 1, match.end() - 1, _VALUES[quoted[0]])
             events.append((name, attributes))
             depth += 1
         if tag["closing"] or tag["empty"]:
@@ -94,9 +101,12 @@ def form_at(text: str, position: int, known: Mapping[str, Collection[str]]) -> F
         end = tag.end()
     if not holes:
         return None
-    pattern, done = "", position
+
+    pattern = ""
+    done = position
     for start, stop, values in holes:
-        pattern, done = pattern + re.escape(text[done:start]) + values, stop
-    before = text.count("\n", position, text.index("<", position))
+        pattern += re.escape(text[done:start]) + values
+        done = stop
     pattern += re.escape(text[done:end])
+    before = text.count("\n", position, text.index("<", position))
     return Form(pattern, len(holes), tuple(events), before, text.count("\n", position, end))

@@ -40,37 +40,56 @@ _COUNTED: Final = 20  # from this number of rows on, the numbers 1, 2, 3, ... ar
 
 def further(columns: Columns, ends: Collection[int]) -> dict[str, Any]:
     """Return what the other columns say about weights, times and directions, as arguments of `Edges`."""
-    found: dict[str, Any] = {}
+    by_name, numbers = _collect_columns(columns, ends)
+    data: dict[str, Any] = {"columns": by_name, "numbers": numbers}
+
+    for name in [name for name in by_name if plain(name) == "type"]:
+        kinds = by_name[name].astype(str).str.lower()
+        if kinds.isin(["directed", "undirected"]).any():
+            is_known = kinds.isin(["directed", "undirected", ""])
+            if not is_known.all():
+                wrong = by_name[name][int(np.argmin(is_known))]
+                raise InputError(
+                    f"{columns.file}: {name} is {quote_value(wrong)}; write directed or undirected"
+                )
+            data["arcs"] = (kinds == "directed").to_numpy()
+            del by_name[name]
+
+    names_weights = any(plain(name) in WEIGHTS for name in by_name)
+    if columns.header is None or (columns.is_in_comment and not names_weights):
+        times = frozenset(filter(lambda name: is_time(name) or _are_times(by_name[name]), by_name))
+        # a column before the ends has times or the numbers of the rows
+        later = [name for place, name in numbers.items() if int(place) > min(ends)]
+        data["times"] = times
+        data["weights"] = _find_weights(by_name, [name for name in later if name not in times])
+    return data
+
+
+def _collect_columns(columns: Columns, ends: Collection[int]) -> tuple[dict[str, Any], dict[str, str]]:
+    """Return the columns that have data of the edges by their names, and these names by the columns' numbers."""
+    by_name: dict[str, Any] = {}
     numbers: dict[str, str] = {}
     for place, (_, column) in enumerate(columns.table.items()):
         name = columns.name(place)
-        is_index = place == 0 and columns.header and column.dtype == np.int64
-        if place in ends or (not name and is_index) or (name.lower() not in WEIGHTS and _is_empty(column)):
+        is_index = place == 0 and columns.header and column.dtype == np.int64 and not name
+        if place in ends or is_index or (name.lower() not in WEIGHTS and _is_empty(column)):
             continue
+
         number = str(place + columns.first)
         name = name or f"column {number}"
-        numbers[number] = name = f"{name} (column {number})" if name in found else name
-        found[name] = column
-    data: dict[str, Any] = {"columns": found, "numbers": numbers}
-    for name in [name for name in found if plain(name) == "type"]:
-        kinds = found[name].astype(str).str.lower()
-        if kinds.isin(["directed", "undirected"]).any():
-            if not (known := kinds.isin(["directed", "undirected", ""])).all():
-                raise InputError(
-                    f"{columns.file}: {name} is {quote_value(found[name][int(np.argmin(known))])}; write directed or "
-                    "undirected"
-                )
-            data["arcs"] = (kinds == "directed").to_numpy()
-            del found[name]
-    if columns.header is None or (
-        columns.is_in_comment and not any(plain(each) in WEIGHTS for each in found)
-    ):
-        data["times"] = frozenset(name for name in found if is_time(name) or _are_times(found[name]))
-        # a column before the ends has times or the numbers of the rows
-        later = [name for place, name in numbers.items() if int(place) > min(ends) and name in found]
-        free = (name for name in later if name not in data["times"] and not _are_ids(name, found[name]))
-        data["weights"] = next((name for name in free if has_numbers(found[name])), None)
-    return data
+        if name in by_name:
+            name = f"{name} (column {number})"
+        numbers[number] = name
+        by_name[name] = column
+    return by_name, numbers
+
+
+def _find_weights(by_name: Mapping[str, Any], candidates: Sequence[str]) -> str | None:
+    """Return the first of some columns that has other numbers than the ids of the edges; None if there is none."""
+    for name in candidates:
+        if name in by_name and not _are_ids(name, by_name[name]) and has_numbers(by_name[name]):
+            return name
+    return None
 
 
 def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
@@ -81,17 +100,25 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     """
     chosen = edges.weight_column(weight or "weight")
     candidates = edges.columns if chosen is None else {chosen: edges.columns[chosen]}
-    values = {name: found for name, column in candidates.items() if (found := _ties(column)) is not None}
+    values = {}
+    for name, column in candidates.items():
+        numbers = _ties(column)
+        if numbers is not None:
+            values[name] = numbers
+
     binary = [name for name in values if np.isin(values[name], (0, 1)).all()]
     is_asked = weight not in (None, "weight")
-    ties = [name for name in binary if is_asked or _TIES.fullmatch(re.sub(r"[\W_]", "", name.lower()))]
-    if not ties and (values if chosen else weight and edges.columns) and _has_all_pairs(edges):
+    ties = binary if is_asked else list(filter(_names_ties, binary))
+    could_have_ties = bool(values) if chosen else bool(weight and edges.columns)
+    if not ties and could_have_ties and _has_all_pairs(edges):
         friends = [name for name in binary if names_friends(name)]
         ties = [chosen] if chosen else friends or binary
-        others = [name for name in edges.columns if not (is_time(name) or _IDS.fullmatch(name.lower()))]
+        others = list(filter(_could_describe_links, edges.columns))
         has_strengths = any(name not in binary and has_numbers(edges.columns[name]) for name in others)
-        if others and not (chosen or friends) and (has_strengths or not binary):
+        has_no_sure_ties = not chosen and not friends
+        if others and has_no_sure_ties and (has_strengths or not binary):
             return _with_all_pairs(edges, others), weight
+
     if len(ties) > 1 and weight:
         raise InputError(
             f"{edges.file}: the columns {', '.join(ties):.80} have 0 or 1 for each pair; choose the column that says "
@@ -100,12 +127,14 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
         )
     if len(ties) != 1 or values[ties[0]].min() < 0:
         return edges, weight
+
     (name,) = ties
     kept = np.flatnonzero(values[name])
     columns = {
         key: values[name][kept] if key == name else column.iloc[kept] for key, column in edges.columns.items()
     }
     dropped = f"{count(len(edges.sources) - len(kept), 'pair')} without a link in `{name}`"
+    unused = edges.unused(name) if weight and name in binary else ()
     linked = replace(
         edges,
         sources=edges.sources[kept],
@@ -113,10 +142,19 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
         arcs=edges.arcs if isinstance(edges.arcs, bool) else edges.arcs[kept],
         columns=columns,
         weights=name,
-        notes=(*edges.notes, dropped, *(edges.unused(name) if weight and name in binary else ())),
+        notes=(*edges.notes, dropped, *unused),
         place=lambda edge: edges.place(int(kept[edge])),
     )
     return linked, None if name in binary else weight
+
+
+def _names_ties(name: str) -> bool:
+    return _TIES.fullmatch(re.sub(r"[\W_]", "", name.lower())) is not None
+
+
+def _could_describe_links(name: str) -> bool:
+    """Return whether the name of a column stands neither for times nor for ids."""
+    return not is_time(name) and not _IDS.fullmatch(name.lower())
 
 
 def _with_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
@@ -124,9 +162,12 @@ def _with_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
     is_pair = edges.sources != edges.targets
     values = {name: _strengths(edges.columns[name])[is_pair] for name in unused}
     name = max(values, key=lambda name: (~(values[name] > 0)).sum())
-    column, zeros, gaps = edges.columns[name], (values[name] == 0).sum(), np.isnan(values[name]).sum()
+    column = edges.columns[name]
+    zeros = (values[name] == 0).sum()
+    gaps = np.isnan(values[name]).sum()
     if (values[name] > 0).all() or gaps == is_pair.sum():
         return edges
+
     if (values[name] >= 0).all():
         kept = "with 1" if values[name].max() == 1 else "without 0"
         fix = f"weight={_key(name, edges.numbers)} links only those {kept}"
@@ -134,7 +175,9 @@ def _with_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
         mark = max(texts(column))
         test = "> 0" if has_numbers(column) or mark.lower() == "true" else f"== {mark!r}"
         fix = f'where="{in_condition(name)} {test}" keeps only the links'
-    if 5 * (zeros + gaps) >= is_pair.sum() and (zeros + gaps > 2 or (zeros and len(edges.columns) == 1)):
+
+    only_column_has_zeros = zeros and len(edges.columns) == 1
+    if 5 * (zeros + gaps) >= is_pair.sum() and (zeros + gaps > 2 or only_column_has_zeros):
         raise InputError(
             f"{edges.file}: read as {count(edges.n, 'node')} with links in all {is_pair.sum()} rows, but the unused "
             f"column {quote_value(name)} has {'0 or nothing' if gaps else 0} in {zeros + gaps} of them; {fix}, and "
@@ -148,13 +191,16 @@ def _strengths(column: "pd.Series[Any]") -> NDArray[np.float64]:
     if column.dtype.kind in "biuf":
         return column.to_numpy(dtype=np.float64, na_value=np.nan)
     words = texts(column).str.lower().replace(_TRUTHS | {"x": "1"})
-    numbers, is_empty = as_numbers(words), words.map(is_missing).to_numpy()
+    numbers = as_numbers(words)
+    is_empty = words.map(is_missing).to_numpy()
     return np.ones(len(column)) if np.isnan(numbers[~is_empty]).any() else numbers
 
 
 def _key(name: str, numbers: Mapping[str, str]) -> str:
     """Return the name of a column if it is easy to type, and otherwise its number."""
-    return name if name.isidentifier() else next(key for key, each in numbers.items() if each == name)
+    if name.isidentifier():
+        return name
+    return next(number for number, column in numbers.items() if column == name)
 
 
 def _ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:

@@ -70,19 +70,19 @@ class _Reader:
                 self.defaults[self._kind][self._title] = attributes["default"]
         elif name in ("node", "edge"):
             needed = ("id",) if name == "node" else ("source", "target")
-            missing = next((each for each in needed if each not in attributes), None)
+            missing = next((key for key in needed if key not in attributes), None)
             if missing:
                 raise self.records.error(line, f"the {name} has no {missing}; add it")
-            found = {"label": attributes.get("label")}
             if name == "edge":
-                found = {"weight": attributes.get("weight", attributes.get("cardinal"))}
-            given = {key: text for key, text in found.items() if text}
-            self._open.append((name, attributes, line, given))
+                title, text = "weight", attributes.get("weight", attributes.get("cardinal"))
+            else:
+                title, text = "label", attributes.get("label")
+            self._open.append((name, attributes, line, {title: text} if text else {}))
         elif name == "attvalue" and self._open:
-            kind, _, _, data = self._open[-1]
+            kind, open_attributes, _, data = self._open[-1]
             key = attributes.get("for", attributes.get("id", ""))
             title = self._titles[kind].get(key, key)
-            if attributes.get("value") and title not in self._open[-1][1]:
+            if attributes.get("value") and title not in open_attributes:
                 data[title] = attributes["value"]
 
     def end(self, name: str, text: str, line: int) -> None:

@@ -107,6 +107,7 @@ class GraphRecords:
         """
         if not self._nodes:
             raise InputError(f"{self.file}: the file has no nodes; add at least one")
+
         places = self._mentions.numbered()
         positions = np.array(self._positions, dtype=np.int64)
         ends = np.delete(places, positions).reshape(-1, 2).T
@@ -119,15 +120,18 @@ class GraphRecords:
                 self._lines[int(np.argmax((ends == place).any(axis=0)))],
                 f"the edge has the node {key!r:.80}, which the file does not list; add this node",
             )
+
         if self._groups:
             kept = np.ones(len(nodes), dtype=np.bool_)
             kept[places[self._groups]] = False
             kept[ends] = True
-            nodes, ends = nodes[kept], (np.cumsum(kept) - 1)[ends]
+            nodes = nodes[kept]
+            ends = (np.cumsum(kept) - 1)[ends]
+
         m = ends.shape[1]
         columns = {name: column + [None] * (m - len(column)) for name, column in self._columns.items()}
         for name, default in (defaults or {}).items():
-            columns[name] = [default if each is None else each for each in columns.get(name, [None] * m)]
+            columns[name] = [default if text is None else text for text in columns.get(name, [None] * m)]
         labels, attributes = self._named(nodes.tolist())
         return Edges(
             file=self.file,
@@ -147,15 +151,16 @@ class GraphRecords:
         labels = list(map(list(self._nodes).__getitem__, nodes))
         records = list(map(list(self._nodes.values()).__getitem__, nodes))
         attributes = dict.fromkeys(chain.from_iterable(records))
-        found = {name.lower(): name for name in reversed(attributes)}
-        named = [found[each] for each in ("label", "name") if each in found]
-        for each in reversed(named):
-            labels = [data.get(each) or label for data, label in zip(records, labels, strict=True)]
-        others = {
-            name: tuple(typed(data[name]) if name in data else None for data in records)
-            for name in attributes
-            if name not in named[:1]
-        }
+
+        by_lower_case = {name.lower(): name for name in reversed(attributes)}
+        naming = [by_lower_case[name] for name in ("label", "name") if name in by_lower_case]
+        for name in reversed(naming):
+            labels = [data.get(name) or label for data, label in zip(records, labels, strict=True)]
+
+        others = {}
+        for name in attributes:
+            if name not in naming[:1]:
+                others[name] = tuple(typed(data[name]) if name in data else None for data in records)
         return tuple(labels), others
 
 

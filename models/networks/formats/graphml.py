@@ -58,14 +58,11 @@ class _Reader:
             self._arcs.append(attributes.get("edgedefault") == "directed")
         elif name in ("node", "edge"):
             needed = ("id",) if name == "node" else ("source", "target")
-            missing = next((each for each in needed if each not in attributes), None)
-            if missing or not self._arcs:
-                reason = (
-                    f"the {name} has no {missing}; add it"
-                    if missing
-                    else f"the {name} is in no graph; move it"
-                )
-                raise self.records.error(line, reason)
+            missing = next((key for key in needed if key not in attributes), None)
+            if missing:
+                raise self.records.error(line, f"the {name} has no {missing}; add it")
+            if not self._arcs:
+                raise self.records.error(line, f"the {name} is in no graph; move it")
             self._open.append((name, attributes, line, {}))
         elif name == "hyperedge":
             raise self.records.error(
@@ -105,12 +102,12 @@ class _Reader:
             self._heads = None
             self.records.edge(source, target, line, data, arc=is_arc)
             return
+
         drawn = data.pop(_DRAWN, None)
-        if drawn and not {"label", "name"} & {each.lower() for each in data}:
+        if drawn and not {"label", "name"} & {key.lower() for key in data}:
             data["label"] = drawn
-        self.records.node(
-            attributes["id"], line, {**self.defaults["node"], **data}, group="yfiles.foldertype" in attributes
-        )
+        is_group = "yfiles.foldertype" in attributes
+        self.records.node(attributes["id"], line, {**self.defaults["node"], **data}, group=is_group)
 
 
 _DRAWN = "\0label"  # the label that yEd draws; no attribute can have this name

@@ -68,13 +68,14 @@ _FRIENDS: Final = re.compile(
     r"|^contacts?(?![a-z])|^targets?\W*_?\d"
 )
 _QUESTION: Final = re.compile(r"advice|^whom?\b|\?$")
+_NUMBERED: Final = re.compile(r"(.*[^\W\d_])[\W_]*\d+\W*(?:_?(?:id|name))?")
 
 
 def known_ends(names: Sequence[str]) -> tuple[int, int] | None:
     """Return the places of the columns with the ends of edges, if these columns have usual names."""
-    found = [plain(name) for name in names]
-    pair = next((pair for pair in _ENDS if {*pair} <= {*found}), None)
-    return None if pair is None else (found.index(pair[0]), found.index(pair[1]))
+    forms = [plain(name) for name in names]
+    pair = next((pair for pair in _ENDS if {*pair} <= {*forms}), None)
+    return None if pair is None else (forms.index(pair[0]), forms.index(pair[1]))
 
 
 def find_trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
@@ -86,10 +87,10 @@ def find_trade_columns(names: Sequence[str]) -> tuple[int, int] | None:
     >>> find_trade_columns(["Seller", "volume", "Buyer ID"])
     (0, 2)
     """
-    found = [plain(name) for name in names]
+    forms = [plain(name) for name in names]
     for pair in _TRADERS:
-        if {*pair} <= {*found}:
-            left, right = sorted(map(found.index, pair))
+        if {*pair} <= {*forms}:
+            left, right = sorted(map(forms.index, pair))
             return left, right
     return None
 
@@ -103,11 +104,14 @@ def names_two_ends(names: Sequence[str]) -> bool:
 def usual_names(row: Sequence[str]) -> int:
     """Return how many entries of a row are usual names of the columns with ends, friends and weights."""
     row = row[:1000]  # a matrix can have far more columns
-    has_weights = len(row) > 2 and any(name.lower() in WEIGHTS and len(name) > 1 for name in row)
-    groups = [
-        group for group in numbered_columns(row) if names_friends(row[group[0]]) and len(group) < len(row)
-    ]
-    return 2 * (known_ends(row) is not None or bool(groups)) + has_weights
+    groups = [group for group in numbered_columns(row) if len(group) < len(row)]
+    has_friends = any(names_friends(row[group[0]]) for group in groups)
+    has_weights = any(name.lower() in WEIGHTS and len(name) > 1 for name in row)
+
+    count = 2 if known_ends(row) is not None or has_friends else 0
+    if has_weights and len(row) > 2:
+        count += 1
+    return count
 
 
 def numbered_columns(names: Sequence[str]) -> list[list[int]]:
@@ -118,10 +122,9 @@ def numbered_columns(names: Sequence[str]) -> list[list[int]]:
     """
     groups: dict[str, list[int]] = {}
     for place, name in enumerate(names):
-        if len(name) < 200 and (
-            found := re.fullmatch(r"(.*[^\W\d_])[\W_]*\d+\W*(?:_?(?:id|name))?", name.lower())
-        ):
-            groups.setdefault(found[1], []).append(place)
+        match = _NUMBERED.fullmatch(name.lower()) if len(name) < 200 else None
+        if match:
+            groups.setdefault(match[1], []).append(place)
     return [group for group in groups.values() if len(group) > 1]
 
 
@@ -133,8 +136,8 @@ def friend_columns(names: Sequence[str]) -> list[list[int]]:
     """
     groups: dict[str, list[int]] = {}
     for place, name in enumerate(names):
-        if found := _FRIENDS.search(name.lower()):
-            groups.setdefault(found[0][:3], []).append(place)
+        if match := _FRIENDS.search(name.lower()):
+            groups.setdefault(match[0][:3], []).append(place)
     return [group for group in groups.values() if len(group) > 1]
 
 
@@ -177,17 +180,10 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
     """Return the names of the columns, if the first row could have them, and the columns with the ends of edges."""
     asked = asked or Asked()
     first, *others = sheet.rows
-    # R numbers the rows, and writes no name for this column
-    is_numbered = all(len(row) > len(first) and row[0] == str(place) for place, row in enumerate(others, 1))
-    is_quoted = bool(others) and f'\n"{others[0][0]}"' in sheet.text[:10_000]  # after a selection of rows
-    is_longer = all(len(row) == len(first) + 1 for row in others) and len({row[0] for row in others}) == len(
-        others
-    )
-    header = ["", *first] if others and (is_numbered or (is_quoted and is_longer)) else first
+    header = ["", *first] if _has_unnamed_index(sheet) else first
     ends = known_ends(header)
-    is_named = not {*map(str.lower, header)}.isdisjoint(
-        name.lower() for name in asked.ends if not is_number(name)
-    )
+    asked_names = {name.lower() for name in asked.ends if not is_number(name)}
+    is_named = not asked_names.isdisjoint(map(str.lower, header))
     if ends is not None:
         is_link = not (is_named or sheet.had_comment_sign) and could_be_link(header, others)
         return (None, (0, 1)) if is_link else (header, ends)
@@ -195,6 +191,7 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
         return header, first_guess(header, others) if plain(header[0]) in _INDEX else (0, 1)
     if is_named:
         return header, (0, 1)
+
     names = next((row for place, row in enumerate(others, 1) if _are_names(row, others[place:])), None)
     if names is not None:
         raise sheet.error(
@@ -202,11 +199,13 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
             "this line seems to name the columns; delete the lines above it, or name the columns source and target in "
             "the first line",
         )
-    names = [each for each in first if each]
+
+    names = [name for name in first if name]
     has_numbers_below = all(map(is_number, chain(*(row[-len(names) :][:2] for row in others))))
     if names == list(map(str, range(len(names)))) and not has_numbers_below:
         # pandas numbers columns without names
         return header, (len(first) - len(names), len(first) - len(names) + 1)
+
     # words above numbers are the names of columns; blanks alone can also separate the names of nodes
     is_header = (
         sheet.separator
@@ -217,6 +216,7 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
     if any(map(is_amount, first)) or not is_header or _has_form_of_data(first, others):
         has_times = len(first) > 2 and all(map(_is_time, (row[0] for row in sheet.rows)))
         return None, (1, 2) if has_times else (0, 1)
+
     ends = first_guess(header, others)
     if asked.ends:
         return header, ends
@@ -231,10 +231,27 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
     return header, ends
 
 
+def _has_unnamed_index(sheet: Sheet) -> bool:
+    """Return whether the first column has the numbers of the rows, but no name. R writes such tables."""
+    first, *others = sheet.rows
+    if not others:
+        return False
+    if all(len(row) > len(first) and row[0] == str(place) for place, row in enumerate(others, 1)):
+        return True
+
+    # After a selection of rows, the numbers have gaps.
+    is_quoted = f'\n"{others[0][0]}"' in sheet.text[:10_000]
+    are_longer = all(len(row) == len(first) + 1 for row in others)
+    are_unique = len({row[0] for row in others}) == len(others)
+    return is_quoted and are_longer and are_unique
+
+
 def first_guess(header: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[int, int]:
     """Return the first two columns that have neither weights nor the numbers of the rows."""
     has_index = plain(header[0]) in _INDEX and all(row[0].isdecimal() for row in rows)
-    places = [place for place, name in enumerate(header) if name.lower() not in WEIGHTS][has_index:]
+    places = [place for place, name in enumerate(header) if name.lower() not in WEIGHTS]
+    if has_index:
+        places = places[1:]
     return (places[0], places[1]) if len(places) > 1 else (0, 1)
 
 
@@ -255,19 +272,28 @@ def _has_form_of_data(first: Sequence[str], others: Sequence[Sequence[str]]) -> 
 
     if len(others) < 2 or has_words_above_numbers(first, others):
         return False
-    columns = [{form(row[place]) for row in others if place < len(row)} for place in range(len(first[:3]))]
-    alike = [forms == {form(entry)} for entry, forms in zip(first, columns, strict=False) if entry]
-    return bool(alike) and (all(alike[:2]) or (alike[0] and "0" in form(first[0])))
+
+    alike = []
+    for place, entry in enumerate(first[:3]):
+        if entry:
+            forms_below = {form(row[place]) for row in others if place < len(row)}
+            alike.append(forms_below == {form(entry)})
+    if not alike:
+        return False
+    return all(alike[:2]) or (alike[0] and "0" in form(first[0]))
 
 
 def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
     """Return whether a row below the first one seems to name the columns of the rows after it."""
-    return (known_ends(row) is not None and not _has_form_of_data(row, others)) or any(
-        entry.lower() in ("weight", "weights", "value")
-        and others
-        and all(is_number("".join(other[place : place + 1])) for other in others)
-        for place, entry in enumerate(row)
-    )
+    if known_ends(row) is not None and not _has_form_of_data(row, others):
+        return True
+    if not others:
+        return False
+    for place, entry in enumerate(row):
+        names_weights = entry.lower() in ("weight", "weights", "value")
+        if names_weights and all(is_number("".join(other[place : place + 1])) for other in others):
+            return True
+    return False
 
 
 def _is_time(text: str) -> bool:

@@ -26,19 +26,21 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
 
     Raises InputError if the text is not valid JSON, or has no lists of nodes and links.
     """
-    found = files.json_values(file, files.text(file))
-    graph: Any = found[0] if len(found) == 1 and isinstance(found[0], dict) else {}
+    values = files.json_values(file, files.text(file))
+    graph: Any = values[0] if len(values) == 1 and isinstance(values[0], dict) else {}
     arcs = graph.get("directed") is True
     for wrapper in ("elements", "graph"):  # of Cytoscape, and of the JSON Graph Format
         if "nodes" not in graph and isinstance(graph.get(wrapper), dict):
             graph = graph[wrapper]
             arcs = arcs or graph.get("directed") is True
-    nodes, links = _objects(graph.get("nodes")), _objects(graph.get("links", graph.get("edges")))
+    nodes = _objects(graph.get("nodes"))
+    links = _objects(graph.get("links", graph.get("edges")))
     if not nodes or links is None:
         raise InputError(
             f"{file}: this JSON file has no graph with the lists nodes and links; write it with "
             "networkx.node_link_data, or in another format such as GraphML"
         )
+
     records = GraphRecords(file, "link")
     have_ids = all("id" in node for node in nodes)
     for place, node in enumerate(nodes):
@@ -47,25 +49,27 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         ends = [link.get("source"), link.get("target")]
         if None in ends:
             raise records.error(number, "the source or the target is missing; add it")
-        source, target = (str(end["id"] if isinstance(end, dict) and "id" in end else end) for end in ends)
+        source, target = map(_identify_end, ends)
         records.edge(source, target, number, _texts(link, without=("id", "source", "target")), arc=arcs)
     return records.edges().network(weight, directed)
 
 
-def _objects(given: Any) -> list[dict[str, Any]] | None:
+def _identify_end(end: Any) -> str:
+    """Return the id of the node at an end of a link. The end can be the id, or the whole node."""
+    return str(end["id"] if isinstance(end, dict) and "id" in end else end)
+
+
+def _objects(entries: Any) -> list[dict[str, Any]] | None:
     """Return a list of nodes or links; None if it has another form."""
-    if isinstance(given, dict):  # the nodes by their ids
-        given = [{"id": key, **(each if isinstance(each, dict) else {})} for key, each in given.items()]
-    if not isinstance(given, list):
+    if isinstance(entries, dict):  # the nodes by their ids
+        entries = [{"id": key, **(data if isinstance(data, dict) else {})} for key, data in entries.items()]
+    if not isinstance(entries, list):
         return None
-    found = [each.get("data", each) if isinstance(each, dict) else {"id": each} for each in given]
-    return found if all(isinstance(each, dict) for each in found) else None
+    objects = [entry.get("data", entry) if isinstance(entry, dict) else {"id": entry} for entry in entries]
+    return objects if all(isinstance(entry, dict) for entry in objects) else None
 
 
 def _texts(data: Mapping[str, Any], without: tuple[str, ...]) -> dict[str, str]:
     """Return attributes as texts. Lists and objects, such as positions, have no meaning for accord."""
-    return {
-        key: str(value)
-        for key, value in data.items()
-        if key not in without and isinstance(value, str | int | float)
-    }
+    simple = {key: value for key, value in data.items() if isinstance(value, str | int | float)}
+    return {key: str(value) for key, value in simple.items() if key not in without}

@@ -28,8 +28,8 @@ def read(file: Path, weight: str | None = "weight", directed: bool | None = None
 
     `of_matrix` explains the parameters.
     """
-    with file.open("rb") as begun:
-        is_archive = begun.read(2) == b"PK"
+    with file.open("rb") as stream:
+        is_archive = stream.read(2) == b"PK"
     return of_matrix(file, matrix_in(file) if is_archive else array_in(file), weight, directed)
 
 
@@ -44,7 +44,7 @@ def matrix_in(file: Path) -> Any:
 
     def sizes() -> tuple[int, list[str], Any]:
         with zipfile.ZipFile(file) as archive:
-            unpacked = sum(each.file_size for each in archive.infolist())
+            unpacked = sum(member.file_size for member in archive.infolist())
         with np.load(file, allow_pickle=False) as arrays:
             return unpacked, arrays.files, arrays["shape"] if "shape" in arrays.files else ()
 

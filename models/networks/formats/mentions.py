@@ -53,7 +53,7 @@ class Mentions:
 
         self._pack()
         encoded = pa.chunked_array(self._packed).dictionary_encode()
-        return np.concatenate([each.indices.to_numpy() for each in encoded.chunks], dtype=np.int64)
+        return np.concatenate([chunk.indices.to_numpy() for chunk in encoded.chunks], dtype=np.int64)
 
     def _pack(self) -> None:
         import pyarrow as pa
@@ -63,4 +63,5 @@ class Mentions:
         except UnicodeEncodeError:  # JSON can name half of a character
             packed = pa.array([key.encode(errors="surrogatepass") for key in self._loose], pa.binary())
         self._packed.append(packed)
-        self._before, self._loose = len(self), []
+        self._before = len(self)
+        self._loose = []

@@ -69,7 +69,7 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
     lines, rows = _lines_and_rows(sheet)
     if is_from_networkx(sheet) and asked.nobody is None:
         asked = replace(asked, nobody=())  # all entries are nodes
-    skipped = int(sheet.had_comment_sign)
+    skipped = 1 if sheet.had_comment_sign else 0
     return _of_rows(sheet, lines[skipped:], rows[skipped:], asked).network(weight, directed)
 
 
@@ -82,20 +82,29 @@ def of_uneven_rows(sheet: Sheet, asked: Asked) -> Edges | None:
     """Return the edges of a table in which the number of entries varies; None if it is no list of neighbours."""
     first = sheet.rows[0]
     is_named = len(first) > 1 and all(map(names_friends, first[1:])) and not is_measure(first[-1])
-    if not is_named and any(is_number(entry) and entry not in CODES for row in sheet.rows for entry in row):
+    numbers = filter(is_number, chain.from_iterable(sheet.rows))
+    if not is_named and any(number not in CODES for number in numbers):
         return None
+
     lines, rows = _lines_and_rows(sheet)
     nodes = {row[0] for row in rows}
-    named = [[entry for entry in row if entry not in CODES] for row in rows]
-    are_nodes = [entry in nodes for row in named[is_named:] for entry in row[2:]]
+    named = [_drop_codes(row) for row in rows]
+    body = named[1:] if is_named else named
+    are_nodes = [entry in nodes for row in body for entry in row[2:]]
     have_twice = [len({*row}) < len(row) for row in named]
     if not are_nodes or np.mean(are_nodes) < _NODES or np.mean(have_twice) > _TWICE:
         return None
-    if {*rows[0]} & {*chain(*rows[1:])} - {""} and not sheet.had_comment_sign:
+
+    first_has_nodes = {*rows[0]} & ({*chain(*rows[1:])} - {""})
+    if first_has_nodes and not sheet.had_comment_sign:
         return _of_rows(sheet, lines, rows, asked)
     edges = _of_rows(sheet, lines[1:], rows[1:], asked)
     edges = replace(edges, are_nominations=any(map(asks_for_names, first[1:])))
     return replace(edges, notes=(*edges.notes, f"first line read as column names ({format_row(first)})"))
+
+
+def _drop_codes(row: Sequence[str]) -> list[str]:
+    return [entry for entry in row if entry not in CODES]
 
 
 def columns_of(columns: Columns, *, has_index: bool) -> tuple[int, tuple[int, ...]] | None:
@@ -107,29 +116,29 @@ def columns_of(columns: Columns, *, has_index: bool) -> tuple[int, tuple[int, ..
     """
     header = columns.header or ()
     friends = friend_columns(header)
-    for group in [
-        *friends,
-        *(each for each in numbered_columns(header) if not names_friends(header[each[0]])),
-    ]:
-        if found := _respondents(columns, group, are_friends=group in friends):
-            return found
+    other_groups = [group for group in numbered_columns(header) if not names_friends(header[group[0]])]
+    for group in (*friends, *other_groups):
+        if ends := _respondents(columns, group, are_friends=group in friends):
+            return ends
+
     table = columns.table
-    if header and (has_index and plain(header[0]) != "id"):
+    if header and has_index and plain(header[0]) != "id":
         return None
     has_numbers = _has_numbers(table[0])
     if has_numbers and (header or columns.width < 4 or not table[0].is_unique):
         return None
-    if any(
-        _has_numbers(table[column].iloc[:50]) != has_numbers and _mark_names(table[column].iloc[:50]).any()
-        for column in table
-    ):
-        return None
+    for place in table:
+        beginning = table[place].iloc[:50]
+        if _has_numbers(beginning) != has_numbers and _mark_names(beginning).any():
+            return None
+
     others = [column for column in range(1, columns.width) if _mark_names(table[column]).any()]
     if len(others) < 2 or any(_has_numbers(table[column]) != has_numbers for column in others):
         return None
     later = [entry for column in others[1:] for entry in table[column].iloc[:1000].unique()]
     if not has_numbers and not table[0].isin(later).any():
         return None  # this look is much faster than the next one
+
     shares, twice = _evidence(columns, 0, others)
     are_nodes = [share >= (1 if has_numbers else _NODES) for share in shares[1:]]
     if not any(are_nodes) or twice > _TWICE:
@@ -141,11 +150,9 @@ def columns_of(columns: Columns, *, has_index: bool) -> tuple[int, tuple[int, ..
 
 def counts_rows(column: "pd.Series[Any]") -> bool:
     """Return whether a column has the numbers of the rows, from 0 or 1."""
-    if (
-        column.dtype != np.int64
-        or column.iloc[0] not in (0, 1)
-        or column.iloc[-1] != column.iloc[0] + len(column) - 1
-    ):
+    if column.dtype != np.int64 or column.iloc[0] not in (0, 1):
+        return False
+    if column.iloc[-1] != column.iloc[0] + len(column) - 1:
         return False
     return bool((np.diff(column) == 1).all())
 
@@ -176,48 +183,60 @@ def _respondents(
     table = columns.table
     filled = [column for column in group if _mark_names(table[column]).any()]
     free = [place for place in range(min(columns.width, 50)) if place not in group]
-    free = [place for place in free if not (is_time(columns.name(place)) or is_measure(columns.name(place)))]
+    free = [place for place in free if not _names_time_or_measure(columns.name(place))]
     if not filled:
         return None
 
-    found = []
+    candidates = []
     for place in free:
-        alike = [each for each in filled if _has_numbers(table[each]) == _has_numbers(table[place])]
+        alike = [column for column in filled if _has_numbers(table[column]) == _has_numbers(table[place])]
         # columns such as friend_since describe a link
         if len(alike) > 1 or (alike == filled and are_friends):
             shares, twice = _evidence(columns, place, alike)
             is_index = plain(columns.name(place)) in ("", "index", "unnamed0", "edge", "link")
             if twice <= _TWICE and not (is_index and counts_rows(table[place])):
-                found.append((float(np.mean(shares)), -place, alike, shares))
-    if not found:
+                candidates.append((float(np.mean(shares)), -place, alike, shares))
+    if not candidates:
         return None
-    share, place, alike, shares = max(found)
-    source, is_numbered = -place, any({*alike} <= {*each} for each in numbered_columns(columns.header or ()))
+    share, place, alike, shares = max(candidates)
+    source = -place
+    is_numbered = any({*alike} <= {*numbered} for numbered in numbered_columns(columns.header or ()))
     if not is_numbered and min(shares) < _NODES:
         return None
-    nodes, has_gaps = table[source], not all(_mark_names(table[each]).all() for each in alike)
+
+    nodes = table[source]
+    has_gaps = not all(_mark_names(table[column]).all() for column in alike)
     could_be_pairs = len(alike) == 2 and not has_gaps
     if could_be_pairs and plain(columns.name(source)) == "id" and _has_numbers(nodes):
         # the id can also be that of an edge, and then most ids are no nodes
-        is_named = texts(nodes).isin([*texts(table[alike[0]]), *texts(table[alike[1]])]).mean()
+        named_share = texts(nodes).isin([*texts(table[alike[0]]), *texts(table[alike[1]])]).mean()
         stem = re.sub(r"[\W_\d]", "", columns.name(alike[0]).lower())
-        if counts_rows(nodes) and (is_named < _NODES or (not are_friends and _PAIRS.fullmatch(stem))):
+        names_pairs = not are_friends and _PAIRS.fullmatch(stem)
+        if counts_rows(nodes) and (named_share < _NODES or names_pairs):
             return None
         if counts_rows(nodes) and not are_friends and share >= _NODES:
             raise _doubt(columns, source, alike, (alike[0], alike[1]))
+
     if are_friends:
-        is_survey = share >= _NODES or (nodes.is_unique and (share > 0 or not could_be_pairs))
+        could_be_answers = share > 0 or not could_be_pairs
+        is_survey = share >= _NODES or (nodes.is_unique and could_be_answers)
         if not is_survey and nodes.is_unique and source < alike[0] and not counts_rows(nodes):
             raise _doubt(columns, source, alike, (alike[0], alike[1]))
         return (source, (*alike,)) if is_survey else None
+
     if source > alike[0] or (source > 0 and not nodes.is_unique) or max(shares[1:]) < _NODES:
         return None
     if min(shares[1:]) < _NODES:
         raise _doubt(columns, source, alike, (source, alike[0]))
-    is_whole = source == 0 and len(alike) == sum(
-        _mark_names(table[each]).any() for each in range(1, columns.width)
-    )
-    return (source, (*alike,)) if is_whole or not _has_numbers(nodes) else None
+    if source == 0:
+        filled_columns = sum(_mark_names(table[column]).any() for column in range(1, columns.width))
+        if len(alike) == filled_columns:
+            return source, (*alike,)
+    return None if _has_numbers(nodes) else (source, (*alike,))
+
+
+def _names_time_or_measure(name: str) -> bool:
+    return is_time(name) or is_measure(name)
 
 
 def _evidence(columns: Columns, source: int, others: Sequence[int]) -> tuple[list[float], float]:
@@ -231,7 +250,12 @@ def _evidence(columns: Columns, source: int, others: Sequence[int]) -> tuple[lis
     entries = numbers.reshape(-1, len(columns.table))
     is_node = np.zeros(len(known), dtype=np.bool_)
     is_node[entries[0][entries[0] >= 0]] = True
-    shares = [float(is_node[each[each >= 0]].mean()) if (each >= 0).any() else 1.0 for each in entries[1:]]
+
+    shares = []
+    for of_column in entries[1:]:
+        named = of_column[of_column >= 0]
+        shares.append(float(is_node[named].mean()) if len(named) else 1.0)
+
     entries = np.sort(entries, axis=0)
     return shares, float(((entries[1:] == entries[:-1]) & (entries[1:] >= 0)).any(axis=0).mean())
 

@@ -27,7 +27,7 @@ OF_PROGRAMS: Final = frozenset(("NA", "N/A", "n/a", "#N/A", "NaN", "nan", "<NA>"
 """The codes that programs write for a missing entry."""
 
 _WORDS: Final = ("none", "null", "nobody", "no one", "no-one", "missing", "niemand", "keine")
-_NEGATIVE: Final = frozenset(f"-{each}" for each in (1, 7, 8, 9, 66, 77, 88, 97, 98, 99, 998, 999, 9999))
+_NEGATIVE: Final = frozenset(f"-{code}" for code in (1, 7, 8, 9, 66, 77, 88, 97, 98, 99, 998, 999, 9999))
 _OF_PEOPLE: Final = frozenset(
     ("-", "--", ".", "?", "na", *(form(word) for word in _WORDS for form in (str, str.capitalize, str.upper)))
 )
@@ -49,7 +49,7 @@ def nominations(
     import pandas as pd
 
     table = columns.table
-    cells = pd.concat([texts(table[each]) for each in targets]).sort_index(kind="stable")
+    cells = pd.concat([texts(table[target]) for target in targets]).sort_index(kind="stable")
     is_survey = len(targets) > 1 or names_friends(columns.name(targets[0]))
     named, notes = names_in(
         texts(table[source]),
@@ -58,7 +58,9 @@ def nominations(
         is_survey=is_survey,
         has_header=bool(columns.header),
     )
-    return None if len(targets) == 1 and named.equals(cells) else named, notes
+    if len(targets) == 1 and named.equals(cells):
+        return None, notes
+    return named, notes
 
 
 def names_in(
@@ -79,20 +81,24 @@ def names_in(
     codes, notes = _codes(sources, cells, usual, is_survey=is_survey) if nobody is None else ([*nobody], [])
     is_code = cells.isin(codes) & (cells != "")
     if is_code.any():
-        found = ", ".join(cells[is_code].unique()[:5])
+        examples = ", ".join(cells[is_code].unique()[:5])
         keep = "; nobody=[] keeps such names" if nobody is None else ""
-        notes.append(f"{found} read as nobody in {count(int(is_code.sum()), 'cell')}{keep}")
+        notes.append(f"{examples} read as nobody in {count(int(is_code.sum()), 'cell')}{keep}")
+
     named = cells[~is_code & (cells != "")]
     parts, note = _split(sources, named, are_friends=is_survey)
-    return named if parts is None else parts[~parts.isin(codes)], (*notes, *filter(None, [note]))
+    if parts is not None:
+        named = parts[~parts.isin(codes)]
+    if note:
+        notes.append(note)
+    return named, tuple(notes)
 
 
 def seems_plain(columns: Columns, source: int, target: int) -> bool:
     """Return whether a quick look suggests that each entry is one name. A later row can still have a code."""
     heads, tails = columns.table[source], columns.table[target]
-    if columns.asked.nobody is not None or (
-        names_friends(columns.name(target)) and tails.dtype.kind in "iuf"
-    ):
+    has_numbered_friends = names_friends(columns.name(target)) and tails.dtype.kind in "iuf"
+    if columns.asked.nobody is not None or has_numbered_friends:
         return False
     if heads.dtype == tails.dtype == np.int64:
         return bool(tails.min() >= 0) and (len(tails) > _SAMPLE or not columns.header)
@@ -106,13 +112,17 @@ def _codes(
     sources: "pd.Series[Any]", cells: "pd.Series[Any]", usual: frozenset[str], *, is_survey: bool
 ) -> tuple[list[str], list[str]]:
     """Return the codes for nobody in a table, and notes on those that stay names."""
-    found = [*cells[cells.isin([*usual, *_NUMBERS])].unique()]
-    own = [*sources[sources.isin([*usual, *_NUMBERS])].unique()]
-    others = {*cells[~cells.isin([*found, ""])].iloc[:_SAMPLE], *sources[~sources.isin(own)].iloc[:_SAMPLE]}
-    has_negatives = any(re.fullmatch(r"-\d+", name) for name in others) or bool(_NEGATIVE & {*own})
+    in_cells = [*cells[cells.isin([*usual, *_NUMBERS])].unique()]
+    in_sources = [*sources[sources.isin([*usual, *_NUMBERS])].unique()]
+    others = {*cells[~cells.isin([*in_cells, ""])].iloc[:_SAMPLE]}
+    others.update(sources[~sources.isin(in_sources)].iloc[:_SAMPLE])
+    has_negatives = any(re.fullmatch(r"-\d+", name) for name in others) or bool(_NEGATIVE & {*in_sources})
+
     codes: list[str] = []
-    kept = [code for code in own if code in OF_PROGRAMS]
-    for code in (each for each in found if each not in own):
+    doubtful: list[str] = []
+    for code in in_cells:
+        if code in in_sources:
+            continue
         is_code: bool | None = True  # None: it is clearly a name
         if code in _NUMBERS:
             is_code = _is_number_code(code, sources, cells, others, is_survey=is_survey)
@@ -122,11 +132,10 @@ def _codes(
             like = r"[A-Z]{2}|0\d+" if code == "NA" else r"[a-z]{2}"
             is_code = 2 * sum(bool(re.fullmatch(like, name)) for name in others) < max(len(others), 1)
         if is_code is not None:
-            (codes if is_code else kept).append(code)
-    notes = [f"{code} read as the name of a node" for code in kept if code in own]
-    notes += [
-        f"{code} read as the name of a node; nobody={code} leaves it out" for code in kept if code not in own
-    ]
+            (codes if is_code else doubtful).append(code)
+
+    notes = [f"{code} read as the name of a node" for code in in_sources if code in OF_PROGRAMS]
+    notes += [f"{code} read as the name of a node; nobody={code} leaves it out" for code in doubtful]
     return codes, notes
 
 
@@ -135,7 +144,7 @@ def _is_number_code(
 ) -> bool | None:
     """Return whether 0 or 99 names nobody, or is doubtful (False), or is a node (None). It is no source."""
     is_code = cells == code
-    numbers = [int(name) for name in others if name.isdecimal() and len(name) < 19]
+    numbers = [int(name) for name in filter(str.isdecimal, others) if len(name) < 19]
     if code != "0" and max(numbers, default=0) > 0.9 * int(code):
         return None
     named = cells[~is_code & ~cells.isin([*CODES, *_NUMBERS])]
@@ -143,6 +152,7 @@ def _is_number_code(
         return False if is_code.sum() > 1 and len(named) and named.isin(sources.unique()).all() else None
     if code != "0" or not numbers or (is_code.groupby(level=0).sum() > 1).any():
         return bool(len(named))
+
     # people first name their friends, and then nobody
     is_before_name = (is_code.groupby(level=0).cummax() & ~cells.isin([*CODES, *_NUMBERS])).any()
     has_other_rows = sources.duplicated(keep=False).iloc[cells.index[is_code]].any()
@@ -157,19 +167,23 @@ def _split(
     A sign separates names if no source has it, as in "Lee, Ann", and if the parts also occur alone.
     """
     unknown = cells.iloc[:_SAMPLE][~cells.iloc[:_SAMPLE].isin(sources.iloc[:_SAMPLE])].unique().tolist()
-    heads, doubt = sources.iloc[:_SAMPLE].unique().tolist(), ""
-    signs = [each for each in _SEPARATORS if any(re.search(each, cell) for cell in unknown)]
-    signs = [each for each in signs if not any(re.search(each, name) for name in heads)]
+    heads = sources.iloc[:_SAMPLE].unique().tolist()
+    signs = [sign for sign in _SEPARATORS if _occurs(sign, unknown)]
+    signs = [sign for sign in signs if not _occurs(sign, heads)]
     known = {*sources, *cells} if signs else set()
-    lists = [each for each in signs if each in _SEPARATORS[:2]]
+    lists = [sign for sign in signs if sign in _SEPARATORS[:2]]
+
+    doubt = ""
     for sign in signs:
         pattern = re.compile("|".join(lists) if sign in lists else sign)
         several = [cell for cell in unknown if pattern.search(cell)]
-        share = np.mean([part in known for cell in several for part in _parts(cell, pattern)] or [False])
+        are_known = [part in known for cell in several for part in _parts(cell, pattern)]
+        share = np.mean(are_known or [False])
         is_list = sign in lists
         # a line break can also begin a remark below a name
         has_signs = any(pattern.search(cell.replace("\n", " ")) for cell in several)
-        if share == 1 or (is_list and ((has_signs and share >= 0.5) or (are_friends and share > 0))):
+        is_likely = share > 0 if are_friends else has_signs and share >= 0.5
+        if share == 1 or (is_list and is_likely):
             parts = cells.map({cell: _parts(cell, pattern) for cell in cells.unique()}).explode().dropna()
             return parts.astype(str), f"cells such as {quote_value(several[0])} read as several names"
         if is_list and (are_friends or share > 0):
@@ -177,8 +191,13 @@ def _split(
     return None, doubt
 
 
+def _occurs(sign: str, names: Sequence[str]) -> bool:
+    return any(re.search(sign, name) for name in names)
+
+
 def _parts(cell: str, separator: re.Pattern[str]) -> list[str]:
     """Return the names in a cell, which can be a list of Python."""
     if cell[:1] == "[" and cell[-1:] == "]":
-        return [part for each in separator.split(cell[1:-1]) if (part := each.strip(" '\""))]
+        parts = (part.strip(" '\"") for part in separator.split(cell[1:-1]))
+        return [*filter(None, parts)]
     return [*filter(None, separator.split(cell))]

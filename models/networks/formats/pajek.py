@@ -59,9 +59,9 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     links: _Links | None = None
     in_network = True
     for kind, rest, start, end in _sections(lines):
-        numbered = ((number + 1, lines[number].strip()) for number in range(start + 1, end))
-        body = ((number, line) for number, line in numbered if line and line[0] != "%")
-        if links is not None and (kind == "network" or (kind == "vertices" and in_network)):
+        body = _read_body(lines, start, end)
+        begins_network = kind == "network" or (kind == "vertices" and in_network)
+        if links is not None and begins_network:
             links.notes.append("read the first of several networks")
             break
         if kind == "network" or kind in _OTHERS:
@@ -78,6 +78,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
             links.add(kind, rest, body)
         elif links is not None:
             links.notes.append(f"section *{kind:.40} in line {start + 1} not used")
+
     if links is None:
         raise InputError(f"{file}: this is not a Pajek network, because it has no line *Vertices; add it")
     if not any(kind in _LINKS for kind, *_ in _sections(lines)):
@@ -98,6 +99,14 @@ def _sections(lines: list[str]) -> Iterator[tuple[str, str, int, int]]:
         yield (match[1].lower(), match[2], start, end) if match else ("", "", start, end)
 
 
+def _read_body(lines: list[str], start: int, end: int) -> Iterator[tuple[int, str]]:
+    """Yield the lines of a section with their numbers from 1, without its first line, empty lines and comments."""
+    for number in range(start + 1, end):
+        line = lines[number].strip()
+        if line and line[0] != "%":
+            yield number + 1, line
+
+
 class _Links:
     """The vertices and links of a network."""
 
@@ -107,11 +116,13 @@ class _Links:
         match = re.match(r"(\d{1,18})(?:\s+(\d{1,18}))?", sizes)
         if match is None:
             raise self._error(number, "the number of vertices is missing; write *Vertices 5")
-        self.n, self.first = int(match[1]), int(match[2] or 0)
+        self.n = int(match[1])
+        self.first = int(match[2] or 0)
         if not 0 < self.n <= MAX_VERTICES:
             raise self._error(
                 number, f"there are {self.n} vertices; use 1 to {MAX_VERTICES}, or an edge list"
             )
+
         self.labels: dict[int, str] = {}
         for number, line in body:
             vertex = _VERTEX.match(line)
@@ -120,9 +131,12 @@ class _Links:
             label = vertex[3] if vertex[2] is None else vertex[2]
             if label:
                 self.labels[self._vertex(number, vertex[1])] = unescape(label)
+
         self._relations: dict[str, str] = {}
-        self._ends, self._weights = array("q"), array("d")
-        self._arcs, self._lines = array("b"), array("q")
+        self._ends = array("q")
+        self._weights = array("d")
+        self._arcs = array("b")
+        self._lines = array("q")
 
     def add(self, kind: str, rest: str, body: Iterator[tuple[int, str]]) -> None:
         """Add the links of a section."""
@@ -132,6 +146,7 @@ class _Links:
         if kind == "matrix":
             self._add_matrix(body)
             return
+
         is_arc = kind.startswith("arcs")
         for number, line in body:
             fields = line.split()
@@ -142,10 +157,11 @@ class _Links:
                 if kind.endswith("list"):
                     continue  # a vertex without neighbours
                 raise self._error(number, f"{line!r:.80} is not a link; write the numbers of two vertices")
+
             source = self._vertex(number, fields[0])
             if kind.endswith("list"):
-                for each in fields[1:]:
-                    self._link(number, source, self._vertex(number, each), 1.0, is_arc)
+                for neighbour in fields[1:]:
+                    self._link(number, source, self._vertex(number, neighbour), 1.0, is_arc)
                 continue
             value = 1.0
             if len(fields) > 2 and fields[2][0] in "+-.0123456789":
@@ -180,7 +196,8 @@ class _Links:
 
     def _add_matrix(self, body: Iterator[tuple[int, str]]) -> None:
         """Add the links of a matrix. In a two-mode network, the columns are the vertices of the second mode."""
-        rows, width = self.first or self.n, self.n - self.first
+        rows = self.first or self.n
+        width = self.n - self.first
         places: list[Any] = []
         columns: list[Any] = []
         values: list[Any] = []
@@ -200,15 +217,15 @@ class _Links:
             lines.append(number)
         if not lines:
             return
+
         matrix: Any = coo_array(
             (np.concatenate(values), (np.concatenate(places), np.concatenate(columns))), (rows, width)
         )
         is_symmetric = not self.first and (matrix != matrix.T).nnz == 0
-        found = triu(matrix, format="coo") if is_symmetric else matrix
+        links = triu(matrix, format="coo") if is_symmetric else matrix
         is_arc = not (is_symmetric or self.first)
-        for source, column, value in zip(
-            found.row.tolist(), found.col.tolist(), found.data.tolist(), strict=True
-        ):
+        entries = zip(links.row.tolist(), links.col.tolist(), links.data.tolist(), strict=True)
+        for source, column, value in entries:
             self._link(lines[source], source, column + self.first, value, is_arc)
 
     def _link(self, number: int, source: int, target: int, value: float, is_arc: bool) -> None:

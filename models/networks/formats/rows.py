@@ -22,19 +22,21 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
 
     `sheet` names the sheet of a workbook. `names` are the columns that the user names; they show the header.
     """
-    asked = {name.lower() for name in names if name and name != "weight" and not is_amount(name)}
+    asked = {name.lower() for name in _list_words(names) if name != "weight"}
 
     def known(row: Sequence[str]) -> int:
-        usual = 0 if could_be_link(row, [other for other in whole.rows if other != row]) else usual_names(row)
+        others = [other for other in whole.rows if other != row]
+        usual = 0 if could_be_link(row, others) else usual_names(row)
         return usual + len(asked & {name.lower() for name in row})
 
-    whole = found = Sheet.of(file, sheet, prepare=_from_networkx)
-    if not (whole.rows and whole.rows[0][-1].endswith("}")):
+    whole = tidy = Sheet.of(file, sheet, prepare=_from_networkx)
+    has_edge_data = whole.rows and whole.rows[0][-1].endswith("}")
+    if not has_edge_data:
         whole = _with_full_header(whole)
-        found = _with_last_links(whole.tidied(known), whole)
-    if not found.rows:
+        tidy = _with_last_links(whole.tidied(known), whole)
+    if not tidy.rows:
         raise InputError(f"{file}: the file has no edges; add at least one")
-    return found
+    return tidy
 
 
 def is_link(row: Sequence[str], above: Sequence[Sequence[str]]) -> bool:
@@ -43,17 +45,28 @@ def is_link(row: Sequence[str], above: Sequence[Sequence[str]]) -> bool:
     >>> is_link(["Total", "BP", "5"], [["BP", "Eni", "5"]]), is_link(["Total", "", "5"], [["BP", "Eni", "5"]])
     (True, False)
     """
-    words = {entry for entry in row if entry and not is_amount(entry)}
+    words = set(_list_words(row))
     return len(words) > 1 and any(not words.isdisjoint(other[:3]) for other in above)
+
+
+def _list_words(entries: Collection[str]) -> list[str]:
+    """Return the entries that are neither empty nor amounts."""
+    return [entry for entry in filter(None, entries) if not is_amount(entry)]
+
+
+def _count_used_columns(row: Sequence[str]) -> int:
+    return max((place + 1 for place, entry in enumerate(row) if entry), default=0)
 
 
 def _with_full_header(sheet: Sheet) -> Sheet:
     """Return a sheet whose header ends with as many separators as the rows below it."""
-    rows, lines = sheet.rows, sheet.text[:_BEGINNING].split("\n")[:-1]
-    used = [max((place + 1 for place, entry in enumerate(row) if entry), default=0) for row in rows]
+    rows = sheet.rows
     if not rows or not sheet.separator or re.search(r'\n"1",.*\n"2",', sheet.text[:_BEGINNING]):
         return sheet  # R writes no name above the numbers of the rows
-    header, width = rows[used.index(max(used))], max(map(len, rows))
+
+    header = max(rows, key=_count_used_columns)
+    width = max(map(len, rows))
+    lines = sheet.text[:_BEGINNING].split("\n")[:-1]
     place = next((at for at, line in enumerate(lines) if split(line, sheet.separator) == header), None)
     if len(header) == width or place is None:
         return sheet
@@ -66,13 +79,14 @@ def _with_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
     note = next((note for note in tidy.notes if " at the end left out: " in note), None)
     if note is None:
         return tidy
+
     kept = [(line, [*map(str.strip, row)]) for line, row in tidy.numbered_rows()]
     last = kept[-1][0]
     first = next([*map(str.strip, row)] for line, row in whole.numbered_rows() if line > last)
     if not is_link(first, [row for _, row in kept]):
         return tidy
     text = "\n".join([*tidy.text.split("\n")[:last], *whole.text.split("\n")[last:]])
-    return replace(tidy, text=text, notes=tuple(each for each in tidy.notes if each != note))
+    return replace(tidy, text=text, notes=tuple(other for other in tidy.notes if other != note))
 
 
 def _from_networkx(text: str) -> str:

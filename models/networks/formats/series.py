@@ -19,7 +19,8 @@ from .graph_records import GraphRecords
 __all__ = ["Series"]
 
 _FORMS: Final = 16  # largest number of forms of nodes, and of edges; each one makes the search slower
-_FIRST, _LARGEST = 2**13, 2**18  # characters that are searched at once
+_FIRST = 2**13  # characters that are searched at once, at first
+_LARGEST = 2**18  # and at most
 _KIND: Final = re.compile(r"\s*<(node|edge)")
 
 
@@ -38,7 +39,9 @@ class _Sample(GraphRecords):
 
     def __init__(self, file: Path, form: Form, rows: NDArray[np.intp], holes: NDArray[Any]) -> None:
         super().__init__(file)
-        self.form, self.rows, self._holes = form, rows, holes
+        self.form = form
+        self.rows = rows
+        self._holes = holes
 
     def filled(self, entry: str) -> NDArray[Any]:
         """Return the value of a hole in each row. Another text, such as a default, is the same in all rows."""
@@ -47,10 +50,14 @@ class _Sample(GraphRecords):
         return np.array([entry], dtype=object).repeat(len(self.rows))
 
     def node(self, key: str, line: int, data: Mapping[str, str], *, group: bool = False) -> None:
-        self.keys, self.data, self.is_marked = [key], data, group
+        self.keys = [key]
+        self.data = data
+        self.is_marked = group
 
     def edge(self, source: str, target: str, line: int, data: Mapping[str, str], *, arc: bool) -> None:
-        self.keys, self.data, self.is_marked = [source, target], data, arc
+        self.keys = [source, target]
+        self.data = data
+        self.is_marked = arc
 
 
 class Series:
@@ -64,7 +71,9 @@ class Series:
     def __init__(
         self, reader: _Reader, inside: Collection[str], known: Mapping[str, Collection[str]]
     ) -> None:
-        self._reader, self._inside, self._known = reader, inside, known
+        self._reader = reader
+        self._inside = inside
+        self._known = known
         self._forms: dict[str, list[Form]] = {"node": [], "edge": []}
 
     def __call__(self, text: str, position: int, line: int, place: str) -> tuple[int, int]:
@@ -72,7 +81,9 @@ class Series:
         kind = _KIND.match(text, position)
         if place not in self._inside or kind is None:
             return position, line
-        forms, size = self._forms[kind[1]], _FIRST
+
+        forms = self._forms[kind[1]]
+        size = _FIRST
         # The last group takes all text from the first element on that has another form or is incomplete.
         pattern = re.compile("|".join([*(form.pattern for form in forms), "(.+)"]), re.DOTALL)
         while True:
@@ -81,11 +92,13 @@ class Series:
             # a row has an empty text, the holes of all forms, and the rest; the holes of other forms are None
             table = np.fromiter(pieces, object, len(pieces)).reshape(-1, pattern.groups + 1)
             rest = table[-1, -1] if pieces else None
-            if len(table) == bool(rest):
+            elements = table[:-1] if rest else table
+            if not len(elements):
                 break
-            line = self._add(kind[1], table[:-1] if rest else table, line)
+            line = self._add(kind[1], elements, line)
             position += len(window) - len(rest or "")
             size = min(2 * size, _LARGEST)
+
         form = form_at(text, position, self._known) if len(forms) < _FORMS else None
         if form and form.events[0][0] == kind[1]:
             forms.append(form)  # the parser reads this element next
@@ -93,20 +106,23 @@ class Series:
 
     def _add(self, kind: str, table: NDArray[Any], line: int) -> int:
         """Add the records in a table that begins in this line. Return the line in which it ends."""
-        n, samples = len(table), self._samples(kind, table, line)
+        n = len(table)
+        samples = self._samples(kind, table, line)
         keys = np.empty((n, len(samples[0].keys)), dtype=object)
-        marks, breaks, before = np.empty(n, np.bool_), np.empty(n, np.int64), np.empty(n, np.int64)
+        marks = np.empty(n, np.bool_)
+        breaks = np.empty(n, np.int64)
+        before = np.empty(n, np.int64)
         for sample in samples:
             rows = sample.rows
-            marks[rows], breaks[rows], before[rows] = (
-                sample.is_marked,
-                sample.form.breaks,
-                sample.form.breaks_before,
-            )
+            marks[rows] = sample.is_marked
+            breaks[rows] = sample.form.breaks
+            before[rows] = sample.form.breaks_before
             for column, key in zip(keys.T, sample.keys, strict=True):
                 column[rows] = sample.filled(key)
+
         lines = line + np.cumsum(breaks) - breaks + before
-        records, ids = self._reader.records, keys.ravel().tolist()
+        records = self._reader.records
+        ids = keys.ravel().tolist()
         if kind == "edge":
             records.many_edges(ids, lines, _columns(samples, n), arcs=marks)
         else:
@@ -115,14 +131,18 @@ class Series:
 
     def _samples(self, kind: str, table: NDArray[Any], line: int) -> list[_Sample]:
         """Show the forms in a table to the reader. Return its records in the order in which the forms first occur."""
-        reader, records = self._reader, self._reader.records
-        samples, first = [], 1
+        reader = self._reader
+        records = reader.records
+        samples = []
+        first = 1
         for form in self._forms[kind]:
             rows = np.flatnonzero(table[:, first])  # a hole is never empty
             if len(rows):
                 samples.append(_Sample(records.file, form, rows, table[:, first : first + form.holes]))
             first += form.holes
-        for sample in sorted(samples, key=lambda each: each.rows[-1]):  # a reader remembers what it saw last
+
+        # a reader remembers what it saw last
+        for sample in sorted(samples, key=lambda sample: sample.rows[-1]):
             reader.records = sample
             for name, content in sample.form.events:
                 if isinstance(content, str):
@@ -130,7 +150,7 @@ class Series:
                 else:
                     reader.start(name, content, line)
         reader.records = records
-        return sorted(samples, key=lambda each: each.rows[0])
+        return sorted(samples, key=lambda sample: sample.rows[0])
 
 
 def _columns(samples: list[_Sample], n: int) -> dict[str, list[str | None]]:
@@ -147,9 +167,9 @@ def _dictionaries(samples: list[_Sample], n: int) -> list[Mapping[str, str]]:
     records = np.full(n, {})
     for sample in samples:
         if sample.data:
-            own: list[dict[str, str]] = [{} for _ in range(len(sample.rows))]
+            of_sample: list[dict[str, str]] = [{} for _ in range(len(sample.rows))]
             for name, entry in sample.data.items():
-                for record, value in zip(own, sample.filled(entry).tolist(), strict=True):
+                for record, value in zip(of_sample, sample.filled(entry).tolist(), strict=True):
                     record[name] = value
-            records[sample.rows] = own
+            records[sample.rows] = of_sample
     return list(records)

@@ -49,8 +49,11 @@ def matrix_in_text(sheet: Sheet, asked: Asked | None = None, *, is_square: bool 
 
     With `is_square`, the table is known to be neither a list of edges nor a matrix of two modes.
     """
-    if len(sheet.rows) < 2 or (_is_list(sheet.rows) and (known_ends(sheet.rows[0]) or not is_square)):
+    if len(sheet.rows) < 2:
         return None
+    if _is_list(sheet.rows) and (known_ends(sheet.rows[0]) or not is_square):
+        return None
+
     notes: tuple[str, ...] = ()
     first = sheet.rows[0]
     if not sheet.has_lines(10_001 + 10 * len(sheet.rows[1])):
@@ -61,12 +64,15 @@ def matrix_in_text(sheet: Sheet, asked: Asked | None = None, *, is_square: bool 
         if first != sheet.rows[0]:
             old, new = next(pair for pair in zip(sheet.rows[0], first, strict=True) if pair[0] != pair[1])
             notes = (*notes, f"columns matched to rows by name ({old:.40} is {new:.40})")
-    found = (
-        _square(sheet, first, is_sure=True)
-        if is_square
-        else _two_modes(sheet, first) or _square(sheet, first) or _counts(sheet, asked or Asked())
-    )
-    return None if found is None else (found[0], found[1], (*sheet.notes, *notes, *found[2]))
+
+    if is_square:
+        reading = _square(sheet, first, is_sure=True)
+    else:
+        reading = _two_modes(sheet, first) or _square(sheet, first) or _counts(sheet, asked or Asked())
+    if reading is None:
+        return None
+    matrix, names, notes_on_matrix = reading
+    return matrix, names, (*sheet.notes, *notes, *notes_on_matrix)
 
 
 def _is_list(rows: Sequence[Sequence[str]]) -> bool:
@@ -102,12 +108,14 @@ def _without_total_column(sheet: Sheet) -> tuple[Sheet, tuple[str, ...]]:
     width = len(rows[1])
     if any(len(row) != width for row in rows[1:]) or len(rows[0]) not in (width, width - 1):
         return sheet, ()
+
     above = [*[""] * (width - len(rows[0])), *rows[0]]
     columns = [[entry.strip() for entry in column] for column in zip(above, *rows[1:], strict=True)]
     has_names_left = not columns[0][0] or not all(map(is_amount, filter(None, columns[0][1:])))
-    count, _ = totals(columns[has_names_left:])
+    count, _ = totals(columns[1:] if has_names_left else columns)
     if not count or columns[-1][0] in columns[0][1:]:
         return sheet, ()
+
     text = StringIO()
     writer = csv.writer(text, delimiter="\t", lineterminator="\n")
     for before, line, row in zip((0, *lines), lines, rows, strict=False):
@@ -126,33 +134,26 @@ def _two_modes(sheet: Sheet, first: list[str]) -> Found | None:
     width = len(others[0])
     if width < 3 or len(first) not in (width, width - 1) or any({*row[1:]} - _BINARY for row in others):
         return None
+
     has_left = not all(row[0] in _BINARY for row in others) or not first[0] or len(first) < width
-    has_above = not {*first[has_left:]} <= _BINARY
-    left, above = [row[0] for row in sheet.rows[has_above:]], first[has_left - width :]
-    has_words = has_left and has_above and not any(map(is_number, [*first, *left]))
+    first_column = 1 if has_left else 0  # of the entries of the matrix
+    has_above = not {*first[first_column:]} <= _BINARY
+    first_row = 1 if has_above else 0
+    left = [row[0] for row in sheet.rows[first_row:]]
+    above = first[first_column - width :]
     if has_left and has_above and ({*left} <= {*above} or first != sheet.rows[0]):
         return None
+
+    has_words = has_left and has_above and not any(map(is_number, [*first, *left]))
     if has_words:
         _require_same_names(sheet, first)
-    if not has_words:
-        entries = [entry for row in others for entry in row[2:]]
-        is_star = width == 3 and has_left  # all links lead to the nodes 0 and 1
-        is_pair = width == 3 and "0" not in entries and all(row[0] != row[1] for row in others)
-        is_unique = len({*left}) == len(left) and not (
-            is_number(first[0]) and not has_above and "0" not in entries
-        )
-        if (
-            is_star
-            or is_pair
-            or (has_left and not is_unique)
-            or usual_names(first)
-            or (has_above and is_number(first[0]) and has_left)
-        ):
-            return None
-        if sheet.height - has_above == width - has_left:
-            return None
+    elif _could_be_list(first, others, left, has_left=has_left, has_above=has_above):
+        return None
+    if not has_words and sheet.height - first_row == width - first_column:  # the matrix is square
+        return None
+
     table = sheet.frame(width, (0,) if has_left else (), skip_first=has_above)
-    links = _as_matrix(table.iloc[:, int(has_left) :])
+    links = _as_matrix(table.iloc[:, first_column:])
     if not np.isin(links, (0, 1)).all() or not links.any():
         return None
     left = [*table[0].astype(str)]
@@ -161,23 +162,45 @@ def _two_modes(sheet: Sheet, first: list[str]) -> Found | None:
     return _join_modes(links, left if has_left else None, above if has_above else None)
 
 
+def _could_be_list(
+    first: list[str], others: Sequence[Sequence[str]], left: list[str], *, has_left: bool, has_above: bool
+) -> bool:
+    """Return whether a table of 0 and 1, without words both above and on the left, could be a list of edges."""
+    has_zeros = any("0" in row[2:] for row in others)
+    if len(others[0]) == 3:
+        if has_left:  # all links lead to the nodes 0 and 1
+            return True
+        if not has_zeros and all(row[0] != row[1] for row in others):
+            return True
+    if usual_names(first):
+        return True
+    if not has_left:
+        return False
+    has_repeats = len({*left}) < len(left)
+    begins_with_node = is_number(first[0]) and (has_above or not has_zeros)
+    return has_repeats or begins_with_node
+
+
 def _counts(sheet: Sheet, asked: Asked) -> Found | None:
     """Return the matrix of a table of counts without names, whose rows and columns are different nodes.
 
     Its first two columns look like the others. In a list of edges, they rarely have 0, or a pair twice.
     """
     width = len(sheet.rows[0])
-    if width < 4 or not all(len(row) == width and all(map(_COUNT.fullmatch, row)) for row in sheet.rows):
+    if width < 4 or any(len(row) != width for row in sheet.rows):
         return None
+    if not all(all(map(_COUNT.fullmatch, row)) for row in sheet.rows):
+        return None
+
     first = np.array(sheet.rows, dtype=np.int64)
     pairs, rest = first[:, :2], first[:, 2:]
     is_odd = (pairs == 0).all(axis=1).any() or width > 4
     if is_odd and min((pairs == 0).mean(), (rest == 0).mean()) >= 0.2 and _is_unlike_edges(pairs, rest):
         links = _as_matrix(sheet.frame(width, (), skip_first=False))
         return None if np.isnan(links).any() else _join_modes(links, None, None)
-    are_alike = (
-        first.min(axis=0).max() <= first.max(axis=0).min() and (np.ptp(first, axis=0) > 0).mean() > 0.8
-    )
+
+    ranges_overlap = first.min(axis=0).max() <= first.max(axis=0).min()
+    are_alike = ranges_overlap and (np.ptp(first, axis=0) > 0).mean() > 0.8
     if sheet.file is not FRAME and width > max(4, len(first)) and are_alike:
         raise InputError(
             f"{sheet.file}: the table has {len(first)} rows and {width} columns of numbers, but a matrix must be "
@@ -196,17 +219,14 @@ def _join_modes(links: NDArray[np.float64], left: Sequence[str] | None, above: S
     """Return the adjacency matrix of two modes. Nodes without names, or with the same numbers, get new names."""
     rows, columns = links.shape
     if left and above and all(map(is_number, [*left, *above])) and {*left} & {*above}:
-        left, above = [f"row {name}" for name in left], [f"column {name}" for name in above]
-    names = [
-        *(left or (f"row {place + 1}" for place in range(rows))),
-        *(above or (f"column {place + 1}" for place in range(columns))),
-    ]
+        left = [f"row {name}" for name in left]
+        above = [f"column {name}" for name in above]
+    left = left or [f"row {place + 1}" for place in range(rows)]
+    above = above or [f"column {place + 1}" for place in range(columns)]
+
     sparse: Any = csr_array(links)
-    return (
-        block_array([[None, sparse], [sparse.T, None]]),
-        names,
-        (f"two modes with {rows} and {columns} nodes",),
-    )
+    matrix = block_array([[None, sparse], [sparse.T, None]])
+    return matrix, [*left, *above], (f"two modes with {rows} and {columns} nodes",)
 
 
 def _square(sheet: Sheet, first: list[str], *, is_sure: bool = False) -> Found | None:
@@ -214,13 +234,18 @@ def _square(sheet: Sheet, first: list[str], *, is_sure: bool = False) -> Found |
     width = len(sheet.rows[1])
     if sheet.has_lines(10_001 + 10 * width):
         return None
+
     _require_same_names(sheet, first)
     if abs(sheet.height - width) > 1 or (not is_sure and _has_kinds_of_links(sheet.rows)):
         return None
+
     has_names_above = sheet.height > width or (sheet.height == width and not all(map(is_amount, first)))
     has_names_left = has_names_above == (sheet.height == width)
-    size = width - has_names_left
-    if size < (2 if is_sure else 3 - has_names_above) or len(first) not in (width, size):
+    first_row = 1 if has_names_above else 0  # of the entries of the matrix
+    first_column = 1 if has_names_left else 0
+    size = width - first_column
+    least_size = 2 if is_sure or has_names_above else 3
+    if size < least_size or len(first) not in (width, size):
         return None
     if has_names_above and not has_names_left and first[0].lower() == "id":
         return None  # the first column has the nodes
@@ -229,21 +254,19 @@ def _square(sheet: Sheet, first: list[str], *, is_sure: bool = False) -> Found |
             f"{sheet.file}: a matrix with {size} nodes exceeds the limit of {_MOST_NODES} for text files; save it with "
             "scipy.sparse.save_npz, or as a list of edges"
         )
+
     table = sheet.frame(width, (0,) if has_names_left else (), skip_first=has_names_above)
-    matrix = _as_matrix(table.iloc[:, int(has_names_left) :])
+    matrix = _as_matrix(table.iloc[:, first_column:])
     if np.isnan(matrix).any():
         row, column = np.argwhere(np.isnan(matrix))[0].tolist()
-        if reason := reason_against_comma(str(table.iloc[row, column + has_names_left])):
-            raise sheet.error(sheet.line(row + has_names_above, width), reason)
+        if reason := reason_against_comma(str(table.iloc[row, column + first_column])):
+            raise sheet.error(sheet.line(row + first_row, width), reason)
+
     above = first[-size:] if has_names_above else None
     left = table[0].astype(str).tolist() if has_names_left else None
     names = above or left or ()
-    if (
-        not (above and left)
-        and all(map(is_number, names))
-        and len({*names}) < len(names)
-        and matrix.shape[1] > 3
-    ):
+    has_repeated_numbers = all(map(is_number, names)) and len({*names}) < len(names)
+    if not (above and left) and has_repeated_numbers and matrix.shape[1] > 3:
         return None  # these numbers are entries
     has_weights = "weight" in first or (usual_names(first) and left and matrix[:, 0].all())
     if above and {*above}.isdisjoint(left or ()) and has_weights:
@@ -255,12 +278,14 @@ def _square(sheet: Sheet, first: list[str], *, is_sure: bool = False) -> Found |
                 sheet.line(row + 1, width), f"the entry of {above[column]:.80} is not a number; correct it"
             )
         return matrix if above == left else matrix[:, [above.index(name) for name in left]], left, ()
+
     if not is_sure and find_trade_columns(first) and matrix.diagonal().any():
         return None  # a list of trades can be square by chance
     if np.isnan(matrix).any() or (not is_sure and matrix.diagonal().any() and _could_be_edges(matrix)):
         return None
     if not (above and left):
         return matrix, above or left, ()
+
     is_counted = left[0].isdecimal() and numbers_places(left)
     if not (is_sure or is_counted or is_in_order(matrix, above, left)):
         if len({*left}) < size or (first[0] and matrix[:, 0].all()):
@@ -277,7 +302,8 @@ def _square(sheet: Sheet, first: list[str], *, is_sure: bool = False) -> Found |
 def _require_same_names(sheet: Sheet, first: list[str]) -> None:
     """Raise an InputError if a matrix has most names above and on the left, but not all, or has a name twice."""
     others = sheet.rows[1:]
-    corner, above = first[0], first[1 - len(others[0]) :]  # R writes no corner
+    corner = first[0]
+    above = first[1 - len(others[0]) :]  # R writes no corner
     left = [row[0] for row in others]
     have_numbers = any(is_number(entry) for row in others for entry in row[1:])
     if is_number(corner) or not have_numbers or sum(name in above for name in left) < max(2, len(left) / 2):
@@ -285,16 +311,17 @@ def _require_same_names(sheet: Sheet, first: list[str]) -> None:
     left = [row[0].strip() for _, row in sheet.numbered_rows()][1:]
     if above == left:
         return
-    counts = Counter(above), Counter(left)
-    different = [
-        name or "no name" for name in {**counts[0], **counts[1]} if any(each[name] != 1 for each in counts)
-    ]
+
+    times_above, times_left = Counter(above), Counter(left)
+    names = dict.fromkeys([*above, *left])
+    different = [name for name in names if (times_above[name], times_left[name]) != (1, 1)]
     if different:
+        shown = ", ".join(name or "no name" for name in different)
         is_rectangle = len(above) != len(left) and all(map(is_number, [*above, *left]))
+        other_fix = f"; {AS_LIST}" if is_rectangle else ""
         raise InputError(
             f"{sheet.file}: a matrix needs the same names above and on the left, and each name once; correct or delete "
-            f"the rows and columns with other names: {', '.join(different):.80}"
-            + (f"; {AS_LIST}" if is_rectangle else "")
+            f"the rows and columns with other names: {shown:.80}{other_fix}"
         )
 
 
@@ -303,12 +330,12 @@ def _as_matrix(table: "pd.DataFrame") -> NDArray[np.float64]:
     import pandas as pd
 
     texts = [name for name, column in table.items() if not pd.api.types.is_numeric_dtype(column)]
-    found = np.empty(table.shape)
-    found[:, ~table.columns.isin(texts)] = table.drop(columns=texts)
+    matrix = np.empty(table.shape)
+    matrix[:, ~table.columns.isin(texts)] = table.drop(columns=texts)
     if texts:
         together = pd.concat([table[name].astype(str) for name in texts]).replace("", "0")
-        found[:, table.columns.isin(texts)] = as_numbers(together).reshape(len(texts), -1).T
-    return found
+        matrix[:, table.columns.isin(texts)] = as_numbers(together).reshape(len(texts), -1).T
+    return matrix
 
 
 def _could_be_edges(matrix: NDArray[np.float64]) -> bool:
@@ -321,4 +348,5 @@ def _has_kinds_of_links(rows: Sequence[Sequence[str]]) -> bool:
     """Return whether each row has two different positive numbers and then -1 or 0, as in the files of CAIDA."""
     if not all(re.fullmatch(r"[1-9]\d* [1-9]\d* (?:-1|0)", " ".join(row)) for row in rows):
         return False
-    return all(row[0] != row[1] for row in rows) and any(row[2] == "-1" for row in rows)
+    has_loops = any(row[0] == row[1] for row in rows)
+    return not has_loops and any(row[2] == "-1" for row in rows)
