@@ -150,12 +150,15 @@ class DealCounts(NamedTuple):
         signed = self.kept + self.broken + self.unsettled
         text = {0: "there was no deal", 1: "there was 1 deal"}.get(signed, f"there were {signed:,} deals")
         if self.sessions > 1:
-            text += f" in {self.sessions:,} sessions" + (f" ({self.outbid:,} outbid)" if self.outbid else "")
+            text += f" in {self.sessions:,} sessions"
+            if self.outbid:
+                text += f" ({self.outbid:,} outbid)"
+
         fates = {"kept": self.kept, "broken": self.broken, "not settled": self.unsettled}
         if signed == 1 and not self.kept:
             return f"{text}, but it was {'broken' if self.broken else 'not settled'}"
-        told = ", ".join(f"{count:,} {fate}" for fate, count in fates.items() if count)
-        return text if signed == self.kept else f"{text}: {told}"
+        details = ", ".join(f"{count:,} {fate}" for fate, count in fates.items() if count)
+        return text if signed == self.kept else f"{text}: {details}"
 
 
 @escape_unprintable_text
@@ -193,13 +196,13 @@ class Verdict(Displayed, Mapping[str, Judgement]):
     party_nouns: tuple[str, str] = field(default=("party", "parties"), compare=False, repr=False)
 
     def __getitem__(self, name: str) -> Judgement:
-        for each, judgement in zip(self.properties, self.judgements, strict=True):
-            if each.name == name:
+        for prop, judgement in zip(self.properties, self.judgements, strict=True):
+            if prop.name == name:
                 return judgement
         raise KeyError(name)
 
     def __iter__(self) -> Iterator[str]:
-        return (each.name for each in self.properties)
+        return (prop.name for prop in self.properties)
 
     def __len__(self) -> int:
         return len(self.properties)
@@ -233,16 +236,19 @@ class Verdict(Displayed, Mapping[str, Judgement]):
     @property
     def event(self) -> str:
         """One sentence about the most important event so far, if any. With deals, only violations count."""
-        judged = [*zip(self.properties, self.judgements, strict=True)]
-        events = [(each.violation, known) for each, known in judged if known.status is Status.VIOLATED]
-        events += [
-            (each.success, known)
-            for each, known in judged
-            if known.status is Status.HELD and not known.vacuous and self.deal_counts is None
-        ]
-        return next(
-            (f"At step {known.step}, {event}." for event, known in events if event and known.step), ""
-        )
+        violations = []
+        successes = []
+        for prop, judgement in zip(self.properties, self.judgements, strict=True):
+            if judgement.status is Status.VIOLATED:
+                violations.append((prop.violation, judgement.step))
+            elif judgement.status is Status.HELD and not judgement.vacuous:
+                successes.append((prop.success, judgement.step))
+
+        events = violations + successes if self.deal_counts is None else violations
+        for event, step in events:
+            if event and step:
+                return f"At step {step}, {event}."
+        return ""
 
     @property
     def safety_note(self) -> str:
@@ -250,10 +256,10 @@ class Verdict(Displayed, Mapping[str, Judgement]):
         return f"Outside the proven bounds: {self.uncovered}" if self.uncovered else ""
 
     def __repr__(self) -> str:
-        judged = zip(self.properties, self.judgements, strict=True)
-        words = (
-            f"{each.name} {each.in_words(known.status, vacuous=known.vacuous)}" for each, known in judged
-        )
+        words = [
+            f"{prop.name} {prop.in_words(judgement.status, vacuous=judgement.vacuous)}"
+            for prop, judgement in zip(self.properties, self.judgements, strict=True)
+        ]
         return f"<Verdict: {', '.join(words)}>"
 
     def __str__(self) -> str:
@@ -324,22 +330,25 @@ def judgements_to_columns(
     >>> judgements_to_columns([deal], [[Judgement(Status.HELD, 3)], [Judgement(Status.VIOLATED, 5, (0, 2))]])
     {'deal': ['held', 'violated'], 'deal_step': [3, 5], 'witnesses': ['', 'deal: 0 2'], 'vacuous': ['', '']}
     """
-    names = [each.name for each in properties]
+    names = [prop.name for prop in properties]
     by_property = dict(zip(names, zip(*judged, strict=True), strict=True))
-    return {
-        **{name: [str(each.status) for each in column] for name, column in by_property.items()},
-        **{f"{name}_step": [each.step for each in column] for name, column in by_property.items()},
-        "witnesses": [
-            "; ".join(
-                [
-                    f"{name}: {format_party_names(each.witnesses, labels)}"
-                    for name, each in zip(names, run, strict=True)
-                    if each.witnesses
-                ]
-            )
-            for run in judged
-        ],
-        "vacuous": [
-            " ".join([name for name, each in zip(names, run, strict=True) if each.vacuous]) for run in judged
-        ],
-    }
+
+    columns: dict[str, list[Any]] = {}
+    for name, judgements in by_property.items():
+        columns[name] = [str(judgement.status) for judgement in judgements]
+    for name, judgements in by_property.items():
+        columns[f"{name}_step"] = [judgement.step for judgement in judgements]
+
+    witnesses = []
+    vacuous = []
+    for run in judged:
+        named = []
+        untested = []
+        for name, judgement in zip(names, run, strict=True):
+            if judgement.witnesses:
+                named.append(f"{name}: {format_party_names(judgement.witnesses, labels)}")
+            if judgement.vacuous:
+                untested.append(name)
+        witnesses.append("; ".join(named))
+        vacuous.append(" ".join(untested))
+    return {**columns, "witnesses": witnesses, "vacuous": vacuous}

@@ -86,19 +86,28 @@ class HabitChecks(mesa.Model):
 
     def _may_call(self, kind: type, name: str, since: int) -> bool:
         """Return whether the model's code may call a method, although the stand-in has seen no call so far."""
-        uses = [names for names, constants in self._own_words if name in names or name in constants]
+        uses = []
+        for names, constants in self._own_words:
+            if name in names or name in constants:
+                uses.append(names)
         # `agents.do(Walker.step)` passes the stand-in
         is_direct = any(kind.__name__ in names and name in names for names in uses)
-        return is_direct or (bool(uses) and (self.running or since == self.clock))
+        can_still_come = self.running or since == self.clock
+        return is_direct or (bool(uses) and can_still_come)
 
     @cached_property
     def _own_words(self) -> list[tuple[tuple[str, ...], list[str]]]:
         """The names and the texts in each method that the user has given the model, and in each function inside."""
-        owners = self, *type(self).__mro__
-        codes = [each.__code__ for owner in owners for each in read_members(owner).values() if is_own(each)]
-        for code in codes:
-            codes += [each for each in code.co_consts if isinstance(each, CodeType)]
-        return [(code.co_names, [each for each in code.co_consts if isinstance(each, str)]) for code in codes]
+        codes: list[CodeType] = []
+        for owner in (self, *type(self).__mro__):
+            codes += [method.__code__ for method in read_members(owner).values() if is_own(method)]
+
+        words = []
+        for code in codes:  # the list grows
+            codes += [constant for constant in code.co_consts if isinstance(constant, CodeType)]
+            texts = [constant for constant in code.co_consts if isinstance(constant, str)]
+            words.append((code.co_names, texts))
+        return words
 
     def check_idle_call(self, name: str) -> None:
         """Check a call of `step` or `advance` of a party that has no such method of its own.
@@ -108,23 +117,19 @@ class HabitChecks(mesa.Model):
         InputError
             If the call comes from outside the model, and no agent has this method. The call then does nothing at all.
         """
-        if any(name == own for _, own in self._uncalled):
+        if any(name == method for _, method in self._uncalled):
             return
-        told = (
-            f"the parties of {type(self).__name__} have no {name} of their own, because the model moves them"
-        )
+        model = type(self).__name__
+        reason = f"the parties of {model} have no {name} of their own, because the model moves them"
         if self._is_fixed:
-            raise InputError(f"{told}; call model.step()")
+            raise InputError(f"{reason}; call model.step()")
         if self._has_engine():
-            _tell(f"{told}; call only super().advance()")
+            _tell(f"{reason}; call only super().advance()")
 
     def _advice_on(self, kind: type, name: str) -> str:
         """Return how the user can give parties of this model a behaviour, in place of a method that nobody calls."""
-        if (
-            {"rule", "protocol", "mechanism"} & {*self.scenario.acting}
-            and name == "step"
-            and issubclass(kind, Party)
-        ):
+        accepts_agents = {"rule", "protocol", "mechanism"} & {*self.scenario.acting}
+        if accepts_agents and name == "step" and issubclass(kind, Party):
             parameter = "conduct" if issubclass(kind, Traitor) else self.scenario.acting[0]
             return f"pass the class to the model as {parameter}={kind.__name__}"
         call = f"call self.agents.shuffle_do({name!r}) in the method advance of your own model"

@@ -87,13 +87,14 @@ class MesaBridge(HabitChecks):
         """Return whether the steps and the parties of this class are accord's. Every fast path must check this."""
         methods = cls.step, cls.advance, cls.parties
         # a wrapper takes the name of the module from the method that it wraps
-        return all(is_of_accord(each) and not hasattr(each, "__wrapped__") for each in methods)
+        return all(is_of_accord(method) and not hasattr(method, "__wrapped__") for method in methods)
 
     @property
     def can_skip_steps(self) -> bool:
         """Whether the class has its original steps, and the user has added nothing that needs each step of this run."""
-        own = self.__dict__
-        is_changed = self._has_additions or "advance" in own or own.get("step") != self._wrapped_step
+        attributes = self.__dict__
+        has_other_steps = "advance" in attributes or attributes.get("step") != self._wrapped_step
+        is_changed = self._has_additions or has_other_steps
         has_events = MODELS_HAVE_EVENTS and len(self._event_list) > 1  # one is the next step
         return self.has_original_steps() and not is_changed and not has_events
 
@@ -200,7 +201,8 @@ class MesaBridge(HabitChecks):
             if isinstance(traitors, np.ndarray):
                 traitors = set(traitors.flat)  # a search in an array is slow
             for node in range(getattr(getattr(self, "network", None), "n", 0)):
-                (Traitor if isinstance(traitors, Collection) and node in traitors else Negotiator)(self, node)
+                is_traitor = isinstance(traitors, Collection) and node in traitors
+                (Traitor if is_traitor else Negotiator)(self, node)
             self._has_default_agents = not has_engine and bool(self._last_agent_id)
 
     @property
@@ -229,12 +231,12 @@ class MesaBridge(HabitChecks):
         InputError
             If the node has no agent.
         """
-        found = self._agent_of_node.get(node)
-        if found is None:
+        party = self._agent_of_node.get(node)
+        if party is None:
             raise InputError(
                 f"node={quote_value(node)} has no party; use the id of a node, as in model.agents.get('node')"
             )
-        return found
+        return party
 
     def parties_at(self, nodes: Iterable[int]) -> list[Party]:
         """Return the agents of some nodes, without those that a model of the user has removed."""
@@ -247,9 +249,8 @@ class MesaBridge(HabitChecks):
         self._look()
         if self._agents_by_node is None:
             agents = [agent for agent in self._all_agents if _has_node(agent)]
-            self._agents_by_node = {
-                agent.node: agent for agent in reversed(agents)
-            }  # the first of a node wins
+            # the first agent of a node wins
+            self._agents_by_node = {agent.node: agent for agent in reversed(agents)}
         return self._agents_by_node
 
     def _update_default_grid(self) -> Any:
@@ -273,6 +274,7 @@ class MesaBridge(HabitChecks):
             return
         self._looked_at = True
         self._all_agents.random = self.random
+
         earlier = dict.fromkeys(self._all_agents)
         with self._building_agents():
             self.parties()
@@ -281,14 +283,15 @@ class MesaBridge(HabitChecks):
         for agent in earlier:
             if agent.unique_id in taken:
                 self._give_id(agent)
+
         _ = self._agent_of_node  # before the user can change the set of agents
-        self._looked_at = (
-            bool(self._last_agent_id) or not self._is_building
-        )  # `setup` may build its network later
+        # `setup` may build its network later
+        self._looked_at = bool(self._last_agent_id) or not self._is_building
 
     @contextmanager
     def _building_agents(self) -> Iterator[None]:
-        before, self._is_building = self._is_building, True
+        before = self._is_building
+        self._is_building = True
         try:
             yield
         finally:
@@ -303,19 +306,22 @@ class MesaBridge(HabitChecks):
             with self._building_agents():
                 for agent in list(self._created_agents):
                     agent.remove()
-            self._last_agent_id = self._last_agent_id if self._all_agents else 0
+            if not self._all_agents:
+                self._last_agent_id = 0
             self._looked_at = self._has_default_agents = False
 
     @classmethod
     def _has_engine(cls) -> bool:
         """Return whether the class is, or derives from, a model of accord that moves its parties itself."""
         steps = (vars(kind).get("advance") for kind in cls.__mro__ if is_of_accord(kind))
-        return any(each and not hasattr(each, "__isabstractmethod__") for each in steps)
+        return any(step and not hasattr(step, "__isabstractmethod__") for step in steps)
 
     @property
     def _has_fixed_parties(self) -> bool:
         """Whether the model would ignore a party that is added or removed now."""
-        return not self._is_building and (self._has_engine() or (self._is_fixed and self._has_default_agents))
+        if self._is_building:
+            return False
+        return self._has_engine() or (self._is_fixed and self._has_default_agents)
 
     def register_agent(self, agent: Agent) -> None:
         """Add an agent. Mesa calls this method when an agent is created.
@@ -334,12 +340,12 @@ class MesaBridge(HabitChecks):
         elif self._has_default_agents:  # the model creates agents itself after all
             self._has_default_agents = False
             if self._is_building and _has_node(agent) and agent.node == len(self._all_agents):
-                agent.node = (
-                    0  # its node is the number of agents so far, to which the default agents do not count
-                )
+                # Its node is the number of agents so far, to which the default agents do not count.
+                agent.node = 0
             for default in list(self._all_agents):
                 default.remove()
             self._last_agent_id = 0
+
         super().register_agent(agent)
         self._give_id(agent)
         self.__dict__["_agents_by_node"] = None
@@ -354,15 +360,17 @@ class MesaBridge(HabitChecks):
 
     def _check_newcomer(self, party: Party) -> None:
         node = getattr(party, "node", None)
-        told = (
+        message = (
             f"a new {type(party).__name__} cannot join the run, because the parties of {type(self).__name__} are "
             "fixed; choose their number with the parameters of the model"
         )
         if is_own(type(party).step):
-            told += f". For its step, {self._advice_on(type(party), 'step')}"
+            message += f". For its step, {self._advice_on(type(party), 'step')}"
         if node not in self._agent_of_node:
-            raise InputError(told)
-        issue_caution(f"{told}. The new agent only shows the state of node {node}", CautionKind.IDLE_SETTING)
+            raise InputError(message)
+        issue_caution(
+            f"{message}. The new agent only shows the state of node {node}", CautionKind.IDLE_SETTING
+        )
 
     def deregister_agent(self, agent: Agent) -> None:
         """Remove an agent. Mesa calls this method for `agent.remove()`.
@@ -372,12 +380,8 @@ class MesaBridge(HabitChecks):
         InputError
             If the agent is a party that would go on in the run.
         """
-        if (
-            self.running
-            and self._has_fixed_parties
-            and agent in self._created_agents
-            and isinstance(agent, Party)
-        ):
+        would_go_on = self.running and self._has_fixed_parties and agent in self._created_agents
+        if would_go_on and isinstance(agent, Party):
             fails = ", or let it fail with traitors and conduct" if hasattr(self.scenario, "conduct") else ""
             raise InputError(
                 f"party {agent.label} cannot leave the run, because the parties of {type(self).__name__} are fixed; "

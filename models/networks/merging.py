@@ -18,8 +18,8 @@ def extremes(sources: NDArray[np.int64], targets: NDArray[np.int64]) -> tuple[in
         loops = int(block.start) + np.flatnonzero(one == other)
         return min(int(one.min()), int(other.min())), max(int(one.max()), int(other.max())), loops
 
-    found = in_blocks(look, len(sources)) or [(0, 0, np.zeros(0, dtype=np.int64))]
-    least, greatest, loops = zip(*found, strict=True)
+    by_block = in_blocks(look, len(sources)) or [(0, 0, np.zeros(0, dtype=np.int64))]
+    least, greatest, loops = zip(*by_block, strict=True)
     return min(least), max(greatest), np.concatenate(loops)
 
 
@@ -53,7 +53,8 @@ def merged_links(
         sort(codes)
     else:
         order = stable_order(codes, 1 << 2 * bits)
-        codes, weights = codes[order], np.resize(weights, len(codes))[order]
+        codes = codes[order]
+        weights = np.resize(weights, len(codes))[order]
     is_first = np.ones(len(codes), dtype=np.bool_)
 
     def merge(block: slice) -> tuple[int, NDArray[np.int64], NDArray[np.int32]]:
@@ -69,7 +70,8 @@ def merged_links(
         links &= (1 << bits) - 1
         return least, np.bincount(hearers), links.astype(np.int32)
 
-    indptr, indices = np.zeros(n + 1, dtype=np.int32), [np.empty(0, dtype=np.int32)]
+    indptr = np.zeros(n + 1, dtype=np.int32)
+    indices = [np.empty(0, dtype=np.int32)]
     for least, degrees, heard in in_blocks(merge, len(codes)):
         indptr[least + 1 :][: len(degrees)] += degrees.astype(np.int32)
         indices.append(heard)
@@ -93,9 +95,10 @@ def simple_links(
     rows = np.concatenate(hearers, dtype=np.int32, casting="same_kind")
     columns = np.concatenate(heard, dtype=np.int32, casting="same_kind")
     data = np.ones(len(rows), dtype=np.int8) if weights is None else np.concatenate([weights] * len(heard))
+
     both = coo_array((data, (rows, columns)), shape=(n, n))
     both.has_canonical_format = True  # there are no duplicates to sum
     matrix = both.tocsr()
     matrix.sort_indices()  # does nothing if they are sorted
-    indptr, indices = (each.astype(np.int32, copy=False) for each in (matrix.indptr, matrix.indices))
+    indptr, indices = (array.astype(np.int32, copy=False) for array in (matrix.indptr, matrix.indices))
     return indptr, indices, None if weights is None else matrix.data

@@ -147,27 +147,35 @@ class Network:
         least, greatest, loops = extremes(first, second)
         if least < 0 or greatest >= n:
             raise InputError(f"{name}: an edge has a node outside 0..{n - 1}; use ids in this range")
+
         try:
             values = None if weights is None else np.asarray(weights, dtype=np.float64).ravel()
         except (TypeError, ValueError, OverflowError):
             raise InputError(f"{name}: weights must be one number for each edge") from None
-        if values is not None and not (fine := np.isfinite(values) & (values > 0)).all():
-            bad = int(np.argmin(fine))
-            one, other = (_label(labels, ends[bad]) for ends in (first, second))
-            raise InputError(
-                f"{name}: the {f'arc {one}→{other}' if directed else f'edge {one} - {other}'} has the weight "
-                f"{values[bad]}; use positive numbers, and omit edges of weight 0{reason_against(values[bad])}"
-            )
+        if values is not None:
+            is_valid = np.isfinite(values) & (values > 0)
+            if not is_valid.all():
+                bad = int(np.argmin(is_valid))
+                one, other = (_label(labels, ends[bad]) for ends in (first, second))
+                link = f"arc {one}→{other}" if directed else f"edge {one} - {other}"
+                raise InputError(
+                    f"{name}: the {link} has the weight {values[bad]}; use positive numbers, and omit edges of weight "
+                    f"0{reason_against(values[bad])}"
+                )
+
         if len(loops):
             notes = (*notes, f"{count(len(loops), 'self-loop')} dropped")
             if values is not None:
-                own = np.bincount(first[loops], values[loops], minlength=n)
-                attributes = {**(attributes or {}), SELF_WEIGHT: tuple(own.tolist())}
+                self_weights = np.bincount(first[loops], values[loops], minlength=n)
+                attributes = {**(attributes or {}), SELF_WEIGHT: tuple(self_weights.tolist())}
             first, second = in_threads(lambda ends: np.delete(ends, loops), (first, second))
             values = None if values is None else np.delete(values, loops)
+
         indptr, indices, values = merged_links(n, first, second, values, directed=directed)
         means = None
-        if merged := len(first) - len(indices) // (1 if directed else 2):
+        links = len(indices) if directed else len(indices) // 2
+        merged = len(first) - links
+        if merged:
             notes = (*notes, f"{count(merged, 'parallel edge')} merged")
             if values is not None:
                 _, _, listings = merged_links(n, first, second, np.ones(len(first)), directed=directed)
@@ -279,9 +287,11 @@ class Network:
         graph: nx.Graph[Any] = (nx.DiGraph if self.directed else nx.Graph)()
         data = self.graph_data
         names: Sequence[Any] = range(self.n) if data is None or ids else data.names
+
         nodes = [{"label": label} for label in self.node_labels]
-        for place, attributes in enumerate([] if data is None else data.nodes):
-            nodes[place] |= attributes
+        if data is not None:
+            for place, attributes in enumerate(data.nodes):
+                nodes[place] |= attributes
         columns: dict[str, Sequence[Any]] = {} if data else dict(self.attributes or {})
         if self.positions is not None:
             columns["pos"] = list(map(tuple, self.positions.tolist()))
@@ -290,7 +300,8 @@ class Network:
                 if value is not None:  # networkx cannot write a subclass of `str` to a file
                     node[name] = str(value) if isinstance(value, Flag) else value
         graph.add_nodes_from(zip(names, nodes, strict=True))
-        sources, targets, weights = (each.tolist() for each in self.edge_list)
+
+        sources, targets, weights = (column.tolist() for column in self.edge_list)
         is_weighted = self.edge_weights is not None
         if data is not None:
             graph.graph.update(data.graph)
@@ -337,9 +348,9 @@ class Network:
     @property
     def out_degrees(self) -> NDArray[np.int32]:
         """Number of nodes that hear each node, (n,)."""
-        return (
-            np.bincount(self.indices, minlength=self.n).astype(np.int32) if self.directed else self.in_degrees
-        )
+        if not self.directed:
+            return self.in_degrees
+        return np.bincount(self.indices, minlength=self.n).astype(np.int32)
 
     @property
     def rows(self) -> NDArray[np.int32]:
@@ -423,7 +434,8 @@ class Network:
             raise InputError(f"rng={rng!r:.80} is not a numpy Generator; use the attribute rng of your model")
         if self.changes is None:
             return self
-        whole, clock = self.initial or self, self.clock + 1
+        whole = self.initial or self
+        clock = self.clock + 1
         known = self.changes.checked(opinions, self.n)
         links = self.changes.step(self if self.clock else whole, whole, clock, known, rng)
         standstill.note_advanced(self.name)
@@ -445,12 +457,13 @@ class Network:
         if not self.directed:
             return self
         turned = self.heard.T.tocsr()
+        weights = None if self.edge_weights is None else turned.data
         means = None if self.mean_weights is None else self.with_lengths_as_weights().reversed.lengths
         return replace(
             self,
             indptr=turned.indptr.astype(np.int32, copy=False),
             indices=turned.indices.astype(np.int32, copy=False),
-            edge_weights=None if self.edge_weights is None else turned.data,
+            edge_weights=weights,
             mean_weights=means,
             graph_data=self.graph_data and self.graph_data.reversed,
             initial=self.initial and self.initial.reversed,
@@ -459,9 +472,8 @@ class Network:
     @cached_property
     def is_mutual(self) -> bool:
         """Whether each node is heard by all nodes that it hears. This is true for every undirected network."""
-        return np.array_equal(self.indptr, self.reversed.indptr) and np.array_equal(
-            self.indices, self.reversed.indices
-        )
+        turned = self.reversed
+        return np.array_equal(self.indptr, turned.indptr) and np.array_equal(self.indices, turned.indices)
 
     def undirected(self, rule: Literal["either", "both"] = "either") -> "Network":
         """Return the network without directions. An undirected network is returned unchanged.
@@ -479,16 +491,16 @@ class Network:
                 f"{self.name}: directions cannot be dropped after delays and changes are added; use a scheme such as "
                 "weights=uniform, or undirected=either in the parameter `of`"
             )
+
         sources, targets, weights = self.arcs
         note = arcs_as_edges(self.m)
         if rule == "both":
-            forth, back = (
-                one.astype(np.int64) * self.n + other
-                for one, other in ((sources, targets), (targets, sources))
-            )
+            forth = sources.astype(np.int64) * self.n + targets
+            back = targets.astype(np.int64) * self.n + sources
             mutual = np.isin(forth, back)
             sources, targets, weights = sources[mutual], targets[mutual], weights[mutual]
             note = f"kept only the {count(len(sources) // 2, 'edge')} between nodes that hear each other"
+
         network = self.from_edges(
             self.n,
             sources,
@@ -524,9 +536,9 @@ class Network:
             self,
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
             indices=self.indices[here],
-            edge_weights=None if self.edge_weights is None else self.edge_weights[here],
-            mean_weights=None if self.mean_weights is None else self.mean_weights[here],
-            delays=None if self.delays is None else self.delays[here],
+            edge_weights=_select(self.edge_weights, here),
+            mean_weights=_select(self.mean_weights, here),
+            delays=_select(self.delays, here),
         )
 
     @property
@@ -599,6 +611,7 @@ class Network:
         """
         if self.is_strongly_connected if strong else self.is_connected:
             return self
+
         components = self.strong_components if strong else self.components
         sizes = np.bincount(components)
         inside = components == sizes.argmax()
@@ -606,21 +619,24 @@ class Network:
         rows = self.rows
         kept = inside[rows] & inside[self.indices]
         degrees = np.bincount(rows[kept], minlength=self.n)[inside]
+
+        labels = None if self.labels is None else tuple(compress(self.labels, inside))
+        attributes = None
+        if self.attributes is not None:
+            attributes = {name: tuple(compress(values, inside)) for name, values in self.attributes.items()}
         kind = "strong " if strong and self.directed else ""
         kept_of_all = f"{sizes.max()} of {self.n} nodes, 1 of {len(sizes)} {kind}components"
         return replace(
             self,
             indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
             indices=new_id[self.indices[kept]],
-            edge_weights=None if self.edge_weights is None else self.edge_weights[kept],
-            mean_weights=None if self.mean_weights is None else self.mean_weights[kept],
-            delays=None if self.delays is None else self.delays[kept],
-            labels=None if self.labels is None else tuple(compress(self.labels, inside)),
+            edge_weights=_select(self.edge_weights, kept),
+            mean_weights=_select(self.mean_weights, kept),
+            delays=_select(self.delays, kept),
+            labels=labels,
             notes=(*self.notes, f"used only the giant {kind}component: {kept_of_all}"),
-            positions=None if self.positions is None else self.positions[inside],
-            attributes=None
-            if self.attributes is None
-            else {name: tuple(compress(values, inside)) for name, values in self.attributes.items()},
+            positions=_select(self.positions, inside),
+            attributes=attributes,
             graph_data=self.graph_data and self.graph_data.at(np.flatnonzero(inside).tolist()),
             initial=None,  # it has other nodes
         )
@@ -681,6 +697,11 @@ class Network:
         )
 
     __hash__ = None  # type: ignore[assignment]  # arrays are not hashable
+
+
+def _select(values: NDArray[Any] | None, chosen: NDArray[np.bool_]) -> NDArray[Any] | None:
+    """Return some entries of an optional array."""
+    return None if values is None else values[chosen]
 
 
 def _label(labels: Sequence[str] | None, node: int) -> str:

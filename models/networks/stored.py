@@ -59,16 +59,16 @@ def find(text: str) -> Network | None:
     name, _, digest = text.rpartition("#")
     if not digest.isalnum():
         return None
-    kept = next((network for known, network in _kept.items() if known.startswith(digest)), None)
-    if kept is not None and kept.name == name:
-        return kept
+    remembered = next((network for known, network in _kept.items() if known.startswith(digest)), None)
+    if remembered is not None and remembered.name == name:
+        return remembered
     file = next((file for folder in _folders for file in folder.glob(f"{digest}*.npz")), None)
     if file is None:
-        return kept
+        return remembered
     try:
-        return _read_cached_network(file, name, files.digest(file)) or kept
+        return _read_cached_network(file, name, files.digest(file)) or remembered
     except OSError:
-        return kept
+        return remembered
 
 
 def is_network_file_intact(file: Path) -> bool:
@@ -77,20 +77,26 @@ def is_network_file_intact(file: Path) -> bool:
 
 
 def _content(network: Network) -> bytes:
+    labels = None if network.labels is None else list(network.labels)
+    positions = None if network.positions is None else network.positions.tolist()
+    mean_weights = None if network.mean_weights is None else network.mean_weights.tolist()
     details = {
-        "labels": None if network.labels is None else list(network.labels),
+        "labels": labels,
         "directed": network.directed,
         "attributes": network.attributes,
-        "positions": None if network.positions is None else network.positions.tolist(),
-        "mean_weights": None if network.mean_weights is None else network.mean_weights.tolist(),
+        "positions": positions,
+        "mean_weights": mean_weights,
         "has_zero_entries": network.has_zero_entries,
     }
-    flags = [name for name, column in (network.attributes or {}).items() if Flag in map(type, column)]
+    attributes = network.attributes or {}
+    flags = [name for name, column in attributes.items() if Flag in map(type, column)]
     if flags:  # JSON turns them into plain strings
         details["flags"] = flags
+
     stream = BytesIO()
     save_npz(stream, network.adjacency)
     arrays: dict[str, Any] = dict(np.load(BytesIO(stream.getvalue())))
+
     stream = BytesIO()
     text = json.dumps(details, default=str).encode()
     arrays[_DETAILS] = np.frombuffer(text, dtype=np.uint8)
@@ -109,7 +115,7 @@ def _read(file: Path, name: str) -> Network | None:
         adjacency = matrix_in(file)
         with np.load(file, allow_pickle=False) as arrays:
             details = json.loads(arrays[_DETAILS].tobytes())
-        attributes = {key: tuple(each) for key, each in (details["attributes"] or {}).items()}
+        attributes = {key: tuple(values) for key, values in (details["attributes"] or {}).items()}
         for column in details.get("flags", ()):
             attributes[column] = mark_flags(attributes[column])
         labels = details["labels"] and tuple(details["labels"])
@@ -130,6 +136,7 @@ def _read(file: Path, name: str) -> Network | None:
         NotImplementedError,  # zipfile raises it for an unknown compression, as in a damaged file
     ):
         return None
+
     network = replace(network, labels=labels, notes=(), attributes=attributes or None, positions=positions)
     if file.stem != network.digest and not network.m:  # a table of parties, whose digest covers its entries
         network = Roster.of(name, attributes)

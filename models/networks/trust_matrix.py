@@ -74,9 +74,11 @@ class TrustMatrix:
             raise InputError(
                 f"{name}: a trust matrix must be square, but this one has the shape {whole.shape}"
             )
+
         self.entries: Any = entries
         self.entries.sum_duplicates()
         self.entries.eliminate_zeros()
+
         sums: NDArray[np.float64] = self.entries.sum(axis=1)
         off = np.flatnonzero(~(abs(sums - 1) <= 1e-9))  # also for NaN
         if len(off):
@@ -90,6 +92,7 @@ class TrustMatrix:
                     "sum"
                 )
             values /= sums[row]
+
         self.notes = notes
         if notes:  # a model with a network of its own does not show the notes of the matrix
             _LOG.info("%s: %s", name, ", ".join(notes))
@@ -146,7 +149,8 @@ class TrustMatrix:
                 f"{self.name} has {self.n} rows, but {network.name} has {network.n} nodes; use one row for each node, "
                 "or omit the network to use the links of the matrix"
             )
-        trusted, known = self.network.heard, network.heard.astype(bool)
+        trusted = self.network.heard
+        known = network.heard.astype(bool)
         unheard = (trusted - trusted.multiply(known)).tocoo()
         unheard.eliminate_zeros()
         if unheard.nnz:
@@ -188,7 +192,8 @@ class TrustMatrix:
 
 def _rounding(row: NDArray[np.float64]) -> float:
     """Return by how much the sum of a row can change if its entries are rounded to two or more digits."""
-    digits = next((each for each in range(2, 10) if (abs(row - row.round(each)) < 1e-12).all()), 10)
+    sufficient = (digits for digits in range(2, 10) if (abs(row - row.round(digits)) < 1e-12).all())
+    digits = next(sufficient, 10)
     return min(len(row) * 0.5 * 0.1**digits, _ROUNDED) + 1e-12
 
 
@@ -229,10 +234,14 @@ def of_frame(frame: Any, where: str | None = None) -> tuple[Any, Sequence[str] |
     frame = frame if where is None else chosen_matrix(frame, where)
     rows, columns = index_names(frame), index_names(frame.T)
     is_plain = frame.shape[0] == frame.shape[1] and all(kind.kind in "biuf" for kind in frame.dtypes)
-    if not is_plain and (found := matrix_in_frame(frame)) is not None and not issparse(found[0]):
-        if found[2]:
-            _LOG.info("trust matrix: %s", ", ".join(found[2]))
-        return found[0], found[1]
+    reading = None if is_plain else matrix_in_frame(frame)
+    if reading is not None:
+        entries, names, notes = reading
+        if not issparse(entries):
+            if notes:
+                _LOG.info("trust matrix: %s", ", ".join(notes))
+            return entries, names
+
     if rows is None or columns is None:
         return frame.to_numpy(), rows or columns
     if sorted(rows) != sorted(columns) or len({*rows}) < len(rows):
@@ -254,21 +263,31 @@ def _entries(file: Path, name: str, sheet: str | None, where: str | None) -> tup
         if suffix == ".mtx":
             return mmread(BytesIO(files.text(file).encode()), spmatrix=False), name
         return matrix_in(file) if is_zipfile(file) else array_in(file), name
-    table, plain = rows_of(file, sheet), None
+
+    table = rows_of(file, sheet)
     if where is not None:
         header = None if all(map(is_amount, table.rows[0])) else table.rows[0]
         table = table.chosen(where, header, drop=True)
+
+    not_square: NDArray[np.float64] | None = None
     for reading in _readings(table):
-        if (numbers := _numbers(reading)) is not None:
-            if numbers.shape[0] == numbers.shape[1]:
-                return numbers, name, None, table.notes
-            plain = numbers if plain is None else plain
-    found = matrix_in_text(table, is_square=True)
-    if found is None and plain is None:
+        numbers = _numbers(reading)
+        if numbers is None:
+            continue
+        if numbers.shape[0] == numbers.shape[1]:
+            return numbers, name, None, table.notes
+        if not_square is None:
+            not_square = numbers
+
+    with_names = matrix_in_text(table, is_square=True)
+    if with_names is not None:
+        entries, labels, notes = with_names
+        return entries, name, labels, notes
+    if not_square is None:
         raise InputError(
             f"{file}: not a valid matrix of numbers; write one row on each line, such as 0.5 0.5"
         )
-    return (plain, name) if found is None else (found[0], name, found[1], found[2])
+    return not_square, name  # `TrustMatrix` explains the mistake
 
 
 def _readings(table: Sheet) -> Iterator[Sheet]:

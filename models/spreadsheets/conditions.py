@@ -79,12 +79,12 @@ def evaluate_condition(
     """
     names: dict[str, str] = {}
 
-    def as_python(found: re.Match[str]) -> str:
-        name, logic = found.groups()
+    def as_python(match: re.Match[str]) -> str:
+        name, logic = match.groups()
         if logic:
             return " and " if logic == "&" else " or "
         if name is None:
-            return found[0]
+            return match[0]
         names[f"_quoted_{len(names)}"] = name
         return list(names)[-1]
 
@@ -105,7 +105,9 @@ class _Points:
         places: Mapping[str, NDArray[np.intp]],
         names: Mapping[str, str],
     ) -> None:
-        self.levels, self.places, self.names = levels, places, names
+        self.levels = levels
+        self.places = places
+        self.names = names
 
     def value(self, node: ast.expr) -> Any:
         """Return the value of a part of the expression."""
@@ -118,8 +120,8 @@ class _Points:
                 factor = self.factor(node)
                 return pd.Series(self.levels[factor].array.take(self.places[factor]))
             case ast.List(elts=items) | ast.Tuple(elts=items):
-                values = [self.value(each) for each in items]
-                if not any(isinstance(each, pd.Series | list) for each in values):
+                values = [self.value(item) for item in items]
+                if not any(isinstance(entry, pd.Series | list) for entry in values):
                     return values
             case ast.BoolOp(op=logic):
                 both = operator.and_ if isinstance(logic, ast.And) else operator.or_
@@ -132,16 +134,14 @@ class _Points:
                 return -number if isinstance(sign, ast.USub) else number
             case ast.Compare():
                 pairs = pairwise(map(self.value, [node.left, *node.comparators]))
-                return reduce(
-                    operator.and_,
-                    (_compare_values(*pair, how) for pair, how in zip(pairs, node.ops, strict=True)),
-                )
+                results = (_compare_values(*pair, how) for pair, how in zip(pairs, node.ops, strict=True))
+                return reduce(operator.and_, results)
             case ast.BinOp(op=how) if type(how) in _ARITHMETIC:
                 return _ARITHMETIC[type(how)](_number(self.value(node.left)), _number(self.value(node.right)))
             case ast.Call(func=ast.Name(id=name), keywords=[]) if name in FUNCTIONS:
                 function = getattr(np, name)
                 if len(node.args) == function.nin:
-                    return function(*(_number(self.value(each)) for each in node.args))
+                    return function(*(_number(self.value(argument)) for argument in node.args))
             case ast.Call(
                 func=ast.Attribute(value=ast.Attribute(value=ast.Name() as owner, attr="str"), attr=method)
             ) if method in _TEXTS:
@@ -160,12 +160,12 @@ class _Points:
 
     def searched(self, factor: str, method: str, call: ast.Call) -> "pd.Series[Any]":
         """Return whether each point has a level that contains a text, or begins or ends with it."""
-        texts = [each if isinstance(each, str) else None for each in self.levels[factor]]
-        if not any(each is not None for each in texts):
+        texts = [level if isinstance(level, str) else None for level in self.levels[factor]]
+        if all(text is None for text in texts):
             raise TypeError(f"{factor} has no levels that are text")
-        options = {str(each.arg): self.value(each.value) for each in call.keywords}
-        found = _TEXTS[method](texts, *map(self.value, call.args), **options)
-        return pd.Series(np.array(found, dtype=bool)[self.places[factor]])
+        options = {str(keyword.arg): self.value(keyword.value) for keyword in call.keywords}
+        matches = _TEXTS[method](texts, *map(self.value, call.args), **options)
+        return pd.Series(np.array(matches, dtype=bool)[self.places[factor]])
 
 
 def _number(value: Any) -> Any:
@@ -178,17 +178,17 @@ def _number(value: Any) -> Any:
 
 
 def _compare_values(left: Any, right: Any, how: ast.cmpop) -> Any:
-    member = isinstance(how, ast.In | ast.NotIn)
-    if not member and not isinstance(left, list) and not isinstance(right, list):
+    tests_membership = isinstance(how, ast.In | ast.NotIn)
+    if not tests_membership and not isinstance(left, list) and not isinstance(right, list):
         return _COMPARISONS[type(how)](left, right)
+
     factor, values = (left, right) if isinstance(left, pd.Series) else (right, left)
     values = [values] if isinstance(values, str) else values
-    if not (isinstance(factor, pd.Series) and isinstance(values, list)) or (
-        not member and not isinstance(how, ast.Eq | ast.NotEq)
-    ):
+    allows_list = tests_membership or isinstance(how, ast.Eq | ast.NotEq)
+    if not (allows_list and isinstance(factor, pd.Series) and isinstance(values, list)):
         raise TypeError("a list can only follow in or not in, as in: traitors in [0, 2]")
-    found = factor.isin(values)
-    return ~found if isinstance(how, ast.NotIn | ast.NotEq) else found
+    is_listed = factor.isin(values)
+    return ~is_listed if isinstance(how, ast.NotIn | ast.NotEq) else is_listed
 
 
 def contains(
@@ -196,18 +196,17 @@ def contains(
 ) -> list[bool]:
     # the search of RE2 takes linear time, while some patterns take exponential time in Python's module re
     search = pc.match_substring_regex if regex else pc.match_substring
-    found: list[bool] = (
-        search(pa.array(texts, pa.string()), part, ignore_case=not case).fill_null(bool(na)).to_pylist()
-    )
-    return found
+    matches = search(pa.array(texts, pa.string()), part, ignore_case=not case)
+    results: list[bool] = matches.fill_null(bool(na)).to_pylist()
+    return results
 
 
 def startswith(texts: Sequence[str | None], part: str, na: bool = False) -> list[bool]:
-    return [na if each is None else each.startswith(part) for each in texts]
+    return [na if text is None else text.startswith(part) for text in texts]
 
 
 def endswith(texts: Sequence[str | None], part: str, na: bool = False) -> list[bool]:
-    return [na if each is None else each.endswith(part) for each in texts]
+    return [na if text is None else text.endswith(part) for text in texts]
 
 
-_TEXTS = {each.__name__: each for each in (contains, startswith, endswith)}
+_TEXTS = {method.__name__: method for method in (contains, startswith, endswith)}

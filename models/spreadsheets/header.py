@@ -29,9 +29,8 @@ Known = Callable[[Sequence[str]], int]
 """A function that counts the usual names of columns in a row."""
 
 _VALUES: Final = frozenset(("none", "true", "false", "yes", "no", "inf", "-inf", "infinity"))
-_EXPLANATION: Final = re.compile(
-    r"\(.*\)|\[.*\]|.*\?|(?![\w-]+\(.*=.*\)$)(?:[^\W\d]+\W+){2}\w.*", re.DOTALL
-)  # a unit or a question, but no text form such as attribute(name=bound)
+# a unit or a question, but no text form such as attribute(name=bound)
+_EXPLANATION: Final = re.compile(r"\(.*\)|\[.*\]|.*\?|(?![\w-]+\(.*=.*\)$)(?:[^\W\d]+\W+){2}\w.*", re.DOTALL)
 _FURTHER: Final = 3  # largest number of further header rows
 
 
@@ -46,25 +45,17 @@ def place_of_header(rows: Rows, known: Known) -> int:
     best = 0
     for place in range(1, min(MOST_TITLES + 1, len(rows) - 1)):
         row, below = rows[place], rows[place + 1 :]
-        if (
-            best == place - 1
-            and _count_filled_cells(rows[best]) >= _count_filled_cells(row)
-            and count_type_rows(rows[place:])
-        ):
+        filled = _count_filled_cells(row)
+        is_fuller = filled > _count_filled_cells(rows[best])
+        if best == place - 1 and not is_fuller and count_type_rows(rows[place:]):
             break
         if _is_row_of(rows[place - 1], below) and len(below) > 1:
             break
-        is_better = known(row) > known(rows[best]) or (
-            not known(rows[best])
-            and _count_filled_cells(row) > _count_filled_cells(rows[best])
-            and bool(rows[best][0])
-        )
-        if (
-            is_better
-            and _count_filled_cells(row) > 1
-            and not is_data(row, below)
-            and (known(row) or _names_numbers(row, below))
-        ):
+
+        follows_title = not known(rows[best]) and is_fuller and bool(rows[best][0])
+        is_better = known(row) > known(rows[best]) or follows_title
+        could_be_header = is_better and filled > 1 and not is_data(row, below)
+        if could_be_header and (known(row) or _names_numbers(row, below)):
             best = place
     return best
 
@@ -78,9 +69,9 @@ def is_data(row: Sequence[str], below: Rows) -> bool:
     if _names_numbers(row, below):
         return False
     row = _align_header(row, below)
-    numbers = [row[place] for place in _numeric(below) if place < len(row) and is_amount(row[place])]
+    numbers = list(filter(is_amount, _list_entries_above_numbers(row, below)))
     if numbers:
-        return not _are_labels(numbers) or _are_labels([each for each in below[0] if is_amount(each)])
+        return not _are_labels(numbers) or _are_labels(list(filter(is_amount, below[0])))
     return any(entry and entry in _column(below, place) for place, entry in enumerate(row))
 
 
@@ -114,9 +105,9 @@ def format_row(row: Sequence[str]) -> str:
 def _explains(row: Sequence[str], below: Rows) -> bool:
     if not has_words_above_numbers(row, below):
         return False
-    words = [row[place] for place in _numeric(below) if place < len(row) and row[place]]
+    words = list(filter(None, _list_entries_above_numbers(row, below)))
     lacks_name = not row[0] and all(_column(below, 0))
-    explains = all(map(_EXPLANATION.fullmatch, words)) or any(each.endswith("?") for each in words)
+    explains = all(map(_EXPLANATION.fullmatch, words)) or any(word.endswith("?") for word in words)
     return bool(words) and (lacks_name or explains)
 
 
@@ -127,13 +118,19 @@ def _is_row_of(row: Sequence[str], below: Rows) -> bool:
 
 def _names_numbers(row: Sequence[str], below: Rows) -> bool:
     row = _align_header(row, below)
-    return any(
-        _is_word(row[place])
+    for place in _numeric(below):
+        if place >= len(row):
+            continue
+        if _is_word(row[place]):
+            return True
         # an amount of money can name a column of plain numbers, as in a list of prices
-        or (currency_of(row[place]) and not any(map(currency_of, _column(below, place))))
-        for place in _numeric(below)
-        if place < len(row)
-    )
+        if currency_of(row[place]) and not any(map(currency_of, _column(below, place))):
+            return True
+    return False
+
+
+def _list_entries_above_numbers(row: Sequence[str], below: Rows) -> list[str]:
+    return [row[place] for place in _numeric(below) if place < len(row)]
 
 
 def _align_header(row: Sequence[str], below: Rows) -> Sequence[str]:
@@ -144,8 +141,11 @@ def _align_header(row: Sequence[str], below: Rows) -> Sequence[str]:
 def _numeric(rows: Rows) -> list[int]:
     """Return the places of the columns that have numbers, and no words."""
     places = range(max(map(len, rows[:1]), default=0))
-    columns = ((place, _column(rows, place)) for place in places[:1000])
-    return [place for place, each in columns if not any(map(_is_word, each)) and any(map(is_amount, each))]
+    return [place for place in places[:1000] if _has_only_numbers(_column(rows, place))]
+
+
+def _has_only_numbers(column: Sequence[str]) -> bool:
+    return not any(map(_is_word, column)) and any(map(is_amount, column))
 
 
 def _column(rows: Rows, place: int) -> list[str]:
@@ -158,10 +158,12 @@ def _is_word(entry: str) -> bool:
 
 def _are_labels(numbers: Sequence[str]) -> bool:
     """Return whether numbers could name columns: they are years in ascending order, or they count from 0 or 1."""
-    if not numbers or not all(each.isdecimal() and len(each) < 5 for each in numbers):
+    are_short = all(number.isdecimal() and len(number) < 5 for number in numbers)
+    if not numbers or not are_short:
         return False
     values = list(map(int, numbers))
-    are_years = all(1500 <= each <= 2200 for each in values) and all(a < b for a, b in pairwise(values))
+    is_ascending = all(a < b for a, b in pairwise(values))
+    are_years = is_ascending and values[0] >= 1500 and values[-1] <= 2200
     return are_years or (len(values) > 1 and values in ([*range(len(values))], [*range(1, len(values) + 1)]))
 
 

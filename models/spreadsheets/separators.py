@@ -47,9 +47,10 @@ def separator_of(lines: Sequence[str]) -> str | None:
     ';'
     """
     plain = _QUOTED.sub('""', "\n".join(lines)).split("\n")
-    found = _usual(plain)
-    if found is not None and _is_even(plain, found):
-        return found
+    usual = _usual(plain)
+    if usual is not None and _is_even(plain, usual):
+        return usual
+
     for start in range(1, min(MOST_TITLES, len(plain) - 2) + 1):
         below = _usual(plain[start:])
         # the first line of a table has names; otherwise, the comma could separate decimals
@@ -58,7 +59,7 @@ def separator_of(lines: Sequence[str]) -> str | None:
                 return below
             if below is None and _have_numbers([split(line, None) for line in plain[start:]]):
                 return None
-    return found
+    return usual
 
 
 def has_commas_in_names(lines: Sequence[str]) -> bool:
@@ -95,9 +96,11 @@ def could_have_commas_in_names(lines: Sequence[str]) -> bool:
     rows = [line.split() for line in lines]
     if any(len(row) < 2 for row in rows):
         return False
-    if any(name != name.strip(",") or '"' in name for row in rows for name in row[:2]):
+    names = [name for row in rows for name in row[:2]]
+    if any(name != name.strip(",") or '"' in name for name in names):
         return False
-    if any("," in entry and not is_amount(entry) for row in rows for entry in row[2:]):
+    later = [entry for row in rows for entry in row[2:]]
+    if any("," in entry and not is_amount(entry) for entry in later):
         return False
 
     fragments = [line.strip().split(",") for line in lines if "," in line]
@@ -122,6 +125,7 @@ def blanks_agree(lines: Sequence[str]) -> bool:
         return False
     if any(_have_numbers(rows[start:]) for start in range(1, MOST_TITLES + 1)):
         return True  # below a title
+
     header, *others = rows
     widths = {len(row) for row in others} or {len(header)}
     firsts = [row[0] for row in others]
@@ -129,9 +133,8 @@ def blanks_agree(lines: Sequence[str]) -> bool:
     if re.search(r"names?$", header[-1].lower()) and not has_ids:
         return len(header) > 2 and widths == {len(header)} and any(map(_is_value, chain(*others)))
     if widths == {len(header) + 1}:  # R writes no name above the names of the rows
-        is_plain = all(_is_value(entry) for row in others for entry in row[1:]) and len({*firsts}) == len(
-            firsts
-        )
+        has_only_values = all(_is_value(entry) for row in others for entry in row[1:])
+        is_plain = has_only_values and len({*firsts}) == len(firsts)
         return bool(others) and (has_ids or is_plain)
     return len(header) > 1 and widths == {len(header)}
 
@@ -142,7 +145,7 @@ def stray_separator(lines: Sequence[str]) -> str:
     If its rows have a separator, they are split at it, so that the error is noticed. Otherwise, the result is a tab.
     """
     plain = [re.sub(r'"[^"]*"|\([^()]*\)|\[[^][]*\]', "", line) for line in lines if not is_amount(line)]
-    counts = Counter({each: sum(each in line for line in plain) for each in _SEPARATORS})
+    counts = Counter({sign: sum(sign in line for line in plain) for sign in _SEPARATORS})
     return max(counts, key=counts.__getitem__)
 
 
@@ -150,37 +153,36 @@ def split(line: str, separator: str | None) -> list[str]:
     """Return the entries of a line."""
     if separator is not None:
         with suppress(csv.Error):  # an entry is very long; the reader of all rows names the line
-            return [
-                each.strip()
-                for each in next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])
-            ]
+            entries = next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])
+            return [entry.strip() for entry in entries]
         return line.split(separator)
     if '"' not in line and line.isascii():
         return line.split()
     # other blanks than those of ASCII can stand between thousands
-    entries = re.findall(r'"((?:[^"]|"")*+)"(?=\s|$)|(\S+)', line, re.ASCII)
-    return [quoted.replace('""', '"') or plain for quoted, plain in entries]
+    matches = re.findall(r'"((?:[^"]|"")*+)"(?=\s|$)|(\S+)', line, re.ASCII)
+    return [quoted.replace('""', '"') or plain for quoted, plain in matches]
 
 
 def _usual(lines: Sequence[str]) -> str | None:
     """Return the separator that the first line has, and that occurs equally often in the most lines."""
-    counts = {
-        each: [line.count(each) for line in lines] for each in _SEPARATORS if lines and each in lines[0]
-    }
-    if not counts:
+    first = lines[0] if lines else ""
+    signs = [sign for sign in _SEPARATORS if sign in first]
+    if not signs:
         return None
-    best = max(counts, key=lambda each: counts[each].count(counts[each][0]))
+    counts = {sign: [line.count(sign) for line in lines] for sign in signs}
+    best = max(counts, key=lambda sign: counts[sign].count(counts[sign][0]))
+
     widths = {len(split(line, None)) for line in lines}
     if len(widths) == 1 and min(widths) > 1:
         if best == "\t" and len({*counts[best]}) > 1:
             return None  # blanks and tabs are mixed
-        if (
-            best == ","
-            and min(widths) > 2
-            and not any("," in re.sub(r"(?<=\d),(?=\d)", "", line) for line in lines)
-        ):
+        if best == "," and min(widths) > 2 and _has_only_decimal_commas(lines):
             return None  # blanks between the columns, and decimal commas
     return best
+
+
+def _has_only_decimal_commas(lines: Sequence[str]) -> bool:
+    return not any("," in re.sub(r"(?<=\d),(?=\d)", "", line) for line in lines)
 
 
 def _is_even(lines: Sequence[str], separator: str) -> bool:

@@ -19,18 +19,20 @@ def resize_topology(topology: Any, nodes: int) -> Iterator[Any]:
     """Yield the copies that have a number of nodes, and keep the parameters that the user gave."""
     for way in topology.ways_to(nodes):
         with suppress(InputError):
-            made = topology.but(**{name: way[name] for name in way.keys() - topology.model_fields_set})
-            if made.size is not None and made.size[0] == nodes:
-                yield made
+            resized = topology.but(**{name: way[name] for name in way.keys() - topology.model_fields_set})
+            if resized.size is not None and resized.size[0] == nodes:
+                yield resized
 
 
 def with_nodes(topology: Any, nodes: Any) -> Any:
     """Return the topology that `n` stands for, or raise an InputError that says which sizes are possible."""
     name = get_public_name(type(topology))
-    if isinstance(inner := vars(topology).get("of"), Parameters):
+    inner = vars(topology).get("of")
+    if isinstance(inner, Parameters):
         if "n" in inner.model_fields_set and vars(inner)["n"] != nodes:
             raise InputError(f"{topology} already states its size; give the size in one place")
         return topology.but(of=inner.but(n=nodes))
+
     if not topology.size_parameters:
         raise InputError(f"{topology} has a fixed size; omit n, or use a network such as ring or grid")
     if (
@@ -39,27 +41,31 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
         or nodes % 1
     ):
         raise InputError(f"{name}: n={quote_value(nodes)} must be an integer from 2 to {MOST_NODES}")
+
     count = int(float(nodes))
     require_room(f"{name}(n={count})", count, 0)
-    if made := _typical(topology, count):
-        return made
+    if resized := _typical(topology, count):
+        return resized
+
     if topology.model_fields_set.issuperset(topology.size_parameters):
         raise InputError(
             f"{topology} already states its size; give either n or {' and '.join(topology.size_parameters)}"
         )
-    sides = range(count - 1, max(1, count - _NEAR), -1), range(count + 1, count + _NEAR)
-    near = [
-        f"n={size}"
-        for side in sides
-        if (size := next((each for each in side if _typical(topology, each)), None))
-    ]
+
+    below = range(count - 1, max(1, count - _NEAR), -1)
+    above = range(count + 1, count + _NEAR)
+    near = []
+    for side in (below, above):
+        possible = next((size for size in side if _typical(topology, size)), None)
+        if possible:
+            near.append(f"n={possible}")
     fix = " or ".join(near) or "such a size"
     raise InputError(f"{topology} cannot have {count} nodes, because {topology.possible_sizes}; use {fix}")
 
 
 def _typical(topology: Any, nodes: int) -> Any:
     """Return the first copy with a number of nodes that keeps the shape of this topology."""
-    return next(
-        (made for made in resize_topology(topology, nodes) if made.is_degenerate <= topology.is_degenerate),
-        None,
-    )
+    for resized in resize_topology(topology, nodes):
+        if resized.is_degenerate <= topology.is_degenerate:
+            return resized
+    return None

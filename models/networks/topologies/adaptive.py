@@ -81,19 +81,21 @@ class Adaptive(ChangingTopology):
         rng: np.random.Generator,
     ) -> Network:
         """Return the network after some ties are replaced."""
-        kept, other = (each.astype(np.int64) for each in now.edge_list[:2])
+        sources, targets = (ends.astype(np.int64) for ends in now.edge_list[:2])
         swap = (rng.random(now.m) < 0.5) & (not now.directed)
         # in a directed network, the target of an arc hears its source, and chooses another source
-        chooser, old = np.where(swap, kept, other), np.where(swap, other, kept)
+        chooser = np.where(swap, sources, targets)
+        old = np.where(swap, targets, sources)
         new = rng.integers(now.n, size=now.m)
-        breaks = (rng.random(now.m) < self.p) & (
-            np.abs(opinions[chooser] - opinions[old]) > within(self.epsilon)
-        )
+
+        differ = np.abs(opinions[chooser] - opinions[old]) > within(self.epsilon)
+        breaks = (rng.random(now.m) < self.p) & differ
         candidates = np.flatnonzero(breaks & (new != chooser))
         present = self._codes(now, old, chooser)
         replaced = candidates[free(present, self._codes(now, new, chooser)[candidates])]
         if not len(replaced):
             return now
+
         old[replaced] = new[replaced]
         return Network.from_edges(
             now.n,

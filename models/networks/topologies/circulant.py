@@ -56,14 +56,18 @@ class Circulant(Topology):
     def _offsets_fit(self) -> Self:
         if len(set(self.offsets)) < len(self.offsets):
             raise InputError(f"offsets={list(self.offsets)}: an offset is repeated; give each offset once")
+
         most, bound = (self.n - 1, "n-1") if self.directed else (self.n // 2, "n/2")
-        if wrong := [each for each in self.offsets if not 1 <= each <= most]:
+        wrong = [offset for offset in self.offsets if not 1 <= offset <= most]
+        if wrong:
             larger = " (larger offsets need a larger n)" if wrong[0] > 0 else ""
             raise InputError(
                 f"offsets={list(self.offsets)}, n={self.n}: offsets must lie in 1..{bound}; use 1 to {most} instead of "
                 f"{wrong[0]}{larger}"
             )
-        if (common := gcd(self.n, *self.offsets)) > 1:
+
+        common = gcd(self.n, *self.offsets)
+        if common > 1:
             raise InputError(
                 f"offsets={list(self.offsets)}, n={self.n}: the common divisor {common} results in {common} separate "
                 "parts; add an offset of 1, or use a prime n"

@@ -52,29 +52,29 @@ class _Reading(Parameters):
     where: Where = None
 
 
-def _read(given: Any, directed: bool | None, reading: _Reading) -> Network:
+def _read(value: Any, directed: bool | None, reading: _Reading) -> Network:
     """Return the given network, with the columns and the weights that the user chose."""
     asked = Asked(source=reading.source, target=reading.target, nobody=reading.nobody, where=reading.where)
-    if hasattr(given, "columns") and hasattr(given, "index"):  # without importing pandas
-        return without_errors(of_frame(given, reading.weight, directed, asked))
+    if hasattr(value, "columns") and hasattr(value, "index"):  # without importing pandas
+        return without_errors(of_frame(value, reading.weight, directed, asked))
     asked.refuse("given", "no data frame")
     if reading.weight == "weight":
-        return _network(given, directed)
-    if hasattr(given, "adj"):
+        return _network(value, directed)
+    if hasattr(value, "adj"):
         return Network.from_networkx(
-            given, name=str(given.name) or "given", weight=reading.weight, directed=directed
+            value, name=str(value.name) or "given", weight=reading.weight, directed=directed
         )
     if reading.weight is not None:
         raise InputError(
             "given: only a data frame or a networkx graph has weights with names; leave out weight"
         )
-    return replace(_network(given, directed), edge_weights=None, mean_weights=None)
+    return replace(_network(value, directed), edge_weights=None, mean_weights=None)
 
 
-def _network(given: Any, directed: bool | None = None) -> Network:
+def _network(value: Any, directed: bool | None = None) -> Network:
     """Return the given network, or raise an error that lists the valid values."""
-    if isinstance(given, Network):
-        first: Network = given.initial or given  # links that change start again
+    if isinstance(value, Network):
+        first: Network = value.initial or value  # links that change start again
         if directed in (None, first.directed):
             return first
         converted = Network.from_networkx(first.to_networkx(), name=first.name, directed=directed)
@@ -82,24 +82,25 @@ def _network(given: Any, directed: bool | None = None) -> Network:
             means = _network(first.with_lengths_as_weights(), directed).lengths
             converted = replace(converted, mean_weights=means)
         return replace(converted, has_zero_entries=first.has_zero_entries)
-    if hasattr(given, "columns") and hasattr(given, "index"):  # without importing pandas
-        return without_errors(of_frame(given, directed=directed))
-    if issparse(given) or isinstance(given, np.ndarray):
-        return Network.from_adjacency(given, name="given", directed=bool(directed))
-    if all(hasattr(given, each) for each in ("edges", "is_directed", "adj")):  # without importing networkx
-        return Network.from_networkx(given, name=str(given.name) or "given", directed=directed)
-    if isinstance(given, list | tuple | set | frozenset) and given and all(_is_edge(each) for each in given):
-        return _of_edges(list(given), directed=bool(directed))
-    if isinstance(given, str) and "#" in given:  # a label from the results of a sweep
-        network = find(given)
+
+    if hasattr(value, "columns") and hasattr(value, "index"):  # without importing pandas
+        return without_errors(of_frame(value, directed=directed))
+    if issparse(value) or isinstance(value, np.ndarray):
+        return Network.from_adjacency(value, name="given", directed=bool(directed))
+    if all(hasattr(value, name) for name in ("edges", "is_directed", "adj")):  # without importing networkx
+        return Network.from_networkx(value, name=str(value.name) or "given", directed=directed)
+    if isinstance(value, list | tuple | set | frozenset) and value and all(map(_is_edge, value)):
+        return _of_edges(list(value), directed=bool(directed))
+    if isinstance(value, str) and "#" in value:  # a label from the results of a sweep
+        network = find(value)
         if network is not None:
             return network
         raise InputError(
-            f"the network {given:.80} was made in Python, and no open folder of results has a copy; open "
+            f"the network {value:.80} was made in Python, and no open folder of results has a copy; open "
             "the folder, or pass the graph itself"
         )
     raise InputError(
-        f"{given!r:.60} is not a network; give a name such as 'ring(n=20)', the path of a file, a networkx "
+        f"{value!r:.60} is not a network; give a name such as 'ring(n=20)', the path of a file, a networkx "
         "graph, an adjacency matrix or a list of edges (source, target) or (source, target, weight)"
     )
 
@@ -115,8 +116,10 @@ def _of_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:
         raise InputError("given: only some edges have a weight; give a weight to all edges or to none")
     import pandas as pd
 
-    if any(end is None or end != end for edge in edges for end in edge[:2]):
+    ends = (end for edge in edges for end in edge[:2])
+    if any(end is None or end != end for end in ends):  # only NaN differs from itself
         raise InputError("given: an edge has a node without a name (None or NaN); remove such edges")
+
     names = pd.Series([str(edge[end]) for end in (0, 1) for edge in edges], dtype=str)
     try:
         weights = np.array([float(edge[2]) for edge in edges]) if len(edges[0]) == 3 else None
@@ -157,16 +160,16 @@ class Given(Topology):
 
     @model_validator(mode="before")
     @classmethod
-    def _converted(cls, given: Any) -> Any:
+    def _converted(cls, settings: Any) -> Any:
         """Convert the network. The parameters for its columns are then used up, so that a copy does not repeat them."""
-        if not isinstance(given, Mapping) or "network" not in given:
-            return given
-        reading = {name: given[name] for name in _Reading.model_fields if name in given}
-        directed = given["directed"] if isinstance(given.get("directed"), bool) else None
+        if not isinstance(settings, Mapping) or "network" not in settings:
+            return settings
+        reading = {name: settings[name] for name in _Reading.model_fields if name in settings}
+        directed = settings["directed"] if isinstance(settings.get("directed"), bool) else None
         if not reading and directed is None:
-            return given
-        others = {name: value for name, value in given.items() if name not in reading}
-        return {**others, "network": _read(given["network"], directed, _Reading(**reading))}
+            return settings
+        others = {name: value for name, value in settings.items() if name not in reading}
+        return {**others, "network": _read(settings["network"], directed, _Reading(**reading))}
 
     @cached_property
     def linked(self) -> Network:
