@@ -32,6 +32,8 @@ _OWN = {*_SEEDS, "simulator", "scenario"}
 """The parameters that accord sets itself."""
 _READING = "get", "pop", "setdefault"
 """The methods of a dict that read the value of one key."""
+_VARIABLE = inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD
+"""The kinds of the parameters ``*args`` and ``**kwargs``."""
 
 
 class ClassAddress(str):  # a subclass of str cannot have slots
@@ -53,24 +55,24 @@ class Constructor:
     @cached_property
     def settings(self) -> dict[str, inspect.Parameter]:
         """The parameters that users set, including those of the Mesa scenario."""
-        return {
-            name: each
-            for name, each in {**self.own, **self._inner}.items()
-            if name not in _OWN or (name == "scenario" and self.scenario is None)
-        }
+        reserved = _OWN - {"scenario"} if self.scenario is None else _OWN
+        parameters = {**self.own, **self._inner}
+        return {name: parameter for name, parameter in parameters.items() if name not in reserved}
 
     @cached_property
     def mutable_defaults(self) -> list[str]:
         """The settings whose defaults a run could change. The constructor gets copies of them."""
-        return [
-            name
-            for name, setting in self.settings.items()
-            if setting.kind is not setting.POSITIONAL_ONLY and not is_immutable(setting.default)
-        ]
+        names = []
+        for name, setting in self.settings.items():
+            if setting.kind is not setting.POSITIONAL_ONLY and not is_immutable(setting.default):
+                names.append(name)
+        return names
 
     def list_mutable_defaults(self, given: Collection[str]) -> list[str]:
         """Return those `mutable_defaults` that a run needs. A given Mesa scenario brings its own values."""
-        return [name for name in self.mutable_defaults if "scenario" not in given or not self._is_inner(name)]
+        if "scenario" not in given:
+            return list(self.mutable_defaults)
+        return [name for name in self.mutable_defaults if not self._is_inner(name)]
 
     def accepts(self, name: str) -> bool:
         """Return whether the model accepts a parameter that is not one of `settings`."""
@@ -98,6 +100,7 @@ class Constructor:
         seed_names = [name for name in _SEEDS if name in self.own]
         if seed_names and (self.scenario is None or self.infers_scenario):
             arguments[seed_names[0]] = seed
+
         seeding = Seeding(self.kind, seed)
         with seeding.watch():
             model = self.kind(**arguments)
@@ -169,49 +172,53 @@ class Constructor:
         return {name: parameter for name, parameter in parameters.items() if not name.startswith("_")}
 
     def _is_inner(self, name: str) -> bool:
-        return (
-            self.scenario is not None and name not in self.own and (name in self._inner or not self.is_open)
-        )
+        if self.scenario is None or name in self.own:
+            return False
+        return name in self._inner or not self.is_open
 
 
 @cache
 def inspect_constructor(kind: type[mesa.Model]) -> Constructor:
     """Return the constructor of a Mesa model."""
-    found: dict[str, inspect.Parameter] = {}
-    scenario, is_open = None, False
-    given = _Given("", 0, frozenset())
+    parameters: dict[str, inspect.Parameter] = {}
+    scenario = None
+    is_open = False
+    passed = _Given("", 0, frozenset())  # what the constructor of the subclass passes on by itself
     for owner in kind.__mro__:
-        if "__init__" not in vars(owner) or given.parent not in ("", owner.__name__):
+        if "__init__" not in vars(owner) or passed.parent not in ("", owner.__name__):
             continue
         start = vars(owner)["__init__"]
         signature = [*read_signature(start).parameters.values()][1:]
         if owner is mesa.Model:  # it passes all other parameters on to `object`, which refuses them
-            signature = [each for each in signature if each.name in _SEEDS]
+            signature = [parameter for parameter in signature if parameter.name in _SEEDS]
         # the other arguments of `Society` are a class of agents and dotted names
         if "_run_class" in vars(owner):
-            signature = [each for each in signature if each.kind is each.KEYWORD_ONLY]
-            given = given._replace(values=0)
-        plain = [each for each in signature if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)]
-        for each in plain[given.values :]:
-            if each.name not in given.names:
-                found.setdefault(each.name, _resolve_annotation(each, start))
-        if scenario is None and "scenario" in found:
-            scenario = _scenario_class(found["scenario"], start)
-        rest = next((each.name for each in signature if each.kind is each.VAR_KEYWORD), None)
-        if rest is None:
+            signature = [parameter for parameter in signature if parameter.kind is parameter.KEYWORD_ONLY]
+            passed = passed._replace(values=0)
+
+        plain = [parameter for parameter in signature if parameter.kind not in _VARIABLE]
+        for parameter in plain[passed.values :]:
+            if parameter.name not in passed.names:
+                parameters.setdefault(parameter.name, _resolve_annotation(parameter, start))
+        if scenario is None and "scenario" in parameters:
+            scenario = _scenario_class(parameters["scenario"], start)
+
+        # Follow `**kwargs` to the parent class.
+        rest = [parameter.name for parameter in signature if parameter.kind is parameter.VAR_KEYWORD]
+        if not rest:
             break
-        use = _use(start, rest)
+        use = _use(start, rest[0])
         is_open |= use.is_open
         for name, default in use.read.items():
-            found.setdefault(name, _parameter(name, default))
+            parameters.setdefault(name, _parameter(name, default))
         if use.given is None:
             break
-        given = use.given
+        passed = use.given
 
-    default = found["scenario"].default if "scenario" in found else None
+    default = parameters["scenario"].default if "scenario" in parameters else None
     if scenario is None and MesaScenario is not None and isinstance(default, MesaScenario):
-        return Constructor(kind, found, type(default), is_open, infers_scenario=True)
-    return Constructor(kind, found, scenario, is_open)
+        return Constructor(kind, parameters, type(default), is_open, infers_scenario=True)
+    return Constructor(kind, parameters, scenario, is_open)
 
 
 def passes_to_parent(kind: type[mesa.Model], name: str) -> bool:
@@ -272,8 +279,9 @@ def _use(start: Any, rest: str) -> _Use:
     code = nodes(start)
     if code:  # the signature can show another name, as in a `Society`
         rest = inspect.getargs(start.__code__).varkw or rest
+
     read: dict[str, Any] = {}
-    given = None
+    passed = None
     others = sum(_is(node, rest) for node in code)
     for node in code:
         match node:
@@ -285,20 +293,33 @@ def _use(start: Any, rest: str) -> _Use:
                 read.setdefault(key, None)
             case ast.Compare(ast.Constant(str(key)), [ast.In() | ast.NotIn()], [named]) if _is(named, rest):
                 read.setdefault(key, None)
-            case ast.Call(ast.Attribute(parent, "__init__"), values, names) if given is None and any(
-                each.arg is None and _is(each.value, rest) for each in names
+            case ast.Call(ast.Attribute(parent, "__init__"), values, keywords) if (
+                passed is None and _are_unpacked(rest, keywords)
             ):
-                plain = sum(not isinstance(each, ast.Starred) for each in values)
-                keys = {each.arg for each in names if each.arg}
-                keys |= {*_SEEDS} if keys & {*_SEEDS} else set()  # Mesa refuses two seeds
-                is_super = isinstance(parent, ast.Call)
-                # Parent.__init__(self, ...) also has the model as a value
-                given = _Given("" if is_super else _last(parent), plain - (not is_super), frozenset(keys))
+                passed = _describe_parent_call(parent, values, keywords)
             case _:
                 continue
         others -= 1
     is_open = not code or others > 0 or bool({"locals", "vars"} & {*start.__code__.co_names})
-    return _Use(read, given, is_open)
+    return _Use(read, passed, is_open)
+
+
+def _are_unpacked(rest: str, keywords: list[ast.keyword]) -> bool:
+    """Return whether the keywords of a call include ``**kwargs``, whose name is `rest`."""
+    return any(keyword.arg is None and _is(keyword.value, rest) for keyword in keywords)
+
+
+def _describe_parent_call(parent: ast.expr, values: list[ast.expr], keywords: list[ast.keyword]) -> _Given:
+    """Return what a call of the parent's constructor passes on, besides ``*args`` and ``**kwargs``."""
+    plain = sum(not isinstance(value, ast.Starred) for value in values)
+    names = {keyword.arg for keyword in keywords if keyword.arg}
+    if names & {*_SEEDS}:  # Mesa refuses two seeds
+        names |= {*_SEEDS}
+
+    if isinstance(parent, ast.Call):  # super()
+        return _Given("", plain, frozenset(names))
+    # Parent.__init__(self, ...) also has the model as a value
+    return _Given(_last(parent), plain - 1, frozenset(names))
 
 
 def nodes(function: Any) -> list[ast.AST]:
@@ -334,9 +355,9 @@ def _scenario_class(parameter: inspect.Parameter, start: Any) -> Any:
     if MesaScenario is None:
         return None
     start = inspect.unwrap(start)
-    named = (start.__globals__.get(each) for each in start.__code__.co_names)
+    named = (start.__globals__.get(name) for name in start.__code__.co_names)
     annotation = parameter.annotation
-    for each in (parameter.default, annotation, *get_args(annotation), *named):
-        if isinstance(each, type) and issubclass(each, MesaScenario):
-            return each
+    for candidate in (parameter.default, annotation, *get_args(annotation), *named):
+        if isinstance(candidate, type) and issubclass(candidate, MesaScenario):
+            return candidate
     return None

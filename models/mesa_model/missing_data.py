@@ -23,16 +23,19 @@ NO_TABLES = (
 @cache
 def missing_data(kind: type[mesa.Model]) -> str:
     """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
-    owners = takewhile(lambda each: each is not mesa.Model, kind.__mro__)
-    waiting = [each for owner in owners for each in read_members(owner).values()]
-    seen, collects = set(), False
+    owners = takewhile(lambda owner: owner is not mesa.Model, kind.__mro__)
+    waiting = [member for owner in owners for member in read_members(owner).values()]
+    seen = set()
+    collects = False
     while waiting:
         function = inspect.unwrap(waiting.pop())
         if not inspect.isfunction(function) or function in seen:
             continue
         seen.add(function)
+
         names = function.__code__.co_names
-        collects |= "datacollector" in names or "DataCollector" in names
+        if "datacollector" in names or "DataCollector" in names:
+            collects = True
         if "DataCollector" in names and _makes_tables(function):
             return NO_TABLES
         waiting += [function.__globals__.get(name) for name in names]
@@ -41,9 +44,6 @@ def missing_data(kind: type[mesa.Model]) -> str:
 
 def _makes_tables(function: Any) -> bool:
     """Return whether a function creates a DataCollector with tables."""
-    return any(
-        isinstance(node, ast.Call)
-        and ast.unparse(node.func).endswith("DataCollector")
-        and any(each.arg == "tables" for each in node.keywords)
-        for node in nodes(function)
-    )
+    calls = [node for node in nodes(function) if isinstance(node, ast.Call)]
+    of_collectors = [call for call in calls if ast.unparse(call.func).endswith("DataCollector")]
+    return any(keyword.arg == "tables" for call in of_collectors for keyword in call.keywords)

@@ -52,7 +52,9 @@ def observed(
             f"{quote_value(kind)} is not a Mesa model; pass the class of a model, such as MyModel"
         )
     functions = {f"reporter {name}": report for name, report in reporters.items()}
-    for role, function in (functions | ({} if stop is None else {"stop": stop})).items():
+    if stop is not None:
+        functions["stop"] = stop
+    for role, function in functions.items():
         if not callable(function):
             raise InputError(
                 f"{role} is {quote_value(function)}; give a function of the model, such as lambda model: ..."
@@ -68,9 +70,7 @@ def observed(
         reporters_from_outside: ClassVar[dict[str, Callable[[Any], Any]]] = dict(reporters)
         stop_from_outside = staticmethod(stop or _never)
         # part of the code that accord compares before it continues a sweep
-        told_apart_by = "; ".join(
-            [_fingerprint_function(each) for each in (*reporters.values(), stop) if each]
-        )
+        told_apart_by = "; ".join(map(_fingerprint_function, filter(None, (*reporters.values(), stop))))
 
         def __init__(self, *values: Any, **named: Any) -> None:
             super().__init__(*values, **named)
@@ -89,9 +89,8 @@ def observed(
         def step(self) -> None:
             before = _count_collections(self.datacollector)
             super().step()
-            if (
-                _count_collections(self.datacollector) == before
-            ):  # the model itself collects no data in its steps
+            # The model itself may collect no data in its steps.
+            if _count_collections(self.datacollector) == before:
                 self.datacollector.collect(self)
             if Observed.stop_from_outside(self):
                 self.running = False
@@ -106,7 +105,8 @@ def observed(
 def _fingerprint_function(function: Any) -> str:
     """Return a text that differs between functions, even if they are on the same line of a file."""
     code = getattr(function, "__code__", None)
-    plain = [each for each in getattr(code, "co_consts", ()) if isinstance(each, int | float | str)]
+    constants = getattr(code, "co_consts", ())
+    plain = [constant for constant in constants if isinstance(constant, int | float | str)]
     names = getattr(function, "__module__", ""), getattr(function, "__qualname__", "")
     return repr((*names, getattr(code, "co_firstlineno", 0), getattr(code, "co_names", ()), plain))
 

@@ -26,24 +26,23 @@ def new_simulator(parameter: inspect.Parameter, kind: type[mesa.Model]) -> Any:
     """
     if devs is None:
         return None
+
     annotation = parameter.annotation
-    own = takewhile(lambda each: each is not mesa.Model, kind.__mro__)
-    starts = [inspect.unwrap(vars(each)["__init__"]) for each in own if "__init__" in vars(each)]
-    named = [(start.__globals__, name) for start in starts for name in start.__code__.co_names]
-    candidates = (
-        type(parameter.default),
-        annotation,
-        *get_args(annotation),
-        # the class can be imported for type checkers only, or together with its module
-        *(getattr(devs, each, None) for each in re.findall(r"\w+", str(annotation))),
-        *(known.get(name) or getattr(devs, name, None) for known, name in named),
-    )
-    found = next(filter(_is_simulator, candidates), devs.ABMSimulator)
+    # the class can be imported for type checkers only, or together with its module
+    in_annotation = [getattr(devs, word, None) for word in re.findall(r"\w+", str(annotation))]
+    in_code: list[Any] = []
+    for owner in takewhile(lambda owner: owner is not mesa.Model, kind.__mro__):
+        if "__init__" in vars(owner):
+            start = inspect.unwrap(vars(owner)["__init__"])
+            names = start.__code__.co_names
+            in_code += [start.__globals__.get(name) or getattr(devs, name, None) for name in names]
+
+    candidates = (type(parameter.default), annotation, *get_args(annotation), *in_annotation, *in_code)
+    simulator_class = next(filter(_is_simulator, candidates), devs.ABMSimulator)
     with warnings.catch_warnings():
-        warnings.simplefilter(
-            "ignore", FutureWarning
-        )  # Mesa 3.5 discourages simulators, but this model needs one
-        return found()
+        # Mesa 3.5 discourages simulators, but this model needs one
+        warnings.simplefilter("ignore", FutureWarning)
+        return simulator_class()
 
 
 def _is_simulator(kind: object) -> bool:
@@ -57,8 +56,9 @@ def simulator_of(model: mesa.Model, given: Any) -> Any:
     """
     if given is not None and given.model is None:
         given.setup(model)
-    own = (each for each in vars(model).values() if isinstance(each, Simulator) and each.model is model)
-    return given or next(own, None)
+    simulators = (value for value in vars(model).values() if isinstance(value, Simulator))
+    of_model = (simulator for simulator in simulators if simulator.model is model)
+    return given or next(of_model, None)
 
 
 def advanced(model: mesa.Model, simulator: Any) -> Iterator[float]:

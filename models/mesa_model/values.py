@@ -82,10 +82,10 @@ def values_to_column(values: Sequence[Any]) -> NDArray[Any]:
     """Return reported values as an array of numbers, of texts or of lists. Missing numbers are NaN."""
     if {*map(type, values)} <= {bool, int, float}:
         return np.array(values)
-    plain = [make_storable(each) for each in values]
-    if any(isinstance(each, str | list) for each in plain):
+    plain = [make_storable(value) for value in values]
+    if any(isinstance(value, str | list) for value in plain):
         return np.fromiter(plain, dtype=object, count=len(plain))
-    return np.array([np.nan if each is None else each for each in plain])
+    return np.array([np.nan if value is None else value for value in plain])
 
 
 def add_reporter_columns(
@@ -96,10 +96,10 @@ def add_reporter_columns(
     `reports` has one entry for each step in the frame, with the values of all parties by reporter.
     """
     names = choose_unused_column_names(reports[0], {"run", *columns}, "_reported")
-    return columns | {
-        column: values_to_column([value for report in reports for value in report[name]])
-        for name, column in names.items()
-    }
+    reported = {}
+    for name, column in names.items():
+        reported[column] = values_to_column([value for report in reports for value in report[name]])
+    return columns | reported
 
 
 def complete_text(value: Any, written: Any = str) -> str:
@@ -202,7 +202,8 @@ def _fits(plain: Any) -> bool:
             items = [*chain.from_iterable(filter(None, items))]
         elif int in kinds:
             limit = 2**53 if float in kinds else 2**63 - 1  # floats cannot express all greater integers
-            return kinds <= {int, float} and all(abs(each) <= limit for each in items if type(each) is int)
+            integers = (item for item in items if type(item) is int)
+            return kinds <= {int, float} and all(abs(integer) <= limit for integer in integers)
         else:
             return len(kinds) <= 1 and kinds <= SCALARS
     return False
@@ -212,7 +213,7 @@ def _lists(plain: Sequence[Any]) -> list[Any]:
     """Return a copy with lists in place of tuples."""
     if {*map(type, plain)} <= SCALARS:
         return [*plain]
-    return [None if each is None else _lists(each) for each in plain]
+    return [None if item is None else _lists(item) for item in plain]
 
 
 def is_finite(value: Any) -> bool:

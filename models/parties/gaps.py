@@ -21,12 +21,13 @@ __all__ = ["Missing", "listed", "without_gaps"]
 _FILLS: Final[dict[str, Any]] = {"mean": fmean, "median": median}
 
 
-def _parse_gap_treatment(given: Any) -> Any:
-    if given is None or given in ("drop", *_FILLS):
-        return given
-    if (number := number_in(str(given))) is None:
+def _parse_gap_treatment(value: Any) -> Any:
+    if value is None or value in ("drop", *_FILLS):
+        return value
+    number = number_in(str(value))
+    if number is None:
         raise InputError(
-            f"{quote_value(given)} is not a way to treat missing answers; use drop, mean, median or a number"
+            f"{quote_value(value)} is not a way to treat missing answers; use drop, mean, median or a number"
         )
     return number
 
@@ -54,53 +55,62 @@ def without_gaps(
     InputError
         If a number is missing and `missing` is None, or if the comma of a number has two readings.
     """
-    attributes, labels, notes = dict(network.attributes or {}), network.node_labels, []
+    attributes = dict(network.attributes or {})
+    labels = network.node_labels
+    notes = []
     is_kept = np.ones(network.n, dtype=bool)
     for column in columns:
         values = attributes[column]
-        known = [each for each in values if each is not None]
-        for each in known:
-            if isinstance(each, str) and (reason := reason_against_comma(each)):
+        known = [value for value in values if value is not None]
+        for value in known:
+            reason = reason_against_comma(value) if isinstance(value, str) else None
+            if reason:
                 raise InputError(f"{title}, column {quote_value(column)}: {reason}")
         if len(known) == len(values):
             continue
-        who = listed([label for label, each in zip(labels, values, strict=True) if each is None])
+
+        who = listed([label for label, value in zip(labels, values, strict=True) if value is None])
         gap = f"{title} has no value for {who} in the column {quote_value(column)}"
         if not known:
-            if all(each is None for each in values) and missing is not None:
+            if missing is not None:
                 raise InputError(f"{title}: the column {quote_value(column)} is empty; choose another column")
         elif missing == "drop":
-            is_kept &= [each is not None for each in values]
+            is_kept &= [value is not None for value in values]
             notes.append(f"{gap}; these parties and their links are left out")
-        elif all(isinstance(each, float) and isfinite(each) for each in known):
+        elif all(isinstance(value, float) and isfinite(value) for value in known):
             if missing is None:
                 raise InputError(
                     f"{gap}; add the values, leave these parties out with parties.missing=drop, or fill the gaps with "
                     "parties.missing=mean (or median, or a number)"
                 )
             fill = float(_FILLS[missing](known) if isinstance(missing, str) else missing)
-            attributes[column] = tuple(fill if each is None else each for each in values)
+            attributes[column] = tuple(fill if value is None else value for value in values)
             notes.append(f"{gap}; they get {fill:g}")
     return (_among(network, is_kept, attributes) if notes else network), notes
 
 
 def _among(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, Any]) -> Network:
     """Return the network of some nodes. `attributes` has the values of all nodes."""
-    n, labels = int(is_kept.sum()), tuple(compress(network.node_labels, is_kept))
+    n = int(is_kept.sum())
+    labels = tuple(compress(network.node_labels, is_kept))
     attributes = {name: tuple(compress(values, is_kept)) for name, values in attributes.items()}
     if not n:
         raise InputError(f"{network.name}: no party has all answers; use parties.missing=mean")
     if is_unlisted(network):
         return Everybody(n, network.name, labels, attributes)
+
     links = is_kept[network.rows] & is_kept[network.indices]
     degrees = np.bincount(network.rows[links], minlength=network.n)[is_kept]
+    weights = None if network.edge_weights is None else network.edge_weights[links]
+    means = None if network.mean_weights is None else network.mean_weights[links]
+    delays = None if network.delays is None else network.delays[links]
     return replace(
         network,
         indptr=np.concatenate([[0], np.cumsum(degrees)]).astype(np.int32),
         indices=(np.cumsum(is_kept) - 1).astype(np.int32)[network.indices[links]],
-        edge_weights=None if network.edge_weights is None else network.edge_weights[links],
-        mean_weights=None if network.mean_weights is None else network.mean_weights[links],
-        delays=None if network.delays is None else network.delays[links],
+        edge_weights=weights,
+        mean_weights=means,
+        delays=delays,
         positions=None if network.positions is None else network.positions[is_kept],
         labels=labels,
         attributes=attributes,

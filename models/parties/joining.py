@@ -73,41 +73,47 @@ class Join:
         """
         roster = table.roster
         # the ids in a user's list of edges are names, but those of a generated network are not
-        own: Any = (
-            source if source is not None and get_public_name(type(source)) in ("file", "given") else None
-        )
-        spelled = {name: roster.column(name) for name in read if name not in (network.attributes or {})}
+        is_users = source is not None and get_public_name(type(source)) in ("file", "given")
+        own: Any = source if is_users else None
+        present = network.attributes or {}
+        spelled = {name: roster.column(name) for name in read if name not in present}
         with table.reading("parties"):
             seats = _Seats.of(network, table, own, {*read, *filter(None, spelled.values())})
         network = seats.network
-        sources = {each: each for each in roster.columns if each not in (seats.names, "index")}
+
+        # the column of each new attribute
+        sources = {column: column for column in roster.columns if column not in (seats.names, "index")}
         respelled = {name: column for name, column in spelled.items() if column in sources}
         replaced = set(respelled.values()) - set(read)
         sources = {name: column for name, column in (sources | respelled).items() if name not in replaced}
+
         attributes = dict(network.attributes or {})
         for attribute, column in sources.items():
             values = roster.values(str(column))
             if attribute in read:
                 _refuse_errors(roster, str(column), seats.rows)
             attributes[attribute] = tuple(values[row] for row in seats.rows)
+
         name = f"{network.name} with {roster.name}"  # errors about attributes then lead to both inputs
-        joined: Network = (
-            Everybody(network.n, name, seats.labels, attributes)  # `replace` would list all links
-            if is_unlisted(network)
-            else replace(network, name=name, labels=seats.labels, attributes=attributes, graph_data=None)
-        )
-        answered, notes = without_gaps(
-            joined, [each for each in needed if each in sources], table.missing, roster.name
-        )
+        joined: Network
+        if is_unlisted(network):  # `replace` would list all links
+            joined = Everybody(network.n, name, seats.labels, attributes)
+        else:
+            joined = replace(network, name=name, labels=seats.labels, attributes=attributes, graph_data=None)
+
+        needed_here = [attribute for attribute in needed if attribute in sources]
+        answered, notes = without_gaps(joined, needed_here, table.missing, roster.name)
         if answered.n < joined.n and not is_unlisted(answered) and not answered.is_connected:
             if own is not None:
                 answered = held_connected(answered, own.connected)
             notes.append(
                 f"without these parties, the network has several parts; the run has {answered.n} parties"
             )
-        names = [each for each in roster.columns[seats.key] if each]
+
+        names = list(filter(None, roster.columns[seats.key]))
         notes += [f"{roster.name} has {note}" for note in notes_on_spelling(names)]
-        return cls(answered, tuple(each for each in sources if each != seats.key), (*seats.notes, *notes))
+        columns = tuple(attribute for attribute in sources if attribute != seats.key)
+        return cls(answered, columns, (*seats.notes, *notes))
 
 
 @dataclass(frozen=True)
@@ -124,20 +130,28 @@ class _Seats:
     @classmethod
     def of(cls, network: Network, table: Table, own: Any, read: set[str]) -> "_Seats":
         """Find the rows. `own` is the topology if it is the user's file or graph, and otherwise None."""
-        roster, nodes, connected = table.roster, network.node_labels, getattr(own, "connected", "")
+        roster = table.roster
+        nodes = network.node_labels
+        connected = getattr(own, "connected", "")
         # the giant component has its former ids as names
         is_cut = connected.startswith("giant")
         whole: Network = build(own.but(connected="any"), np.random.default_rng(0)) if is_cut else network
         has_names = whole.labels is not None
-        usual, notes = name_columns(roster, table), []
+
+        # Find the column that names the most nodes.
+        notes = []
+        usual = name_columns(roster, table)
         key, matched = best_column(roster, usual, nodes)
         if table.names is None and matched < len(nodes) and (has_names or own is not None):
             # an answer, such as a rank, can have the same numbers as the nodes
-            ids = [each for each in roster.columns if is_id(each)]
-            others = [each for each in roster.columns if each not in read]
+            ids = [column for column in roster.columns if is_id(column)]
+            others = [column for column in roster.columns if column not in read]
             other, more = best_column(roster, [*ids, *others], nodes)
             is_whole = more == len(nodes) and len(set(roster.columns[str(other)])) == roster.n
-            if (has_names and more > matched) or (is_whole and (other in ids or not is_matrix(own, whole.n))):
+            is_better = has_names and more > matched
+            if not is_better and is_whole:
+                is_better = other in ids or not is_matrix(own, whole.n)
+            if is_better:
                 key, matched = other, more
                 notes.append(f"{roster.name} is joined to the nodes by the column {quote_value(key)}")
         if key is None:
@@ -145,12 +159,17 @@ class _Seats:
                 f"{roster.name} has no column with the names of the parties; add the column name, or choose a column "
                 "with parties.names=COLUMN"
             )
+
+        # Join the rows by their names or ids, if this is possible.
         names = _names(roster, key)
         if has_names or own is not None:
             names = spelled_like(names, nodes)
         are_ids = own is not None and all(plain_id(name).isdecimal() for name in names)
         is_by_id = has_names or set(names) == set(whole.node_labels)
-        if is_by_id or (are_ids and not (roster.n == whole.n and is_matrix(own, whole.n))):
+        if not is_by_id and are_ids:
+            rows_follow_matrix = roster.n == whole.n and is_matrix(own, whole.n)
+            is_by_id = not rows_follow_matrix
+        if is_by_id:
             network, left = _with_all_rows(network, roster, names, connected)
             row = {name: number for number, name in enumerate(names)}
             rows = [row[name] for name in network.node_labels]
@@ -158,16 +177,18 @@ class _Seats:
                 return cls(network, rows, tuple(network.node_labels), key, key, [*notes, *left])
             names = _names(roster, usual[0])  # the nodes have only ids, so they get the names in the table
             return cls(network, rows, tuple(names[row] for row in rows), key, usual[0], [*notes, *left])
+
+        # Otherwise, the nodes get the rows in order.
         key = usual[0]
         names = _names(roster, key)
         order = _in_order(whole, roster, names)
-        if (
-            own is not None or network.m < network.n * (network.n - 1) // 2
-        ):  # in a complete network, all are alike
+        is_complete = network.m >= network.n * (network.n - 1) // 2
+        if own is not None or not is_complete:  # in a complete network, all are alike
             first = listed([f"{names[row]} is node {node}" for node, row in enumerate(order[:6])], 5)
             notes = [f"the nodes of {network.name} have no names, so they get the parties in order: {first}"]
         rows = [order[int(node)] for node in nodes] if is_cut else order
-        if left := [names[row] for row in sorted(set(order) - set(rows))]:
+        left = [names[row] for row in sorted(set(order) - set(rows))]
+        if left:
             notes.append(f"connected={connected} leaves out {listed(left)} of {roster.name}")
         return cls(network, rows, tuple(names[row] for row in rows), key, key, notes)
 
@@ -227,28 +248,28 @@ def _names(roster: Roster, column: str) -> list[str]:
             "add the name, "
             "or remove the row"
         )
-    if twice := [str(name) for name, times in Counter(entries).items() if times > 1]:
+    twice = [str(name) for name, times in Counter(entries).items() if times > 1]
+    if twice:
         raise InputError(
             f"{roster.name}: the column {quote_value(column)} has {listed(twice)} more than once; "
             "give each party one row, "
             "or choose the column of names with parties.names=COLUMN"
         )
-    return [str(each) for each in entries]
+    return [str(entry) for entry in entries]
 
 
 def _with_all_rows(
     network: Network, roster: Roster, names: Sequence[str], connected: str
 ) -> tuple[Network, list[str]]:
     """Return the network, with a node for each party without links if `connected` allows it, and notes."""
-    nodes, rows = Counter(network.node_labels), set(names)
-    missing, unknown = (
-        [each for each in nodes if each not in rows],
-        [each for each in names if each not in nodes],
-    )
+    nodes = Counter(network.node_labels)
+    rows = set(names)
+    missing = [node for node in nodes if node not in rows]
+    unknown = [name for name in names if name not in nodes]
     unmatched = {*missing, *unknown}
-    near = (
-        "".join(f"; {note}" for note in notes_on_spelling([*nodes, *names], unmatched)) if unmatched else ""
-    )
+    similar = notes_on_spelling([*nodes, *names], unmatched) if unmatched else ()
+    near = "".join(f"; {note}" for note in similar)
+
     if missing:
         others = f", and {network.name} has no node for {listed(unknown)}" if unknown else ""
         is_shifted = missing == ["0"] and unknown == [str(network.n)]
@@ -261,6 +282,7 @@ def _with_all_rows(
         raise InputError(
             f"{network.name} has several nodes named {listed(twice)}; give each node its own name"
         )
+
     if not unknown:
         return network, []
     if connected.startswith("giant"):
@@ -274,20 +296,20 @@ def _with_all_rows(
             f"{network.name} has no node for {listed(unknown)} of {roster.name}{near}; correct the names, or remove "
             f"the rows{fix if connected else ''}"
         )
-    added = len(unknown)
+
+    attributes = {}
+    for name, values in (network.attributes or {}).items():
+        filler = 0.0 if name == SELF_WEIGHT else None
+        attributes[name] = (*values, *[filler] * len(unknown))
     larger = replace(
         network,
-        indptr=np.pad(network.indptr, (0, added), mode="edge"),
+        indptr=np.pad(network.indptr, (0, len(unknown)), mode="edge"),
         labels=(*network.node_labels, *sorted(unknown)),
         positions=None,
-        attributes={
-            name: (*values, *[0.0 if name == SELF_WEIGHT else None] * added)
-            for name, values in (network.attributes or {}).items()
-        },
+        attributes=attributes,
     )
-    return larger, [
-        f"{network.name} has no links of {listed(unknown)}; these parties have no neighbours{near}"
-    ]
+    note = f"{network.name} has no links of {listed(unknown)}; these parties have no neighbours{near}"
+    return larger, [note]
 
 
 def _in_order(network: Network, roster: Roster, names: Sequence[str]) -> list[int]:

@@ -28,36 +28,47 @@ _NUMBERED: Final = frozenset((".npy", ".npz", ".mtx", ".dl", ".net", ".paj", ".p
 def name_columns(roster: Roster, table: Any) -> list[str]:
     """Return the columns that usually have the names of the parties, with the most likely one first."""
     if table.names is not None:
-        if (chosen := roster.column(table.names)) is None:
+        chosen = roster.column(table.names)
+        if chosen is None:
             raise UnknownNameError(f"column of {roster.name}", table.names, roster.columns)
         return [chosen]
-    found = [column for usual in NAMES for column in roster.columns if column.lower() == usual]
+
+    likely: list[str] = []
+    for usual in NAMES:
+        likely += [column for column in roster.columns if column.lower() == usual]
+
     # otherwise the first column, which can come after the numbers of the rows that pandas has written
-    for column in [each for each in roster.columns if not each.startswith("Unnamed: ")][:1]:
-        is_numeric = not any(isinstance(each, str) for each in roster.values(column))
-        if column == "index" and is_numeric:
-            found = found or [*_others(roster), column]
-        elif not is_numeric or (
-            not found and all(each and each.isdecimal() for each in roster.columns[column])
-        ):
-            found.append(column)
-    return found
+    first = next((column for column in roster.columns if not column.startswith("Unnamed: ")), None)
+    if first is None:
+        return likely
+    if any(isinstance(value, str) for value in roster.values(first)):
+        return [*likely, first]
+    if likely:
+        return likely
+    if first == "index":
+        return [*_others(roster), first]
+    are_ids = all(entry and entry.isdecimal() for entry in roster.columns[first])
+    return [first] if are_ids else []
 
 
 def _others(roster: Roster) -> list[str]:
     """Return the column after the index if it has a different word for each party."""
-    return [
-        column
-        for column, entries in [*roster.columns.items()][1:2]
-        if len(set(entries)) == roster.n and all(isinstance(each, str) for each in roster.values(column))
-    ]
+    if len(roster.columns) < 2:
+        return []
+    column = [*roster.columns][1]
+    is_unique = len(set(roster.columns[column])) == roster.n
+    has_words = all(isinstance(value, str) for value in roster.values(column))
+    return [column] if is_unique and has_words else []
 
 
 def best_column(roster: Roster, columns: Collection[str], nodes: Sequence[str]) -> tuple[str | None, int]:
     """Return the first of the columns that names the most nodes, and the number of these nodes."""
-    best, most, known = None, -1, set(nodes)
+    known = set(nodes)
+    best = None
+    most = -1
     for column in columns:
-        count = len(known.intersection(spelled_like([each or "" for each in roster.columns[column]], nodes)))
+        names = [entry or "" for entry in roster.columns[column]]
+        count = len(known.intersection(spelled_like(names, nodes)))
         if count > most:
             best, most = column, count
         if most == len(known):
@@ -82,11 +93,12 @@ def is_matrix(source: Topology | None, n: int) -> bool:
 @lru_cache(maxsize=16)
 def _is_matrix(source: Same, n: int) -> bool:
     path = source.part.path
-    if suffixes := {each.lower() for each in PurePath(path).suffixes} & _NUMBERED:
-        return bool(suffixes)
+    if {suffix.lower() for suffix in PurePath(path).suffixes} & _NUMBERED:
+        return True
     with use_encoding(getattr(source.part, "encoding", None)):
         sheet = Sheet.of(permitted(path), getattr(source.part, "sheet", None))
+
     # a matrix can have numbers or titles around it, but a list of edges with a header has such a shape if n is small
-    margin = int(n > 3)
+    margin = 1 if n > 3 else 0
     rows = [row for row in sheet.rows if n <= sum(map(bool, row)) <= n + margin]
     return min(n, len(sheet.rows) - 3 * margin) <= len(rows) and n <= sheet.height <= n + 3 * margin

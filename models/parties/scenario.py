@@ -97,10 +97,10 @@ class PartyScenario(Scenario):
 
     def _columns(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return the attributes that parameters read, and those of them for which each party needs an answer."""
-        found = [*self._read_attributes()]
+        read = [*self._read_attributes()]
         # an empty entry in a column of conducts or of places means an honest party
-        needed = (name for field, name in found if field not in ("conduct", "placement", "placement.of"))
-        return tuple(dict.fromkeys(name for _, name in found)), tuple(dict.fromkeys(needed))
+        needed = (name for field, name in read if field not in ("conduct", "placement", "placement.of"))
+        return tuple(dict.fromkeys(name for _, name in read)), tuple(dict.fromkeys(needed))
 
     def _join(self, network: Network) -> Join:
         """Join the table, which must be given, to the parties of a model without a network."""
@@ -142,18 +142,16 @@ class PartyScenario(Scenario):
             return self.table.roster.n
         weights = self.__dict__.get("weights")
         matrix = weights.given if isinstance(weights, Trust) else None
-        return next(
-            (len(values) for _, values in self._lists()), 0 if matrix is None or matrix.labels else matrix.n
-        )
+        without_lists = 0 if matrix is None or matrix.labels else matrix.n
+        return next((len(values) for _, values in self._lists()), without_lists)
 
     def _size_network(self) -> None:
         """Give a topology without a size, such as "ring", the size that the model needs."""
         network = self.__dict__.get("network")
-        if (
-            isinstance(network, Topology)
-            and "n" not in network.model_fields_set
-            and (nodes := self._needed_nodes())
-        ):
+        if not isinstance(network, Topology) or "n" in network.model_fields_set:
+            return
+        nodes = self._needed_nodes()
+        if nodes:
             self.__dict__["network"] = network.sized(nodes) or network
             self._unsized = None if self.network is network else network
             self._check_size_limits()
@@ -198,25 +196,30 @@ class PartyScenario(Scenario):
 
     def _assign_party_values(self) -> None:
         """Join the table, and give each parameter that differs between parties its values."""
-        if (usual := self._derive_default_network()) is not None:
+        usual = self._derive_default_network()
+        if usual is not None:
             self._set_default("network", usual)
             self._check_size_limits()
         self._size_network()
         self._check_columns()
-        own = self._check_parts_and_find_per_party_parameters()
-        if isinstance(named := own.get("conduct"), Named):
+
+        per_party = self._check_parts_and_find_per_party_parameters()
+        named = per_party.get("conduct")
+        if isinstance(named, Named):
             network, roles = self._cast()
             self.__dict__["conduct"] = named.copy_for_nodes(network.node_labels, roles)
             self._count_traitors(network, self.__dict__["conduct"])
-            del own["conduct"]
-        if self.table is None and not own:
+            del per_party["conduct"]
+        if self.table is None and not per_party:
             return
+
         network = self._get_party_network()
-        for name, part in own.items():
+        for name, part in per_party.items():
             field, _, parameter = name.partition(".")
             filled = part.among(network.node_labels, self._entries(name, part, network))
             self.__dict__[field] = _with(getattr(self, field), parameter, filled) if parameter else filled
-        if "conduct" in own:
+
+        if "conduct" in per_party:
             self._count_traitors(network, self.__dict__["conduct"])
         elif self.table is not None and "traitors" in self.__dict__:
             placement = self.__dict__.get("placement")
@@ -225,11 +228,8 @@ class PartyScenario(Scenario):
 
     def _check_columns(self) -> None:
         """Raise InputError if the model cannot leave out parties, or cannot read several columns as opinions."""
-        if (
-            self.table is not None
-            and self.table.missing == "drop"
-            and (self.sorts_nodes or self.__dict__.get("network") is None)
-        ):
+        drops_parties = self.table is not None and self.table.missing == "drop"
+        if drops_parties and (self.sorts_nodes or self.__dict__.get("network") is None):
             raise InputError(
                 "parties.missing=drop cannot leave out parties, because other parameters of this model name or count "
                 "them; add the answers, or use parties.missing=mean"
@@ -252,11 +252,11 @@ class PartyScenario(Scenario):
                     "or a single value for all"
                 )
             return part.numbers
+
         assert isinstance(part, FromAttribute)
         entries = entries_of(network, part.attribute)
-        is_drawn = (
-            self.__dict__.get("network") is not None and find_innermost_topology(self.network).is_random
-        )
+        has_network = self.__dict__.get("network") is not None
+        is_drawn = has_network and find_innermost_topology(self.network).is_random
         if is_drawn and (self.table is None or part.attribute not in self._joined().columns):
             raise InputError(
                 f"{name}={part}: this attribute can differ between runs; give the network a seed"
@@ -265,7 +265,7 @@ class PartyScenario(Scenario):
 
     def _count_traitors(self, network: Network, conduct: PerParty) -> None:
         """Make the parties with a conduct the traitors."""
-        nodes = [node for node, each in enumerate(conduct.by_node) if each is not None]
+        nodes = [node for node, entry in enumerate(conduct.by_node) if entry is not None]
         placement = Given.at(nodes, network)
         self._set_default("traitors", len(nodes))
         self._set_default("placement", placement)
@@ -359,46 +359,43 @@ class PartyScenario(Scenario):
         """Return how tables were read, who gets the values of lists, and which rows and columns are not used."""
         notes = super().list_notes_on_inputs(others)
         notes += [note for part in find_table_parts(self) for note in notes_on(part)]
-        lists, placement = dict(self._lists()), self.__dict__.get("placement")
-        ids = placement.nodes[: self.__dict__.get("traitors", 1)] if isinstance(placement, Given) else ()
-        network = self.__dict__.get("network")
-        can_have_names = self.table is not None or (
-            network is not None and not find_innermost_topology(network).is_random
-        )
-        if (
-            (lists or ids)
-            and can_have_names
-            and not self.sorts_nodes
-            and (labels := self._get_party_network().labels) is not None
-        ):
-            for name, values in lists.items():
-                pairs = [f"{label} gets {value:g}" for label, value in zip(labels[:6], values, strict=False)]
-                notes.append(
-                    Note(
-                        f"{name} follows the order of the nodes: {listed(pairs, 5)}; you can give it by name",
-                        subject=name,
-                    )
-                )
-            if named := [f"{node} is {labels[int(node)]}" for node in ids if _is_id(node, labels)]:
-                notes.append(
-                    Note(
-                        f"placement counts the nodes from 0: {listed(named, 5)}; you can give names instead",
-                        subject="placement",
-                    )
-                )
+        notes += self._describe_order_of_nodes()
         if self.table is not None:
             joined = self._joined()
             notes += joined.notes
             if unused := self._unread([*joined.columns], others):
+                title = self.table.roster.name
                 noun = "columns" if len(unused) > 1 else "column"
-                notes.append(
-                    Note(
-                        f"{self.table.roster.name}: no parameter reads the "
-                        f"{noun} {listed(unused)}; a parameter reads a column with "
-                        "attribute(name=COLUMN)",
-                        subject=self.table.roster.name,
-                    )
+                text = (
+                    f"{title}: no parameter reads the {noun} {listed(unused)}; a parameter reads a column with "
+                    "attribute(name=COLUMN)"
                 )
+                notes.append(Note(text, subject=title))
+        return notes
+
+    def _describe_order_of_nodes(self) -> list[Note]:
+        """Return which named parties get the values of lists, and which ones a placement means by their ids."""
+        lists = dict(self._lists())
+        placement = self.__dict__.get("placement")
+        ids = placement.nodes[: self.__dict__.get("traitors", 1)] if isinstance(placement, Given) else ()
+        network = self.__dict__.get("network")
+        is_fixed = network is not None and not find_innermost_topology(network).is_random
+        can_have_names = self.table is not None or is_fixed
+        if not (lists or ids) or not can_have_names or self.sorts_nodes:
+            return []
+        labels = self._get_party_network().labels
+        if labels is None:
+            return []
+
+        notes = []
+        for name, values in lists.items():
+            pairs = [f"{label} gets {value:g}" for label, value in zip(labels[:6], values, strict=False)]
+            text = f"{name} follows the order of the nodes: {listed(pairs, 5)}; you can give it by name"
+            notes.append(Note(text, subject=name))
+        named = [f"{node} is {labels[int(node)]}" for node in ids if _is_id(node, labels)]
+        if named:
+            text = f"placement counts the nodes from 0: {listed(named, 5)}; you can give names instead"
+            notes.append(Note(text, subject="placement"))
         return notes
 
     def _unread(self, columns: Sequence[str], others: Sequence[Scenario]) -> list[str]:

@@ -59,7 +59,8 @@ class FromTable(Parameters, ABC):
 
     def canonical(self) -> dict[str, Any]:
         whole = super().canonical()
-        return {key: each for key, each in whole.items() if each is not None or key not in self.optional}
+        unset = [key for key in self.optional if whole.get(key) is None]
+        return {key: value for key, value in whole.items() if key not in unset}
 
 
 class FromFile(FromTable):
@@ -99,8 +100,9 @@ def roster_of(given: Any) -> Roster:
     if isinstance(given, Roster):
         return given
     if isinstance(given, str):
-        if isinstance(found := find(given), Roster):
-            return found
+        stored = find(given)
+        if isinstance(stored, Roster):
+            return stored
         raise InputError(
             f"the table {given:.80} was made in Python, and no open folder of results has a copy; open the folder, or "
             "pass the data frame itself"
@@ -147,8 +149,8 @@ class FromFrame(FromTable):
     @property
     def _settings(self) -> str:
         """The end of the text form, with all changed parameters except the table."""
-        given = list_changed_parameters(self) - {"frame"}
-        fields = (each for each in type(self).model_fields if each in given)
+        changed = list_changed_parameters(self) - {"frame"}
+        fields = (field for field in type(self).model_fields if field in changed)
         return "".join(f", {field}={written(getattr(self, field))}" for field in fields)
 
     def __str__(self) -> str:
@@ -164,9 +166,9 @@ class FromFrame(FromTable):
 
 def find_table_parts(part: Parameters) -> Iterator[FromTable]:
     """Yield the parts that read a table: the part itself, and those in its parameters."""
-    for each in (part, *(inner for _, inner in walk_named_parts(part))):
-        if FromTable in type(each).__mro__:  # faster than `isinstance`, and every run needs it
-            yield each  # type: ignore[misc]
+    for candidate in (part, *(inner for _, inner in walk_named_parts(part))):
+        if FromTable in type(candidate).__mro__:  # faster than `isinstance`, and every run needs it
+            yield candidate  # type: ignore[misc]
 
 
 def notes_on(part: FromTable) -> tuple[str, ...]:

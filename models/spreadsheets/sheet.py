@@ -50,6 +50,7 @@ __all__ = ["Sheet", "is_number"]
 _SAMPLE: Final = 50  # number of lines that show the form of a file
 _BLOCK: Final = 2**16  # bytes that fit into the processor's cache
 _LINE: Final = re.compile(r"^[^\S\n]*+\S.*", re.MULTILINE)
+_NAMED_SEPARATOR: Final = re.compile(r'(?i)"?sep=([^\w"])"?[,;]*')
 
 
 @dataclass(frozen=True)
@@ -104,36 +105,29 @@ class Sheet:
         `prepare` changes the text after the comments, before it is split.
         """
         notes: tuple[str, ...] = ()
-        is_typed, left = not is_workbook(file), 0
-        if not is_typed:
-            (text, notes, left), separator = workbook_text(file, sheet, most or files.MOST_UNPACKED), "\t"
-            notes = tuple(note for note in notes if sheet is None or "sheet=NAME" not in note)
-        else:
+        is_typed = not is_workbook(file)
+        left = 0
+        if is_typed:
             refuse_sheet(file, sheet)
             refuse_other_formats(file)
-            text, separator = text_of(file, most), ""
-        comments: list[str] = []
-        start = 0
-        for match in _LINE.finditer(text):
-            line = match.group().strip()
-            if not separator and (
-                named := re.fullmatch(r'(?i)"?sep=([^\w"])"?[,;]*', match.group().strip(" "))
-            ):
-                separator = named[1]  # Excel reads this line
-            elif is_error(re.split("[,;|\t]", line, maxsplit=1)[0]):
-                break
-            elif line[0] in "#%" and not re.match(r"#[^#,;\t]*[,;\t]\s*#", line):  # two hashtags are an edge
-                comments.append(line)
-            else:
-                break
-            start = match.end()
+            text = text_of(file, most)
+            separator = ""
+        else:
+            text, notes, left = workbook_text(file, sheet, most or files.MOST_UNPACKED)
+            separator = "\t"
+            if sheet is not None:
+                notes = tuple(note for note in notes if "sheet=NAME" not in note)
+
+        comments, separator, start = _read_comments(text, separator)
         text = prepare("\n" * text.count("\n", 0, start) + text[start:])
         lines = _beginning(text)
         if has_header and comments and not separator:  # the header may be the last comment
             hidden = [comments[-1].lstrip("#").strip() or "#", *lines]
-            found = separator_of(hidden)
-            if {len(split(line, found)) for line in hidden} == {len(split(hidden[0], found))}:
+            candidate = separator_of(hidden)
+            widths = {len(split(line, candidate)) for line in hidden}
+            if len(widths) == 1:
                 lines = hidden
+
         chosen = separator or separator_of(lines)
         if chosen == "," and not (separator or has_header):
             if has_commas_in_names(lines):
@@ -143,6 +137,7 @@ class Sheet:
                 notes = (*notes, DOUBTFUL_COMMAS)
         if chosen is None and has_header and not blanks_agree(lines):
             chosen = stray_separator(lines)
+
         if chosen is None and "#" in text:
             text = re.sub(r"(?<!['\"])#(?!N/A\b).*" if not has_header else r"(?m)^[ \t]*#.*", "", text)
         if chosen is None and "%" in text:
@@ -166,7 +161,7 @@ class Sheet:
         lines = _beginning(self.text)
         if self.separator is not None and any(line.count('"') % 2 for line in lines):
             with suppress(InputError):  # an entry has several lines
-                return [[each.strip() for each in row] for _, row in islice(self.numbered_rows(), _SAMPLE)]
+                return [[entry.strip() for entry in row] for _, row in islice(self.numbered_rows(), _SAMPLE)]
         return [split(line, self.separator) for line in lines]
 
     def tidied(self, known: Known, *, has_header: bool = False) -> "Sheet":
@@ -178,20 +173,21 @@ class Sheet:
         """
         sheet = self._with_hidden_header(known, has_header)
         first = list(islice(sheet.numbered_rows(), _SAMPLE))
-        lines, rows = [line for line, _ in first], [[each.strip() for each in row] for _, row in first]
+        lines = [line for line, _ in first]
+        rows = _strip_entries(first)
         if not rows:
             return replace(sheet, text="")
+
         starts = [line - "".join(row).count("\n") for line, row in first]  # an entry can have several lines
         if not any(sheet.rows[0]):  # rows of empty cells above the table
             sheet = replace(sheet._without(1, starts[0] - 1, ""), notes=sheet.notes)
-        if titles := place_of_header(rows, known):
-            sheet = sheet._without(
-                1,
-                starts[titles] - 1,
-                Caution(f"title left out: {format_row(rows[0])}", CautionKind.OMITTED_DATA),
-            )
+        titles = place_of_header(rows, known)
+        if titles:
+            note = Caution(f"title left out: {format_row(rows[0])}", CautionKind.OMITTED_DATA)
+            sheet = sheet._without(1, starts[titles] - 1, note)
 
-        count = further_headers(rows[titles + 1 :]) if has_header or known(rows[titles]) else 0
+        is_header = has_header or bool(known(rows[titles]))
+        count = further_headers(rows[titles + 1 :]) if is_header else 0
         type_rows = count_type_rows(rows[titles + 1 :])
         if type_rows > count:
             note = Caution(f"{TYPES_LEFT_OUT}: {format_row(rows[titles + 1])}", CautionKind.OMITTED_DATA)
@@ -203,27 +199,27 @@ class Sheet:
                 CautionKind.OMITTED_DATA,
             )
             sheet = sheet._without(lines[titles] + 1, lines[titles + count], note)
+
         # a total must be compared with the right numbers, and a mean can be the only number with a comma in its column
-        sheet = sheet._without_thousands(known, has_header)._without_totals(
-            has_header or bool(known(rows[titles]))
-        )
+        sheet = sheet._without_thousands(known, has_header)._without_totals(is_header)
         return sheet._without_thousands(known, has_header)._with_doubtful_points()
 
     def _with_hidden_header(self, known: Known, has_header: bool) -> "Sheet":
         """Return the sheet with its last comment as the first row, if this comment names the columns."""
         if not self.comments or not self.rows or not (has_header or self.comments[-1].startswith("#")):
             return self
-        comment, (first, *below) = self.comments[-1], self.rows
+
+        comment = self.comments[-1]
+        first, *below = self.rows
         line = comment.lstrip("#").strip() if self.separator or comment[0] == "#" else comment.lstrip("% ")
         if self.separator and comment.lstrip("# ").startswith(self.separator):
             line = comment  # the first column has the name #
         names = split(line, self.separator)
         if len(names) != len(first) or is_data(names, self.rows):
             return self
-        if not (
-            known(names) > known(first)
-            or (has_header and below and is_data(first, below) and not known(first))
-        ):
+
+        first_is_data = has_header and below and is_data(first, below) and not known(first)
+        if known(names) <= known(first) and not first_is_data:
             return self
         start = _LINE.search(self.text)
         above = start.start() - 1 if start else 0
@@ -235,9 +231,10 @@ class Sheet:
             last = [split(line, self.separator) for line in _LINE.findall(self.text[-_BLOCK:])[-MOST_TOTALS:]]
             if not any(row and could_be_total(row) for row in last):
                 return self
+
         numbered = list(self.numbered_rows())
-        rows = [[each.strip() for each in row] for _, row in numbered]
-        skipped = int(has_header or not is_data(rows[0], rows[1:_SAMPLE]))
+        rows = _strip_entries(numbered)
+        skipped = 1 if has_header or not is_data(rows[0], rows[1:_SAMPLE]) else 0
         count, note = totals(rows[skipped:], sums_alone=has_header)
         if not count:
             return replace(self, notes=(*self.notes, note)) if note else self
@@ -245,28 +242,30 @@ class Sheet:
 
     def _without_thousands(self, known: Known, has_header: bool) -> "Sheet":
         """Return the sheet without the points that separate thousands, as the decimal commas of other columns show."""
-        if (
-            not self.is_typed
-            or len(self.rows) < 2
-            or not could_have_thousands(self.text, self.rows, self.separator)
-        ):
+        if not self.is_typed or len(self.rows) < 2:
             return self
+        if not could_have_thousands(self.text, self.rows, self.separator):
+            return self
+
         first, *below = self.rows
-        skipped = int(has_header or not is_data(first, below))
+        skipped = 1 if has_header or not is_data(first, below) else 0
         header = [*[""] * (len(below[0]) - len(first)), *first] if skipped else [""] * len(first)
         # the first column usually has names, and an edge list has two such columns
         is_matrix = bool(below[0][0]) and below[0][0] in header[1:2]
-        names = [
-            place
-            for place, name in enumerate(header)
-            if has_names(name) or (place < (1 if has_header or is_matrix else 2) and not known([name]))
-        ]
+        leading = 1 if has_header or is_matrix else 2
+        names = []
+        for place, name in enumerate(header):
+            if has_names(name) or (place < leading and not known([name])):
+                names.append(place)
         if len(header) - len(names) < 2:
             return self
+
         numbered = list(self.numbered_rows())[skipped:]
-        rows = [[each.strip() for each in row] for _, row in numbered]
-        if not (places := columns_with_thousands(rows, names, self.separator)):
+        rows = _strip_entries(numbered)
+        places = columns_with_thousands(rows, names, self.separator)
+        if not places:
             return self
+
         lines = self.text.split("\n")
         for end, row in numbered:
             start = end - 1 - "".join(row).count("\n")
@@ -280,14 +279,18 @@ class Sheet:
         if self.separator != ";":
             return self
         for place in range(min(map(len, self.rows), default=0)):
-            signed = [row[place] for row in self.rows if is_amount(row[place]) and {*row[place]} & {*".,"}]
-            if signed and "," not in "".join(signed) and all(map(has_two_readings, signed)):
-                whole = {row[place] for _, row in self.numbered_rows() if place < len(row)}
-                if all(has_two_readings(each) for each in whole if "." in each and is_amount(each)):
-                    number = with_points([signed[0], *whole])[0]
-                    if "." in number and not currency_of(number):
-                        note = f"{signed[0]} read as {float(number):g}; remove points that separate thousands"
-                        return replace(self, notes=(*self.notes, note))
+            amounts = filter(is_amount, (row[place] for row in self.rows))
+            signed = [amount for amount in amounts if {*amount} & {*".,"}]
+            if not signed or "," in "".join(signed) or not all(map(has_two_readings, signed)):
+                continue
+
+            whole = {row[place] for _, row in self.numbered_rows() if place < len(row)}
+            with_point = (entry for entry in whole if "." in entry)
+            if all(map(has_two_readings, filter(is_amount, with_point))):
+                number = with_points([signed[0], *whole])[0]
+                if "." in number and not currency_of(number):
+                    note = f"{signed[0]} read as {float(number):g}; remove points that separate thousands"
+                    return replace(self, notes=(*self.notes, note))
         return self
 
     def _without(self, first: int, last: int, note: str) -> "Sheet":
@@ -301,18 +304,23 @@ class Sheet:
 
         `header` has the names of the columns, if the first row is no data. The rows keep their lines.
         """
-        numbered, skipped = [*self.numbered_rows()], int(header is not None)
+        numbered = [*self.numbered_rows()]
+        skipped = 0 if header is None else 1
         rows = [row for _, row in numbered]
         choice = choose(self.file, header or [""] * len(rows[0]), rows[skipped:], where, self.left)
+        chosen_rows = choice.rows | ({-1: rows[0]} if skipped else {})
+        dropped: Collection[int] = choice.columns if drop else ()
+
         old = self.text.split("\n")
         lines = [""] * len(old)
-        for place, row in (choice.rows | ({-1: rows[0]} if skipped else {})).items():
+        for place, row in chosen_rows.items():
             end, before = numbered[place + skipped]
             start = end - 1 - "".join(before).count("\n")
             lines[start:end] = old[start:end]
             if drop or row != before:
-                entries = [entry for at, entry in enumerate(row) if not drop or at not in choice.columns]
-                csv.writer(text := StringIO(), delimiter=self.separator or " ").writerow(entries)
+                entries = [entry for at, entry in enumerate(row) if at not in dropped]
+                text = StringIO()
+                csv.writer(text, delimiter=self.separator or " ").writerow(entries)
                 lines[start] = text.getvalue().removesuffix("\r\n")
                 lines[start + 1 : end] = [""] * (end - start - 1)
         return replace(self, text="\n".join(lines), notes=(*self.notes, choice.note))
@@ -324,11 +332,10 @@ class Sheet:
         cells = f"[ {re.escape(self.separator)}]"
         text = re.sub(f"^{cells}+$", "", self.text, flags=re.MULTILINE)
         rows = [row for row in self.rows if any(row)]
-        empty = min((next(at for at, entry in enumerate(reversed(row)) if entry) for row in rows), default=0)
+        empty = min(map(_count_empty_last_entries, rows), default=0)
         if empty:
-            ending = re.compile(
-                f"(?: *+{re.escape(self.separator)}){{0,{empty}}}"
-            )  # it is read from the right
+            # The pattern reads a line from the right.
+            ending = re.compile(f"(?: *+{re.escape(self.separator)}){{0,{empty}}}")
             text = "\n".join(line[: len(line) - ending.match(line[::-1]).end()] for line in text.split("\n"))  # type: ignore[union-attr]
         return replace(self, text=text)
 
@@ -350,15 +357,14 @@ class Sheet:
 
     def numbered_rows(self) -> Iterator[tuple[int, list[str]]]:
         """Yield each row that is not blank, with the number of its line."""
-        lines = map(
-            re.Match.group, re.finditer(r".*\n|.+", self.text)
-        )  # most callers need only the first lines
+        # most callers need only the first lines
+        lines = map(re.Match.group, re.finditer(r".*\n|.+", self.text))
         if self.separator is None:
             yield from ((number, split(line, None)) for number, line in enumerate(lines, 1) if line.strip())
             return
         rows = csv.reader(lines, delimiter=self.separator, skipinitialspace=True, strict=True)
         try:
-            yield from ((rows.line_num, row) for row in rows if any(each.strip() for each in row))
+            yield from ((rows.line_num, row) for row in rows if any(map(str.strip, row)))
         except csv.Error as error:
             raise self.error(rows.line_num, f"{error}; correct the quotation marks") from None
 
@@ -371,6 +377,7 @@ class Sheet:
         import pandas as pd
 
         data = self.text.encode()
+        can_have_quotes = self.separator or '"' in self.text
         form: dict[str, Any] = {
             "header": None,
             "names": range(width),
@@ -378,7 +385,7 @@ class Sheet:
             "na_filter": False,
             "compression": None,
             "skipinitialspace": self.separator is not None,
-            "quoting": csv.QUOTE_MINIMAL if self.separator or '"' in self.text else csv.QUOTE_NONE,
+            "quoting": csv.QUOTE_MINIMAL if can_have_quotes else csv.QUOTE_NONE,
             "skiprows": self.text.count("\n", 0, self._second_row) if skip_first else 0,
         }
         # pandas reads a file with several threads, if its text needed no change
@@ -387,6 +394,7 @@ class Sheet:
         # Pandas reads single blanks faster than \s+. Other blanks then give empty entries, or another number of them.
         has_single_blanks = self.separator is None and "\t" not in self.text and '"' not in self.text
         attempts: list[dict[str, Any]] = [{"sep": " "}] if has_single_blanks else []
+
         for attempt in [*attempts, {"sep": separator}, {"sep": separator, "dtype": str}]:
             try:
                 with warnings.catch_warnings():
@@ -400,12 +408,13 @@ class Sheet:
                 if "dtype" in attempt:
                     self.point_at_fault(width, str(error))
                 continue
-            kinds = {str(table[each].dtype) for each in names}  # an object is a text or a whole number
-            has_gaps = any((table[each] == "").any() for each in table)
+            kinds = {str(table[column].dtype) for column in names}  # an object is a text or a whole number
+            has_gaps = any((table[column] == "").any() for column in table)
             if has_gaps and attempt["sep"] == " ":
                 continue
             if kinds <= {"int64", "str", "object"} and (kinds <= {"str"} or not _has_signs(data)):
                 break
+
         if has_gaps and names and (table[list(names)] == "").all(axis=1).any():
             table = table[(table != "").any(axis=1)].reset_index(drop=True)
         return table
@@ -434,6 +443,37 @@ class Sheet:
     def error(self, line: int, message: str) -> InputError:
         """Return an error that names the file and the line."""
         return InputError(f"{self.file}, line {line}: {message}")
+
+
+def _read_comments(text: str, separator: str) -> tuple[list[str], str, int]:
+    """Return the comments at the beginning of a text, the separator, and the place at which the comments end.
+
+    If the `separator` is empty, a line such as sep=; can name it.
+    """
+    comments = []
+    end = 0
+    for match in _LINE.finditer(text):
+        line = match.group().strip()
+        named = None if separator else _NAMED_SEPARATOR.fullmatch(match.group().strip(" "))
+        if named:
+            separator = named[1]  # Excel reads this line
+        elif is_error(re.split("[,;|\t]", line, maxsplit=1)[0]):
+            break
+        elif line[0] in "#%" and not re.match(r"#[^#,;\t]*[,;\t]\s*#", line):  # two hashtags are an edge
+            comments.append(line)
+        else:
+            break
+        end = match.end()
+    return comments, separator, end
+
+
+def _strip_entries(numbered: list[tuple[int, list[str]]]) -> list[list[str]]:
+    """Return numbered rows without their numbers, and without blanks around their entries."""
+    return [[entry.strip() for entry in row] for _, row in numbered]
+
+
+def _count_empty_last_entries(row: list[str]) -> int:
+    return next(count for count, entry in enumerate(reversed(row)) if entry)
 
 
 def _beginning(text: str) -> list[str]:

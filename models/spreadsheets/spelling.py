@@ -31,9 +31,10 @@ def notes_on_spelling(names: Collection[str], among: Collection[str] | None = No
     forms: dict[str, set[str]] = {}
     for name in names:
         forms.setdefault(_form(name), set()).add(name)
-    groups = [
-        each for each in forms.values() if len(each) > 1 and (among is None or not each.isdisjoint(among))
-    ]
+
+    groups = [group for group in forms.values() if len(group) > 1]
+    if among is not None:
+        groups = [group for group in groups if not group.isdisjoint(among)]
     similar = ", ".join(name for group in groups for name in sorted(group))
     return (f"names that look the same but differ: {similar:.80}",) if similar else ()
 

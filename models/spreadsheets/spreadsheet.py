@@ -95,9 +95,11 @@ class Spreadsheet:
 
         forms = {name.lower() for name in known}
         text = Sheet.of(file, sheet, has_header=True, most=most).tidied(count, has_header=True)
-        found = [(line, [entry.strip() for entry in row]) for line, row in text.numbered_rows()]
-        first, names = found.pop(0) if found else (1, [])
-        rows, notes = [row for _, row in found], text.notes
+        numbered = [(line, [entry.strip() for entry in row]) for line, row in text.numbered_rows()]
+        first, names = numbered.pop(0) if numbered else (1, [])
+        rows = [row for _, row in numbered]
+        notes = text.notes
+
         if rows and not count(names):
             if is_data(names, rows[:_SAMPLE]):
                 raise text.error(
@@ -109,18 +111,16 @@ class Spreadsheet:
                 notes = (*notes, f"first line read as column names ({format_row(names)})")
         if _has_row_names(text, names, rows):
             names = ["", *names]
-        if (
-            len(names) == 1
-            and len(names[0].split()) > 1
-            and _end_with_numbers(rows)
-            and "name" not in names[0][-5:]
-        ):
+
+        has_one_name_with_blanks = len(names) == 1 and len(names[0].split()) > 1
+        if has_one_name_with_blanks and _end_with_numbers(rows) and "name" not in names[0][-5:]:
             raise text.error(
                 first,
                 "blanks seem to separate the columns, but the rows have other numbers of words than the header; put "
                 "entries with blanks in quotation marks, or separate the columns with commas",
             )
-        for line, row in found:
+
+        for line, row in numbered:
             while len(row) > len(names) and not row[-1]:
                 row.pop()
             if any(names[len(row) :]) or len(row) > len(names):
@@ -130,7 +130,7 @@ class Spreadsheet:
                     "each column",
                 )
             row.extend([""] * (len(names) - len(row)))
-        table = cls(file, first, names, [line for line, _ in found], rows, notes, left=text.left)
+        table = cls(file, first, names, [line for line, _ in numbered], rows, notes, left=text.left)
         return table.named(known if respell else ())
 
     @classmethod
@@ -139,28 +139,31 @@ class Spreadsheet:
 
         An index with a name is a column. An index of other labels than the numbers of the rows is the column `index`.
         """
-        names = [str(each).strip() for each in frame.columns]
+        names = [str(column).strip() for column in frame.columns]
         columns = [_texts(frame.iloc[:, place]) for place in range(len(names))]
-        levels: list[Any] = [
-            level for level in frame.index.names if level is not None and str(level) not in names
-        ]
+        named_levels = [level for level in frame.index.names if level is not None]
+        levels: list[Any] = [level for level in named_levels if str(level) not in names]
         if levels:
             names = [*map(str, levels), *names]
-            columns = [*(_texts(frame.index.get_level_values(each)) for each in levels), *columns]
+            columns = [*(_texts(frame.index.get_level_values(level)) for level in levels), *columns]
         elif index_names(frame) is not None and ROW_NAMES not in names:
-            names, columns = [ROW_NAMES, *names], [_texts(frame.index), *columns]
+            names = [ROW_NAMES, *names]
+            columns = [_texts(frame.index), *columns]
+
         rows = [list(row) for row in zip(*columns, strict=True)]
-        below, told = footnotes([names, *rows][-LAST_ROWS:])
+        below, notes_on_footnotes = footnotes([names, *rows][-LAST_ROWS:])
         rows = rows[: len(rows) - below]
         start = max(further_headers(rows[:_SAMPLE]), count_type_rows(rows[:_SAMPLE]))
-        count, note = totals(rows[start:])
-        row_noun = "rows" if start > 1 else "row"
-        header = (
-            Caution(f"{start} further header {row_noun} left out", CautionKind.OMITTED_DATA) if start else ""
-        )
-        places = range(start, len(rows) - count)
-        rows, notes = rows[start : places.stop], (*filter(None, (header, note, *told)),)
-        return cls(Path(name), 0, names, [*places], rows, notes, labels=[*frame.index]).named(known)
+        count, note_on_totals = totals(rows[start:])
+        stop = len(rows) - count
+
+        note_on_header = ""
+        if start:
+            row_noun = "rows" if start > 1 else "row"
+            note_on_header = Caution(f"{start} further header {row_noun} left out", CautionKind.OMITTED_DATA)
+        notes = tuple(filter(None, (note_on_header, note_on_totals, *notes_on_footnotes)))
+        places = [*range(start, stop)]
+        return cls(Path(name), 0, names, places, rows[start:stop], notes, labels=[*frame.index]).named(known)
 
     def named(self, known: Collection[str]) -> Self:
         """Return the table with a name of its own for each column, in the known spelling."""
@@ -174,7 +177,9 @@ class Spreadsheet:
             elif any(entries) and not (is_unique and all(map(str.isdecimal, entries))):
                 is_first = place == 0 and is_unique and ROW_NAMES not in self.columns
                 names[place] = ROW_NAMES if is_first else f"column {self.left + place + 1}"
-        counts, seen = Counter(names.values()), Counter[str]()
+
+        counts = Counter(names.values())
+        seen: Counter[str] = Counter()
         for place, name in names.items():
             if counts[name] > 1:
                 if _stem(name) in known:
@@ -185,12 +190,12 @@ class Spreadsheet:
                 while names[place] in counts:
                     seen[name] += 1
                     names[place] = f"{name} ({seen[name]})"
-        notes, rows = self.notes, self.rows
+
+        notes = self.notes
         if seen:
-            notes = (
-                *notes,
-                f"repeated columns get numbers, as in (1) and (2): {shorten_text(', '.join(seen))}",
-            )
+            repeated = shorten_text(", ".join(seen))
+            notes = (*notes, f"repeated columns get numbers, as in (1) and (2): {repeated}")
+        rows = self.rows
         if len(names) < len(self.columns):
             rows = [[row[at] for at in names] for row in rows]
         return replace(self, columns=[*names.values()], rows=rows, notes=notes)
@@ -200,7 +205,8 @@ class Spreadsheet:
         if where is None:
             return self
         rows, tested, note = choose(self.file, self.columns, self.rows, where, self.left)
-        lines, names = [self.lines[row] for row in rows], tuple(self.columns[place] for place in tested)
+        lines = [self.lines[row] for row in rows]
+        names = tuple(self.columns[place] for place in tested)
         return replace(self, lines=lines, rows=[*rows.values()], notes=(*self.notes, note), tested=names)
 
     def entries(self, column: str) -> list[str]:
@@ -216,7 +222,8 @@ class Spreadsheet:
         """
         entries = with_points(self.entries(column), money=money)
         for row, entry in enumerate(entries):
-            if (reason := reason_against_comma(entry)) and (money or not currency_of(entry)):
+            reason = reason_against_comma(entry)
+            if reason and (money or not currency_of(entry)):
                 raise self.fault(row, reason)
         return entries
 
@@ -234,9 +241,12 @@ class Spreadsheet:
 
     def notes_on_names(self, *columns: str) -> tuple[str, ...]:
         """Return a note for each of these columns that the table has, if it has names that look the same but differ."""
-        entries = (dict.fromkeys(self.entries(column)) for column in columns if column in self.columns)
-        words = ([entry for entry in each if not is_amount(entry)] for each in entries)
-        return tuple(note for each in words for note in notes_on_spelling(each))
+        notes: list[str] = []
+        for column in columns:
+            if column in self.columns:
+                words = [entry for entry in dict.fromkeys(self.entries(column)) if not is_amount(entry)]
+                notes += notes_on_spelling(words)
+        return tuple(notes)
 
     def place(self, row: int) -> str:
         """Return the place of a row in words, such as "line 5"."""
@@ -268,24 +278,30 @@ def _has_row_names(text: Sheet, names: list[str], rows: list[list[str]]) -> bool
 
     With commas, the rows could also be longer because of decimal commas. R puts the names in quotation marks.
     """
-    if not rows or any(len(row) != len(names) + 1 for row in rows) or not any(row[-1] for row in rows):
+    are_longer = all(len(row) == len(names) + 1 for row in rows)
+    if not are_longer or not any(row[-1] for row in rows):
         return False
     is_unique = len({row[0] for row in rows}) == len(rows)
     return is_unique and (text.separator != "," or f'\n"{rows[0][0]}",' in text.text)
 
 
 def _end_with_numbers(rows: list[list[str]]) -> bool:
-    return bool(rows) and all(len(words := row[0].split()) > 1 and is_amount(words[-1]) for row in rows)
+    if not rows:
+        return False
+    entries = (row[0].split() for row in rows)
+    return all(len(words) > 1 and is_amount(words[-1]) for words in entries)
 
 
 def _texts(column: Any) -> list[str]:
     """Return the entries of a column. pandas turns whole numbers into floats if one is missing."""
-    values, missing = column.tolist(), column.isna()
-    has_texts = any(isinstance(each, str) and "," in each for each in values)
+    values = column.tolist()
+    has_commas = any(isinstance(value, str) and "," in value for value in values)
     texts = []
-    for each, is_missing in zip(values, missing, strict=True):
-        is_whole = isinstance(each, float) and each.is_integer()
-        text = "" if is_missing else str(int(each) if is_whole else each).strip()
+    for value, is_missing in zip(values, column.isna(), strict=True):
+        is_whole = isinstance(value, float) and value.is_integer()
+        text = "" if is_missing else str(int(value) if is_whole else value).strip()
         # next to a text such as 2,5, the point of the number 1.125 would seem to separate thousands
-        texts.append(f"{text}0" if has_texts and isinstance(each, float) and has_two_readings(text) else text)
+        if has_commas and isinstance(value, float) and has_two_readings(text):
+            text += "0"
+        texts.append(text)
     return texts

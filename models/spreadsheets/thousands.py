@@ -5,7 +5,8 @@ separates thousands. Columns with names keep their points, because 1.250 can als
 """
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
+from itertools import chain
 from typing import Final
 
 from .decimals import decimal_signs, has_two_readings, is_amount, is_missing
@@ -31,7 +32,7 @@ def could_have_thousands(text: str, rows: Rows, separator: str | None) -> bool:
     """Return whether the first rows and a quick look at the text leave the question open."""
     if "." not in text or ('"' if separator == "," else ",") not in text:
         return False
-    return not any(decimal_signs(entry) == "." for row in rows for entry in row) and bool(_GROUP.search(text))
+    return not _has_decimal_point(rows) and bool(_GROUP.search(text))
 
 
 def columns_with_thousands(rows: Rows, names: Collection[int], separator: str | None) -> list[int]:
@@ -43,25 +44,21 @@ def columns_with_thousands(rows: Rows, names: Collection[int], separator: str | 
     [2]
     """
     columns = [{*column} for column in zip(*rows, strict=False)]
-    if any(decimal_signs(entry) == "." for column in columns for entry in column):
+    if _has_decimal_point(columns):
         return []
-    known = {entry for place in names if place < len(columns) for entry in columns[place]}
-    numbers = {
-        place: [entry for entry in column if "." in entry or "," in entry if is_amount(entry)]
-        for place, column in enumerate(columns)
-        if place not in names and all(is_amount(entry) or is_missing(entry) for entry in column)
-    }
-    if not any(
-        _has_decimal_comma(entry, known, separator) for column in numbers.values() for entry in column
-    ):
+
+    known: set[str] = set()
+    signed = {}  # for each column of numbers, those with a point or a comma
+    for place, column in enumerate(columns):
+        if place in names:
+            known |= column
+        elif all(is_amount(entry) or is_missing(entry) for entry in column):
+            signed[place] = list(filter(_is_signed_amount, column))
+
+    numbers = chain.from_iterable(signed.values())
+    if not any(_has_decimal_comma(number, known, separator) for number in numbers):
         return []
-    return [
-        place
-        for place, column in numbers.items()
-        if column
-        and known.isdisjoint(column)
-        and all("." in each and has_two_readings(each) for each in column)
-    ]
+    return [place for place in signed if _has_only_doubtful_points(signed[place], known)]
 
 
 def without_points(line: str, row: Sequence[str], places: Collection[int]) -> str:
@@ -70,12 +67,27 @@ def without_points(line: str, row: Sequence[str], places: Collection[int]) -> st
     >>> without_points('"A. Lee";1.250', ["A. Lee", "1.250"], [1])
     '"A. Lee";1250'
     """
-    signs = [
-        "" if place in places and is_amount(entry) else "."
-        for place, entry in enumerate(row)
-        for _ in range(entry.count("."))
-    ]
+    signs = []
+    for place, entry in enumerate(row):
+        sign = "" if place in places and is_amount(entry) else "."
+        signs += [sign] * entry.count(".")
     return "".join(part + sign for part, sign in zip(line.split("."), [*signs, ""], strict=True))
+
+
+def _has_decimal_point(lines: Iterable[Iterable[str]]) -> bool:
+    """Return whether an entry in some rows or columns has a point that clearly separates decimals."""
+    return any(decimal_signs(entry) == "." for line in lines for entry in line)
+
+
+def _is_signed_amount(entry: str) -> bool:
+    return ("." in entry or "," in entry) and is_amount(entry)
+
+
+def _has_only_doubtful_points(numbers: Sequence[str], names: set[str]) -> bool:
+    """Return whether there are numbers, none of them is a name, and the point of each could separate thousands."""
+    if not numbers or not names.isdisjoint(numbers):
+        return False
+    return all("." in number and has_two_readings(number) for number in numbers)
 
 
 def _has_decimal_comma(entry: str, names: Collection[str], separator: str | None) -> bool:

@@ -48,44 +48,46 @@ def totals(rows: Rows, *, sums_alone: bool = True) -> tuple[int, str]:
         most += 1
     if len(rows) < 3 and not most:
         return 0, ""
+
     columns = _numbers(rows)
     for count in range(most, 0, -1):
         end = len(rows) - count
         is_unnamed = end > 1 and all(row[0] for row in rows[:end])
         for place, row in enumerate(rows[end:], end):
             fits = [_fits(column[:end], column[place]) for column in columns if column[place]]
-            if (_is_named(row, _SUMS) and any(fits)) or (is_unnamed and not row[0] and fits and all(fits)):
-                return (
-                    count,
-                    Caution(
-                        f"{'total' if count == 1 else f'{count} totals'} at the end left out: {format_row(rows[end])}",
-                        CautionKind.OMITTED_DATA,
-                    ),
-                )
-    doubtful = [row for row in rows[-MOST_TOTALS:] if _is_named(row, _SUMS) and any(map(is_amount, row))]
+            is_named_sum = _is_named(row, _SUMS) and any(fits)
+            is_unnamed_sum = is_unnamed and not row[0] and fits and all(fits)
+            if is_named_sum or is_unnamed_sum:
+                what = "total" if count == 1 else f"{count} totals"
+                note = f"{what} at the end left out: {format_row(rows[end])}"
+                return count, Caution(note, CautionKind.OMITTED_DATA)
+
+    with_numbers = [row for row in rows[-MOST_TOTALS:] if any(map(is_amount, row))]
+    doubtful = [row for row in with_numbers if _is_named(row, _SUMS)]
     fits = [_fits(column[:-1], column[-1], means=False) for column in columns if column[-1]]
     if sums_alone and len(rows) > 3 and fits and all(fits) and (len(fits) > 1 or not is_amount(rows[-1][0])):
         doubtful.append(rows[-1])
-    return (
-        0,
-        f"a row that could be a total counts as data; delete it if it is one: {format_row(doubtful[0])}"
-        if doubtful
-        else "",
-    )
+    if not doubtful:
+        return 0, ""
+    return 0, f"a row that could be a total counts as data; delete it if it is one: {format_row(doubtful[0])}"
 
 
 def _is_named(row: Sequence[str], names: re.Pattern[str]) -> bool:
-    label = next((entry for entry in row if entry and not is_amount(entry)), "")
+    label = next((entry for entry in filter(None, row) if not is_amount(entry)), "")
     return names.fullmatch(label.lower()) is not None
 
 
 def _numbers(rows: Rows) -> list[list[str]]:
     """Return the columns in which one of the last rows has a number. Entries that are no numbers are empty."""
-    places = {place for row in rows[-MOST_TOTALS:] for place, entry in enumerate(row) if is_amount(entry)}
-    columns = (
-        with_points(row[place] if place < len(row) else "" for row in rows) for place in sorted(places)
-    )
-    return [[each if _is_finite(each) else "" for each in column] for column in columns]
+    places: set[int] = set()
+    for row in rows[-MOST_TOTALS:]:
+        places.update(place for place, entry in enumerate(row) if is_amount(entry))
+
+    columns = []
+    for place in sorted(places):
+        entries = with_points(row[place] if place < len(row) else "" for row in rows)
+        columns.append([entry if _is_finite(entry) else "" for entry in entries])
+    return columns
 
 
 def _is_finite(text: str) -> bool:
@@ -97,14 +99,18 @@ def _is_finite(text: str) -> bool:
 
 def _fits(column: Sequence[str], last: str, *, means: bool = True) -> bool:
     """Return whether a number is the sum or the mean of a column, apart from the rounding of all these numbers."""
-    values = [float(each) for each in column if each]
+    values = [float(entry) for entry in column if entry]
     if not values or not (means or any(values)):
         return False
-    total, given = sum(values), float(last)
-    slack = 1e-9 * abs(total) + (math.sqrt(len(values)) + 1) * _rounding(last) * ("." in last)
-    return abs(total - given) <= slack or (
-        means and abs(total / len(values) - given) <= _rounding(last) + 1e-9
-    )
+
+    total = sum(values)
+    number = float(last)
+    slack = 1e-9 * abs(total)
+    if "." in last:
+        slack += (math.sqrt(len(values)) + 1) * _rounding(last)
+    if abs(total - number) <= slack:
+        return True
+    return means and abs(total / len(values) - number) <= _rounding(last) + 1e-9
 
 
 def _rounding(number: str) -> float:

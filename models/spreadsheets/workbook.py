@@ -79,45 +79,51 @@ def with_other_sheets(file: Path, sheet: str | None, prefix: str = "") -> Iterat
 
 @lru_cache(maxsize=4)
 def _read(file: Path, sheet: str | None, _checksum: str) -> tuple[str, tuple[str, ...], int]:
-    found = _answer(file, sheet)
-    if "name" not in found:
+    answer = _answer(file, sheet)
+    if "name" not in answer:
         if sheet is None:
             raise InputError(f"{file}: the workbook is empty; choose a file with content")
-        raise InputError(f"{file}: {UnknownNameError('sheet', sheet, found['names'], most=200)}")
-    others = shorten_text(", ".join(name for name in found["names"] if name != found["name"]))
-    advice = (
-        [f"sheet {quote_value(found['name'])} read; sheet=NAME chooses another: {others}"] if others else []
-    )
-    if found["rows"] is None:
+        raise InputError(f"{file}: {UnknownNameError('sheet', sheet, answer['names'], most=200)}")
+
+    quoted_name = quote_value(answer["name"])
+    others = shorten_text(", ".join(name for name in answer["names"] if name != answer["name"]))
+    advice = [f"sheet {quoted_name} read; sheet=NAME chooses another: {others}"] if others else []
+    if answer["rows"] is None:
         reason = (
-            f"{file}: the sheet {quote_value(found['name'])} is damaged, or has more than {MOST_CELLS:,} cells; delete "
+            f"{file}: the sheet {quoted_name} is damaged, or has more than {MOST_CELLS:,} cells; delete "
             f"distant cells, or {_ADVICE}"
         )
         raise InputError("; ".join([reason, *advice]))
+
+    above, left = answer["start"]
     text = StringIO()
-    text.write("\n" * found["start"][0])
-    csv.writer(text, delimiter="\t", lineterminator="\n").writerows(map(_entry, row) for row in found["rows"])
-    return unicodedata.normalize("NFC", text.getvalue()), (*found["notes"], *advice), found["start"][1]
+    text.write("\n" * above)
+    writer = csv.writer(text, delimiter="\t", lineterminator="\n")
+    writer.writerows(map(_entry, row) for row in answer["rows"])
+    return unicodedata.normalize("NFC", text.getvalue()), (*answer["notes"], *advice), left
 
 
 def _answer(file: Path, sheet: str | None) -> dict[str, Any]:
     """Run the program that reads the workbook, and return what it prints."""
     program = Path(__file__).with_name("workbook_cells.py")
     words = [sys.executable, "-P", str(program), str(file), sheet or "", str(MOST_CELLS), str(_MEMORY)]
-    found: dict[str, Any] = {"error": "it is damaged, or a sheet has very distant cells"}
+    answer: dict[str, Any] = {"error": "it is damaged, or a sheet has very distant cells"}
     with suppress(subprocess.SubprocessError, ValueError):
-        done = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, timeout=_SECONDS)
-        answers = [*map(json.loads, done.stdout.splitlines())]
-        found = next((answer for answer in answers[::-1] if "name" in answer), [found, *answers][-1])
-    if "missing" in found:
+        process = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, timeout=_SECONDS)
+        printed = [*map(json.loads, process.stdout.splitlines())]
+        with_name = [line for line in printed if "name" in line]
+        if printed:
+            answer = (with_name or printed)[-1]
+
+    if "missing" in answer:
         raise InputError(
             f"{file}: workbooks need a further package; install it with: {format_install_command('python-calamine')}"
         )
-    if "limit" in found.get("error", ""):  # newer versions of the library count the cells themselves
+    if "limit" in answer.get("error", ""):  # newer versions of the library count the cells themselves
         raise InputError(f"{file}: a sheet has too many cells; delete distant cells, or {_ADVICE}")
-    if "error" in found:
-        raise InputError(f"{file}: this workbook cannot be read ({shorten_text(found['error'])}); {_ADVICE}")
-    return found
+    if "error" in answer:
+        raise InputError(f"{file}: this workbook cannot be read ({shorten_text(answer['error'])}); {_ADVICE}")
+    return answer
 
 
 def _entry(cell: Any) -> str:
@@ -133,5 +139,5 @@ def _entry(cell: Any) -> str:
 def _sizes(file: Path) -> dict[str, int]:
     """Return the unpacked size of each file in an archive; none for other files."""
     with suppress(BadZipFile, OSError, ValueError, NotImplementedError), ZipFile(file) as archive:
-        return {each.filename: each.file_size for each in archive.infolist()}
+        return {member.filename: member.file_size for member in archive.infolist()}
     return {}

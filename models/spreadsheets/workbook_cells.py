@@ -27,9 +27,10 @@ def _cells(path: str, wanted: str, most: int) -> dict[str, Any]:
 
     with Path(path).open("rb") as stream:  # with a path, calamine would trust the suffix
         book = CalamineWorkbook.from_filelike(stream)
-    sheets = [each for each in book.sheets_metadata if each.typ == SheetTypeEnum.WorkSheet]
-    names = [each.name for each in sheets]
-    shown = [each.name for each in sheets if each.visible == SheetVisibleEnum.Visible]
+    sheets = [sheet for sheet in book.sheets_metadata if sheet.typ == SheetTypeEnum.WorkSheet]
+    names = [sheet.name for sheet in sheets]
+    shown = [sheet.name for sheet in sheets if sheet.visible == SheetVisibleEnum.Visible]
+
     parts = _parts(path)
     if wanted:
         chosen = [name for name in names if name == wanted]
@@ -41,18 +42,22 @@ def _cells(path: str, wanted: str, most: int) -> dict[str, Any]:
         chosen = names = [name for name in shown if book.get_sheet_by_name(name).start is not None]
     if not chosen:
         return {"names": names}
+
     for name in chosen:
-        found: dict[str, Any] = {"names": names, "name": name, "rows": None}
-        print(json.dumps(found), flush=True)  # noqa: T201
+        answer: dict[str, Any] = {"names": names, "name": name, "rows": None}
+        print(json.dumps(answer), flush=True)  # noqa: T201
         sheet = book.get_sheet_by_name(name)
         if sheet.height * sheet.width > most:
-            return found
+            return answer
         errors = [*_errors(path, parts[name])] if parts else []
         if wanted or errors or sheet.start is not None:
             break
-    rows, start, merged = sheet.to_python(), sheet.start or (0, 0), sheet.merged_cell_ranges or []
+
+    rows = sheet.to_python()
+    start = sheet.start or (0, 0)
+    merged = sheet.merged_cell_ranges or []
     notes = _add_errors(rows, *start, errors) + _fill_merged(rows, *start, merged)
-    return found | {"start": start, "rows": rows, "notes": notes}
+    return answer | {"start": start, "rows": rows, "notes": notes}
 
 
 def _add_errors(rows: _Rows, above: int, left: int, errors: list[tuple[int, int, str]]) -> list[str]:
@@ -90,12 +95,13 @@ def _parts(path: str) -> dict[str, str]:
         files = {name.lower(): name for name in archive.namelist()}
         links = fromstring(archive.read("xl/_rels/workbook.xml.rels"))
         targets = {link.get("Id"): re.sub("(?i)^/?(xl/)?", "xl/", link.attrib["Target"]) for link in links}
-        return {
-            sheet.attrib["name"]: files.get(targets[value].lower(), "")
-            for sheet in fromstring(archive.read("xl/workbook.xml")).iterfind("{*}sheets/*")
-            for key, value in sheet.items()
-            if key.endswith("}id")
-        }
+
+        parts = {}
+        for sheet in fromstring(archive.read("xl/workbook.xml")).iterfind("{*}sheets/*"):
+            for key, value in sheet.items():
+                if key.endswith("}id"):
+                    parts[sheet.attrib["name"]] = files.get(targets[value].lower(), "")
+        return parts
     return {}
 
 
@@ -104,7 +110,8 @@ def _has(path: str, part: str, pattern: bytes) -> bool:
     with ZipFile(path) as archive, archive.open(part) as stream:
         block = b""
         while more := stream.read(2**16):
-            if re.search(pattern, block := block[-16:] + more):
+            block = block[-16:] + more
+            if re.search(pattern, block):
                 return True
     return False
 
@@ -116,11 +123,13 @@ def _errors(path: str, part: str) -> Iterator[tuple[int, int, str]]:
     line = 0
     with ZipFile(path) as archive, archive.open(part) as stream:
         for row in (element for _, element in iterparse(stream) if element.tag.endswith("}row")):
-            line, column = int(row.get("r", line + 1)), 0
+            line = int(row.get("r", line + 1))
+            column = 0
             for cell in row:
                 letters = cell.get("r", "").rstrip("0123456789").upper().encode()
                 column = reduce(lambda number, code: 26 * number + code - 64, letters, 0) or column + 1
-                space, kind = cell.tag[:-1], cell.get("t")
+                space = cell.tag[:-1]
+                kind = cell.get("t")
                 value = cell.findtext(f"{space}v")
                 is_saved = value or kind == "inlineStr" or (kind, value) == ("str", "")
                 if kind == "e" or (not is_saved and cell.find(f"{space}f") is not None):
