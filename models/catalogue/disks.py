@@ -157,17 +157,14 @@ class Disks(StoreModel[DisksScenario]):
 
     def audits(self) -> Iterator[Audit]:
         """Yield each claim that an honest client checked, with its proof. The latest claim comes first."""
-        machines, ledgers = self.simulation.machines, self.simulation.ledgers
-        last_first = merge(
-            *(
-                ((time, client, claim) for time, _, claim in reversed(ledgers[client]))
-                for client in self._owners
-            ),
-            key=itemgetter(0),
-            reverse=True,
-        )
+
+        def list_claims(client: int) -> Iterator[tuple[float, int, Any]]:
+            for time, _, claim in reversed(self.simulation.ledgers[client]):
+                yield time, client, claim
+
+        last_first = merge(*map(list_claims, self._owners), key=itemgetter(0), reverse=True)
         for time, client, claim in last_first:
-            machine = machines[client]
+            machine = self.simulation.machines[client]
             owner = machine.machine if isinstance(machine, Relay) else machine
             assert _is_owner(owner), "an audit needs a client with the attributes hashing and compared"
             yield Audit(

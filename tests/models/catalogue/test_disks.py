@@ -322,3 +322,11 @@ def test_claims_are_told_with_the_truth() -> None:
         ]
         assert each.truth == (written[-1] if written else 0)
         assert each.is_lie is (each.claim.server != honest)
+
+
+def test_each_audit_names_the_client_that_checked_the_claim():
+    model = Disks(clients=2, rng=1).run()
+    for client in (5, 6):
+        times = [audit.time for audit in model.audits() if audit.verifier == client]
+        assert times
+        assert times == [time for time, _, _ in reversed(model.simulation.ledgers[client])]
