@@ -27,6 +27,7 @@ from ...models.networks.topologies import topologies
 from ...models.placements import placements
 from ...models.placements._aimed import AimedPlacement
 from ...models.placements.given import Given
+from ...models.placements.local import Local
 from ...models.scenario import Scenario
 from ...models.shares import SHARE, has_traitor_share
 from ..reports.catalogue_entries import list_accepting_models
@@ -256,7 +257,9 @@ def _placements(part: Any, traitors: int) -> list[str]:
     network = build(part, rng, changing=True)
     found = []
     for name in sorted(placements, key=lambda each: each != "random"):
-        if issubclass(placements[name], AimedPlacement):  # new candidates would change stored searches
+        if issubclass(
+            placements[name], AimedPlacement | Local
+        ):  # new candidates would change stored searches
             continue
         try:
             if len(placements[name]().candidates(network, traitors, rng)) == 1:

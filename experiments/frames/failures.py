@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING, Any
 
 from ...core.error_places import place_in
 from ...core.errors import escape_control_characters, shorten_text
+from ...models.placements._base import NoRoomError
 from .outcomes import is_ok
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["describe_failed_settings", "describe_first_error"]
+__all__ = ["describe_failed_settings", "describe_first_error", "lacks_placement"]
 
 _MAX_LISTED_SETTINGS = 5
 
@@ -47,6 +48,12 @@ def describe_first_error(runs: "pd.DataFrame") -> str:
     first = runs[~is_ok(runs)].iloc[0]
     error = first["error"] if isinstance(first["error"], str) else first["status"]
     return escape_control_characters(f"run {first['run']}: {error}{place_in(first['traceback'])}")
+
+
+def lacks_placement(runs: "pd.DataFrame") -> "pd.Series[bool]":
+    """Return for each run whether it failed before its first step, because `local` found no room for the traitors."""
+    errors = runs["error"].astype("string")
+    return errors.str.startswith(f"{NoRoomError.__name__}: ", na=False).astype(bool)
 
 
 def _list_settings(runs: "pd.DataFrame", failed: "pd.DataFrame", words: Words, replicates: int) -> str:

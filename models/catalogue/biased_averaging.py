@@ -94,7 +94,7 @@ class BiasedAveragingScenario(PartyScenario):
         if not self.network.is_random:
             rng = np.random.default_rng(0)
             network = self.build(rng)
-            self.placement.candidates(network, self.biased, rng)
+            self.placement.check_fit(network, self.biased)
             self.initial.opinions(network, rng)
             self.tuned(network)
         return self

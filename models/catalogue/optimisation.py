@@ -155,7 +155,7 @@ class OptimisationScenario(PartyScenario):
             return self
         rng = np.random.default_rng(0)
         network, matrix = self.build(rng)
-        self.placement.candidates(network, self.traitors, rng)
+        self.placement.check_fit(network, self.traitors)
         self.initial.opinions(network, rng)
         if self.data.has_same_features:
             self.step_size(matrix, self.private_losses(network, rng))

@@ -29,6 +29,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
+from ..placements._base import NoRoomError
 from ..placements.last import Last
 from ..seeds import UNUSED, Seed
 from .channels.constant import Constant
@@ -189,7 +190,10 @@ def _is_too_late(conduct: Stale | Crash, scenario: MessageScenario) -> bool:
         return False
     if hasattr(scenario, "commands") or isinstance(scenario.protocol, BenOr):  # random commands, or coins
         return False
-    setup = scenario.setup_class.of(scenario, Seed(0))
+    try:
+        setup = scenario.setup_class.of(scenario, Seed(0))
+    except NoRoomError:  # the runs report this
+        return False
     if not (is_complete(setup.network) or scenario.relay) or setup.parties**2 > _MOST_EVENTS:
         return False
     simulation = Simulation(

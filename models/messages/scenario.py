@@ -20,6 +20,7 @@ from ..parties.hooks import Calls, conduct_calls
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
+from ..placements._base import NoRoomError
 from ..seeds import UNUSED, Seed
 from .channels import Channel, channels
 from .delay_cautions import (
@@ -209,7 +210,8 @@ class MessageScenario(PartyScenario):
     def check_setup(self) -> None:
         """Check that the parameters fit the network, if the network is the same in every replicate."""
         if not self.network.is_random:
-            self.setup_class.of(self, Seed(0))
+            with suppress(NoRoomError):  # it concerns only this draw
+                self.setup_class.of(self, Seed(0))
         elif self.traitors:
             self.conduct.check(opinions=False)
 

@@ -2,15 +2,21 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ..networks.network import Network
 
-__all__ = ["Placement"]
+__all__ = ["NoRoomError", "Placement"]
+
+
+class NoRoomError(InputError):
+    """A random placement has found no room for all traitors of one run. Another replicate may succeed."""
 
 
 class Placement(Parameters, ABC):
@@ -66,4 +72,5 @@ class Placement(Parameters, ABC):
 
     def check_fit(self, network: Network, traitors: int) -> None:
         """Raise InputError if the traitors cannot be placed. By default, this method tries to place them."""
-        self.candidates(network, traitors, np.random.default_rng(0))
+        with suppress(NoRoomError):  # it concerns only this draw
+            self.candidates(network, traitors, np.random.default_rng(0))

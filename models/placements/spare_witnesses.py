@@ -23,6 +23,7 @@ from numpy.typing import NDArray
 from ...core.errors import InputError
 from ..networks.network import Network
 from . import Placement, placements
+from ._base import NoRoomError
 from .worst import Worst
 
 __all__ = ["SpareWitnesses"]
@@ -89,6 +90,8 @@ class SpareWitnesses(Placement):
         )
         try:
             nodes = self.of.candidates(network, count, rng)
+        except NoRoomError:
+            raise
         except InputError as error:
             raise InputError(f"{shortage}: {error}") from None
         if nodes.shape[1] < count or count > network.n:
