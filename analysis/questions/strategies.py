@@ -94,44 +94,48 @@ class Strategies:
             attacks = model.Scenario.standard_attacks
             raise InputError(explain_misplaced_byzantine(attacks, model.Scenario.choices("conduct")))
         ranges = {
-            name: each
-            for name, each in factors.items()
-            if name.startswith("conduct.") and is_continuous(each)
+            name: levels
+            for name, levels in factors.items()
+            if name.startswith("conduct.") and is_continuous(levels)
         }
-        given = {
-            factor: import_classes_and_rename_levels(expand_levels(each, factor))
-            for factor, each in factors.items()
+        expanded = {
+            factor: import_classes_and_rename_levels(expand_levels(levels, factor))
+            for factor, levels in factors.items()
             if factor not in ranges
         }
-        ranges = {name.removeprefix("conduct."): each for name, each in ranges.items()}
-        amount = SHARE if SHARE in given and has_traitor_share(model.Scenario) else "traitors"
-        if (count := len(given.get(amount, ()))) > 1:
+        ranges = {name.removeprefix("conduct."): bounds for name, bounds in ranges.items()}
+
+        amount = SHARE if SHARE in expanded and has_traitor_share(model.Scenario) else "traitors"
+        count = len(expanded.get(amount, ()))
+        if count > 1:
             problem = f"{amount} has {count} levels, but the number of traitors is not part of a strategy"
             raise InputError(f"{problem}; give one level")
+
         # a factor such as "conduct.share" is part of the conducts, because the search replaces the whole conduct
-        own = {factor: given.pop(factor) for factor in [*given] if factor.partition(".")[0] == "conduct"}
-        points = (dict(zip(own, point, strict=True)) for point in product(*own.values()))
-        lies = (
-            [
-                model.Scenario.merge_dotted_parameters(point).get("conduct", fields["conduct"].default)
-                for point in points
-            ]
-            if own or ranges
-            else None
-        )
-        settings = {factor: values[0] for factor, values in given.items() if len(values) == 1}
-        chosen = {
-            factor: dict(zip(map(str, levels_to_labels(each)), each, strict=True))
-            for factor, each in given.items()
-            if len(each) > 1
+        own = {
+            factor: expanded.pop(factor) for factor in [*expanded] if factor.partition(".")[0] == "conduct"
         }
-        first = {factor: next(iter(each.values())) for factor, each in chosen.items()}
+        points = (dict(zip(own, point, strict=True)) for point in product(*own.values()))
+        lies = None
+        if own or ranges:
+            merged = map(model.Scenario.merge_dotted_parameters, points)
+            lies = [parameters.get("conduct", fields["conduct"].default) for parameters in merged]
+
+        settings = {factor: levels[0] for factor, levels in expanded.items() if len(levels) == 1}
+        chosen = {
+            factor: dict(zip(map(str, levels_to_labels(levels)), levels, strict=True))
+            for factor, levels in expanded.items()
+            if len(levels) > 1
+        }
+        first = {factor: next(iter(levels.values())) for factor, levels in chosen.items()}
         scenario, candidates = _candidates(model, {**settings, **first}, lies, ranges)
         assert hasattr(scenario, "traitors")
         if amount == SHARE:  # with both, the model refuses a strategy that would change the number
             settings["traitors"] = scenario.traitors
-        nodes, network = np.empty(0, dtype=np.intp), None
-        if "placement" in fields and "placement" not in given:
+
+        nodes = np.empty(0, dtype=np.intp)
+        network = None
+        if "placement" in fields and "placement" not in expanded:
             # a table of parties can change the network
             part = getattr(scenario, "topology", getattr(scenario, "network", None))
             if part is not None and not part.is_random:
@@ -151,7 +155,7 @@ class Strategies:
     @property
     def defaults(self) -> list[Strategy]:
         """Each conduct with its default parameters. All other factors have their first or default level."""
-        others = {factor: next(iter(each.values())) for factor, each in self.levels.items()}
+        others = {factor: next(iter(levels.values())) for factor, levels in self.levels.items()}
         if "placement" in self.model.Scenario.model_fields and "placement" not in self.settings:
             others.setdefault("placement", self.model.Scenario.model_fields["placement"].default)
         lies = (space for name, space in self.candidates.items() if name != _REVERSED)
@@ -162,8 +166,8 @@ class Strategies:
         """The parameters of the first Optuna trials: known attacks, if there are any, and then each conduct once."""
         known = [
             {"conduct": name, **start}
-            for name, each in self.candidates.items()
-            for start in each.starts(name)
+            for name, space in self.candidates.items()
+            for start in space.starts(name)
         ]
         # the strategies in `defaults` have tried each conduct at random nodes
         seats = {"placement": _WITNESSES} if self._can_take_witnesses else {}
@@ -178,8 +182,8 @@ class Strategies:
         """Return the strategy that an Optuna trial suggests. It can be invalid; see `check`."""
         name = trial.suggest_categorical("conduct", list(self.candidates))
         strategy: Strategy = {"conduct": self.candidates[name].suggest(trial, name)}
-        for factor, each in self.levels.items():
-            strategy[factor] = each[trial.suggest_categorical(factor, list(each))]
+        for factor, levels in self.levels.items():
+            strategy[factor] = levels[trial.suggest_categorical(factor, list(levels))]
         if self.network is None:
             return strategy
 
@@ -199,8 +203,8 @@ class Strategies:
 
     def beyond(self, strategy: Strategy) -> tuple[str, ...]:
         """Return conducts with a wider range that may be more harmful than a strategy; see `ConductSpace`."""
-        found = (wider for each in self.candidates.values() for wider in each.beyond(strategy["conduct"]))
-        return tuple(dict.fromkeys(found))
+        wider = (text for space in self.candidates.values() for text in space.beyond(strategy["conduct"]))
+        return tuple(dict.fromkeys(wider))
 
     def check(self, strategy: Strategy) -> Scenario:
         """Return the scenario of a strategy. Raise InputError if the model refuses it."""
@@ -210,7 +214,7 @@ class Strategies:
 def _candidates(
     model: type[AgreementModel],
     settings: Mapping[str, Any],
-    given: Sequence[Any] | None,
+    lies: Sequence[Any] | None,
     ranges: Mapping[str, str] | None = None,
 ) -> tuple[Scenario, dict[str, ConductSpace]]:
     """Return a valid scenario, and the conducts that the model accepts with these settings and that are not honest."""
@@ -220,8 +224,12 @@ def _candidates(
     if not has_messages:  # `silent` then stands for all crashes
         usual = [name for name in usual if name != "crash"]
     accusing = [name for name in usual if conducts[name].defines("accuses")]
-    names = [name for name in usual if name not in accusing] if given is None else [*given]
-    errors, valid, scenario = [], {}, None
+    usual = [name for name in usual if name not in accusing]
+    names = usual if lies is None else [*lies]
+
+    errors = []
+    valid = {}
+    scenario = None
     for level in names:
         space = ConductSpace(level, ranges)
         if not space.default.lies:
@@ -234,7 +242,8 @@ def _candidates(
             continue
         space.suit(scenario)
         valid[str(level)] = space
-    if errors and (not valid or given is not None):
+
+    if errors and (not valid or lies is not None):
         raise errors[0]
     if scenario is None:
         raise InputError(
@@ -244,7 +253,7 @@ def _candidates(
     assert hasattr(scenario, "traitors")
     if not scenario.traitors:
         raise InputError("traitors=0: nobody attacks; use traitors=1 or more")
-    if given is None and takes_accusations(scenario):
+    if lies is None and takes_accusations(scenario):
         valid |= _candidates(model, settings, [*accusing, "breach + slander", "slander + breach"])[1]
         valid[_REVERSED] = valid.pop("slander + breach")
     return scenario, valid
@@ -255,15 +264,15 @@ def _placements(part: Any, traitors: int) -> list[str]:
     rng = np.random.default_rng(0)
     part = topologies.choose(f"complete(n={traitors + 1})") if part is None else part
     network = build(part, rng, changing=True)
-    found = []
-    for name in sorted(placements, key=lambda each: each != "random"):
+    usable = []
+    for name in sorted(placements, key=lambda name: name != "random"):
         if issubclass(
             placements[name], AimedPlacement | Local
         ):  # new candidates would change stored searches
             continue
         try:
             if len(placements[name]().candidates(network, traitors, rng)) == 1:
-                found.append(name)
+                usable.append(name)
         except InputError:  # the placement needs parameters or an attribute of the network
             continue
-    return found
+    return usable
