@@ -8,7 +8,8 @@ networkx uses the same method, but visits the whole network for each pair. Ties 
 """
 
 from collections.abc import Container, Iterable, Iterator, Sequence
-from itertools import pairwise
+from functools import cached_property
+from itertools import islice, pairwise
 
 from ...agents.messages.routes import Route
 
@@ -79,8 +80,20 @@ class RouteSearch:
 
     def _find_cut(self, entrances: set[int], sink: int, most: int) -> tuple[int, ...] | None:
         """Return the fewest nodes that separate the entrances from a sink; None if more than `most` are needed."""
+        # In a dense network, the short routes make up most of the flow. The cut does not depend on which flow is found.
+        short_routes = self._match_short_routes(entrances, sink)
+        if len(short_routes) > most:
+            return None
+
         backward = self._backward.copy()
-        for _ in range(most + 1):
+        for origin, last in short_routes.items():
+            path = (
+                [origin, origin + 1, sink] if origin == last else [origin, origin + 1, last, last + 1, sink]
+            )
+            for tail, head in pairwise(path):
+                _reverse_arc(backward, head, tail)
+
+        for _ in range(most + 1 - len(short_routes)):
             tree, front, start = {sink: sink}, [sink], None
             while front and start is None:
                 front, start = _advance_front(front, backward, tree, entrances)
@@ -90,6 +103,26 @@ class RouteSearch:
             for tail, head in pairwise(_trace_path(tree, start, sink)):
                 _reverse_arc(backward, head, tail)
         return None
+
+    def _match_short_routes(self, entrances: set[int], sink: int) -> dict[int, int]:
+        """Return disjoint routes of one or two links to a sink, as a map from their first entrance to their last."""
+        neighbours = self._heard[sink]
+        routes = {neighbour: neighbour for neighbour in neighbours & entrances}
+        distant = (entrance for entrance in entrances if entrance not in neighbours)
+        unused = list(islice(distant, len(neighbours)))  # a large network has far more than the routes need
+        for neighbour in neighbours - entrances:
+            for origin in unused:
+                if origin in self._heard[neighbour]:
+                    routes[origin] = neighbour
+                    unused.remove(origin)
+                    break
+        return routes
+
+    @cached_property
+    def _heard(self) -> dict[int, set[int]]:
+        """For each entrance, the entrances of the nodes that can send to it."""
+        entrances = range(0, len(self._backward), 2)
+        return {entrance: {tail - 1 for tail in self._backward[entrance]} for entrance in entrances}
 
 
 def _reverse_arc(arcs: _Arcs, tail: int, head: int) -> None:

@@ -7,6 +7,7 @@ import numpy as np
 import pytest
 from accord.models import Averaging, Generals, PriceLedger
 from accord.models.networks import network, vertex_cuts
+from accord.models.networks.route_search import RouteSearch
 from accord.models.networks.vertex_cuts import find_smallest_cuts
 from accord.models.placements.cut import Cut
 
@@ -83,3 +84,15 @@ def test_replicates_draw_different_cuts_from_one_search(monkeypatch):
 def test_each_replicate_cuts_its_own_network(seed):
     model = Averaging(network="barabasi-albert(n=30, m=1)", traitors=1, placement="cut", rng=seed)
     assert model.network.degrees[model.traitors[0]] > 1  # an inner node of a tree
+
+
+def test_short_routes_do_not_change_the_cuts(monkeypatch):
+    def list_cuts(graph):
+        search = RouteSearch([frozenset(graph[node]) for node in range(10)])
+        return [*search.find_cuts(sources=[0, 2, 5, 7, 8], targets=[9, 1, 4, 3, 6], most=5)]
+
+    graphs = [draw_graph(seed, directed) for seed in range(12) for directed in (False, True)]
+    fast = [list_cuts(graph) for graph in graphs]
+    monkeypatch.setattr(RouteSearch, "_match_short_routes", lambda *_: {})
+    assert fast == [list_cuts(graph) for graph in graphs]
+    assert all(fast)
