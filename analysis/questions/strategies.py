@@ -266,9 +266,8 @@ def _placements(part: Any, traitors: int) -> list[str]:
     network = build(part, rng, changing=True)
     usable = []
     for name in sorted(placements, key=lambda name: name != "random"):
-        if issubclass(
-            placements[name], AimedPlacement | Local
-        ):  # new candidates would change stored searches
+        # new candidates would change stored searches
+        if issubclass(placements[name], AimedPlacement | Local):
             continue
         try:
             if len(placements[name]().candidates(network, traitors, rng)) == 1:
