@@ -13,6 +13,7 @@ from ...models.networks.topologies import topologies
 __all__ = [
     "may_adapt_links",
     "may_change_links",
+    "may_cut_mechanism",
     "may_delay_links",
     "may_derive_f",
     "may_gossip",
@@ -73,6 +74,15 @@ def may_tell_truth(factors: Mapping[str, Any]) -> bool:
         if isinstance(level, Mapping) and level.get("name") == "conduct":  # conducts by name
             levels += [conduct for _, conduct in level.get("parties", ())]
     return any(_get_name(level) in ("honest", "crash", "attribute") for level in levels)
+
+
+def may_cut_mechanism(factors: Mapping[str, Any], mechanism: str) -> bool:
+    """Return whether the placement `cut` may meet a mechanism of `price-ledger`, under `quorum` with one traitor."""
+    placements = [levels for factor, levels in factors.items() if factor.partition(".")[0] == "placement"]
+    mechanisms = {_get_name(level) for level in factors.get("mechanism", ["quorum"])}
+    if mechanism == "quorum" and 1 not in factors.get("traitors", [1]):
+        return False
+    return mechanism in mechanisms and "cut" in str(placements)
 
 
 def _get_name(level: Any) -> str:

@@ -1,7 +1,7 @@
 """Smallest vertex cuts: the fewest nodes whose removal keeps a victim from hearing of some others.
 
 The searches follow arcs. Each returns the cuts of the smallest size that it meets, which need not be all such cuts.
-The results are cached, because all conducts, rules and numbers of traitors of a replicate need the same ones.
+The smallest cuts are cached, because all conducts, rules and numbers of traitors of a replicate need the same ones.
 
 References
 ----------
@@ -9,7 +9,7 @@ References
        Computing 4 (1975) 393-396.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 
 import numpy as np
@@ -18,7 +18,7 @@ from .bounded_cache import BoundedCache
 from .network import Network
 from .route_search import RouteSearch
 
-__all__ = ["VertexCut", "find_smallest_cuts"]
+__all__ = ["VertexCut", "find_cuts_from_node", "find_smallest_cuts"]
 
 _CACHE = BoundedCache(capacity=64 * 2**20)
 _BYTES_PER_NODE = 64  # an integer and its share of the tuples
@@ -56,6 +56,22 @@ def find_smallest_cuts(network: Network, sources: Collection[int] = ()) -> list[
     return smallest
 
 
+def find_cuts_from_node(
+    network: Network, origin: int, victims: Iterable[int], most: int
+) -> Iterator[VertexCut]:
+    """Yield cuts of up to `most` nodes between an origin and one of the victims. The last cut is smallest."""
+    return _cut_off_node(network, _build_search(network), origin, victims, most)
+
+
+def _cut_off_node(
+    network: Network, search: RouteSearch, origin: int, victims: Iterable[int], most: int
+) -> Iterator[VertexCut]:
+    reached = {origin, *network.out_neighbours(origin).tolist()}
+    targets = [node for node in victims if node not in reached]
+    for victim, nodes in search.find_cuts(reached, targets, most):
+        yield VertexCut(nodes, (origin, victim))
+
+
 def _cut_off_sources(network: Network, sources: set[int], order: list[int]) -> Iterator[VertexCut]:
     victims = [node for node in order if node not in sources]
     most = int(network.in_degrees[victims].min(initial=len(sources)))
@@ -71,10 +87,7 @@ def _cut_any_pair(network: Network, order: list[int]) -> Iterator[VertexCut]:
 
     forward = _build_search(network)
     for origin in first:
-        reached = {origin, *network.out_neighbours(origin).tolist()}
-        victims = [node for node in first if node not in reached]
-        for victim, nodes in forward.find_cuts(reached, victims, most):
-            yield VertexCut(nodes, (origin, victim))
+        yield from _cut_off_node(network, forward, origin, first, most)
 
     searches = [forward, _build_search(network.reversed)] if network.directed else [forward]
     for search in searches:

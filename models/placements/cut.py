@@ -5,9 +5,14 @@ from another node. The cut follows arcs, and can contain witnesses. Each replica
 the search has found. Too few traitors take a random part of it, and further traitors take random nodes. The sender
 stays honest, unless it lies in a smaller cut and the traitors are too few to cut anybody off from it. In a sweep,
 ``placement="weak-spots"`` includes this placement.
+**Quorums.** Two mechanisms of `price-ledger` can stall without such a cut. If silent traitors would not stall a run at
+the nodes above, they look for others. Under `signed-quorum`, they hide at least half of the witnesses from one server,
+with a smaller cut and, if needed, some witnesses on its side. Under `quorum`, a single traitor takes a node without
+whose vote somebody never gets `size` votes. If the run stalls even without traitors, they stay where they are.
 **Limit.** If the network is complete and has no witnesses, or if somebody is cut off anyway, the nodes are random.
-**Cost.** Runs with the same network and witnesses share one search. It takes less than half a second on a small world
-of 1,000 nodes, but far longer on a dense network.
+Under `quorum`, all nodes are tried only for exactly one traitor, and on networks of up to 300 nodes.
+**Cost.** Runs with the same network and witnesses share the search for the smallest cuts. It takes less than a second
+on a small world of 1,000 nodes, and on ``erdos-renyi(n=300, p=0.3)``.
 **Names.** Minimum vertex cut, separator.
 
 Examples

@@ -1,0 +1,151 @@
+"""Stalls: nodes at which silent traitors stop a quorum, although they are too few to cut anybody off.
+
+The placement `cut` knows only the network and the witnesses. Under `quorum` and `signed-quorum`, a run moves its
+traitors to such nodes, unless their silence stalls it where they are, or it stalls even without them.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+import numpy as np
+from numpy.typing import NDArray
+from scipy.sparse import csr_array
+from scipy.sparse.csgraph import breadth_first_order, connected_components
+
+from ...agents.mechanisms.quorum import Quorum
+from ...agents.mechanisms.signed_quorum import SignedQuorum
+from ..networks.network import Network
+from ..networks.routes import is_complete
+from ..networks.vertex_cuts import find_cuts_from_node, find_smallest_cuts
+from ..placements._aimed import WeakSpot
+from ..placements.cut import Cut
+from ..placements.spare_witnesses import SpareWitnesses
+from ..placements.worst import Worst
+from .scenario import PriceLedgerScenario
+
+__all__ = ["aim_at_stall", "looks_for_stalls"]
+
+_MAX_TRIED_NODES = 300
+_MAX_ORIGINS = 12  # a cut that hides half of the witnesses escapes so many random ones once in 4,096 searches
+
+
+def looks_for_stalls(scenario: PriceLedgerScenario) -> bool:
+    """Return whether a scenario has the placement `cut`, and a mechanism whose stalls the network reveals."""
+    placement = scenario.placement
+    while isinstance(placement, Worst | SpareWitnesses):
+        placement = placement.of
+    if type(placement) is not Cut:
+        return False
+    if type(scenario.mechanism) is Quorum:  # a subclass may follow another rule
+        return scenario.traitors == 1
+    return type(scenario.mechanism) is SignedQuorum and scenario.traitors > 0
+
+
+def aim_at_stall(
+    scenario: PriceLedgerScenario,
+    network: Network,
+    witnesses: Sequence[int],
+    traitors: NDArray[np.intp],
+    rng: np.random.Generator,
+) -> NDArray[np.intp]:
+    """Return the nodes of the traitors that a placement has drawn, or as many others whose silence stalls the run."""
+    if not looks_for_stalls(scenario) or is_complete(network):
+        return traitors
+
+    spared = list(witnesses) if scenario.placement.spares_sender else []
+    search = _Search(network, witnesses, spared, traitors.tolist(), rng)
+    if isinstance(scenario.mechanism, Quorum):
+        spot = search.find_blocking_node(scenario.mechanism.size)
+    else:
+        spot = search.find_hiding_cut()
+    if spot is None:
+        return traitors
+
+    others = np.setdiff1d(np.arange(network.n), [*spot.nodes, *spot.victims, *spared])
+    return np.concatenate([spot.nodes, rng.permutation(others)])[: len(traitors)].astype(np.intp)
+
+
+@dataclass(frozen=True)
+class _Search:
+    """The search for a stall in one run. `drawn` has the nodes that the placement has chosen."""
+
+    network: Network
+    witnesses: Sequence[int]
+    spared: Sequence[int]
+    drawn: Sequence[int]
+    rng: np.random.Generator
+
+    def find_blocking_node(self, size: int) -> WeakSpot | None:
+        """Return a random node without whose vote somebody never gets a quorum; None to keep the drawn one."""
+        n = self.network.n
+        if n > _MAX_TRIED_NODES:
+            return None
+
+        # All cases spread side by side. In column k, node k is silent, and in the last column, nobody is.
+        is_honest = ~np.eye(n, n + 1, dtype=bool)
+        has_voted = is_honest & np.isin(np.arange(n), self.witnesses)[:, None]
+        heard = self._build_links(silent=())
+        while True:
+            has_quorum = heard @ has_voted.astype(np.float32) >= size
+            begins_to_vote = has_quorum & is_honest & ~has_voted
+            if not begins_to_vote.any():
+                break
+            has_voted |= begins_to_vote
+
+        stalls = (is_honest & ~has_voted).any(axis=0)
+        blocking = np.setdiff1d(np.flatnonzero(stalls), self.spared)
+        if stalls[n] or stalls[self.drawn[0]] or not len(blocking):
+            return None
+        return WeakSpot([int(self.rng.choice(blocking))])
+
+    def find_hiding_cut(self) -> WeakSpot | None:
+        """Return nodes that hide at least half of the witnesses from somebody; None to keep the drawn ones."""
+        smallest_cut = find_smallest_cuts(self.network)[0]
+        if len(smallest_cut.nodes) > len(self.drawn):
+            return None
+        if self._lacks_majority(silent=()) or self._lacks_majority(silent=self.drawn):
+            return None
+
+        for cut in self._generate_cuts():
+            victim, heard = self._find_least_informed(silent=cut)
+            surplus = max(len(heard) - len(self.witnesses) // 2, 0)
+            nodes = [*cut, *self.rng.permutation(heard)[:surplus].tolist()]
+            if len(nodes) <= len(self.drawn) and set(nodes).isdisjoint(self.spared):
+                return WeakSpot(nodes, [victim])
+        return None
+
+    def _generate_cuts(self) -> Iterator[Sequence[int]]:
+        """Yield cuts that the traitors can fill, and that hide a witness from a server that must learn the prices."""
+        learners = np.setdiff1d(np.arange(self.network.n), self.witnesses)
+        for origin in self.rng.permutation(self.witnesses)[:_MAX_ORIGINS].tolist():
+            victims = self.rng.permutation(learners).tolist()
+            for cut in find_cuts_from_node(self.network, origin, victims, most=len(self.drawn)):
+                yield cut.nodes
+
+    def _lacks_majority(self, silent: Sequence[int]) -> bool:
+        _, heard = self._find_least_informed(silent)
+        return 2 * len(heard) <= len(self.witnesses)
+
+    def _find_least_informed(self, silent: Sequence[int]) -> tuple[int, NDArray[np.intp]]:
+        """Return the honest learner that the fewest witnesses reach through honest servers, and these witnesses."""
+        links = self._build_links(silent)
+        learners = np.setdiff1d(np.arange(self.network.n), [*self.witnesses, *silent])
+        if not len(learners):  # nobody can wait in vain
+            return -1, np.array(self.witnesses)
+
+        # all nodes of a strong component hear the same witnesses
+        _, components = connected_components(links, connection="strong")
+        _, firsts = np.unique(components[learners], return_index=True)
+        heard = {
+            learner: np.intersect1d(breadth_first_order(links, learner)[0], self.witnesses)
+            for learner in learners[firsts].tolist()
+        }
+        victim = min(heard, key=lambda learner: len(heard[learner]))
+        return victim, heard[victim]
+
+    def _build_links(self, silent: Sequence[int]) -> csr_array:
+        """Return a matrix, (n, n), whose row i has a 1 for each honest node that node i hears."""
+        network = self.network
+        is_heard = ~np.isin(network.indices, silent)
+        ends = (network.rows[is_heard], network.indices[is_heard])
+        return csr_array((np.ones(is_heard.sum()), ends), shape=(network.n, network.n))

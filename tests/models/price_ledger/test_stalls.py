@@ -1,0 +1,92 @@
+"""The placement `cut` finds the nodes at which silent traitors stall a quorum, and otherwise keeps its nodes."""
+
+import networkx as nx
+import pytest
+from accord.models import PriceLedger
+
+
+def join_cliques(*sizes, links):
+    graph = nx.disjoint_union_all([nx.complete_graph(size) for size in sizes])
+    graph.add_edges_from(links)
+    return graph
+
+
+SITES = join_cliques(7, 7, links=[(0, 7), (1, 8)])
+
+
+def build_model(mechanism, **settings):
+    usual = {"conduct": "silent", "placement": "cut", "traitors": 1, "pairs": 1, "rng": 1}
+    return PriceLedger(mechanism=mechanism, **usual | settings)
+
+
+def stalls(mechanism, **settings):
+    return build_model(mechanism, **settings).run().outcome()["missing_share"] > 0
+
+
+def keeps_nodes(mechanism, **settings):
+    """Compare with `merkle`, under which the placement sees only the network and the witnesses."""
+    return (
+        build_model(mechanism, **settings).traitors.tolist()
+        == build_model("merkle", **settings).traitors.tolist()
+    )
+
+
+@pytest.mark.parametrize("placement", ["cut", "spare-witnesses(of=cut)", "worst(draws=2, of=cut)"])
+@pytest.mark.parametrize("traitors", [2, 3])
+def test_two_traitors_hide_half_of_the_witnesses(placement, traitors):
+    settings = {"network": SITES, "witnesses": [2, 3, 4, 5, 9, 10, 11, 12], "placement": placement}
+    assert all(stalls("signed-quorum", traitors=traitors, rng=seed, **settings) for seed in range(3))
+
+
+def test_a_witness_with_one_link_does_not_mask_the_larger_cut():
+    graph = join_cliques(7, 7, 1, links=[(0, 7), (1, 8), (6, 14)])
+    settings = {"network": graph, "witnesses": [2, 3, 4, 9, 10, 11, 14], "traitors": 2}
+    assert all(stalls("signed-quorum", rng=seed, **settings) for seed in range(3))
+
+
+def test_spare_traitors_take_witnesses_on_the_side_of_the_victim():
+    # The small site has only witnesses. The large one still hears five of eight, unless one of these is silent.
+    graph = join_cliques(9, 3, links=[(0, 9)])
+    settings = {"network": graph, "witnesses": [1, 2, 3, 4, 5, 9, 10, 11]}
+    assert keeps_nodes("signed-quorum", traitors=1, **settings)
+    assert all(stalls("signed-quorum", traitors=2, rng=seed, **settings) for seed in range(3))
+
+
+def test_the_cut_follows_arcs():
+    graph = nx.DiGraph(join_cliques(7, 7, links=[]))
+    graph.add_edges_from([(0, 7), (0, 8), *((node, node - 7) for node in range(7, 14))])
+    settings = {"network": graph, "witnesses": [2, 3, 4, 5, 9, 10, 11]}
+    assert build_model("signed-quorum", **settings).traitors.tolist() == [0]
+    assert keeps_nodes("signed-quorum", **settings | {"network": graph.reverse()})
+
+
+@pytest.mark.parametrize("directed", [False, True])
+@pytest.mark.parametrize("size", [2, 3])
+def test_a_single_traitor_stalls_a_quorum_if_any_node_can(size, directed):
+    mechanism = f"quorum(size={size})"
+    moved = 0
+    for seed in (3, 13):
+        graph = nx.gnp_random_graph(10, 0.25 + 0.15 * size, seed=seed, directed=directed)
+        network = {"name": "given", "network": graph, "connected": "any"}
+        settings = {"network": network, "witnesses": [*range(size + 1)]}
+        can_stall = any(stalls(mechanism, placement=f"given([{node}])", **settings) for node in graph)
+        assert stalls(mechanism, **settings) == can_stall
+        if not keeps_nodes(mechanism, **settings):
+            moved += 1
+            assert can_stall
+            assert not stalls(mechanism, traitors=0, **settings)
+    assert moved
+
+
+@pytest.mark.parametrize(("nodes", "is_tried"), [(300, True), (301, False)])
+def test_all_nodes_are_tried_on_networks_of_up_to_300(nodes, is_tried):
+    # Nodes 0 and 1 are the only witnesses with a common neighbour, so the votes cannot start without them.
+    settings = {"network": f"circulant(n={nodes}, offsets=[1, 2])", "witnesses": [0, 1, *range(10, 290, 10)]}
+    assert (build_model("quorum", **settings).traitors[0] in (0, 1)) == is_tried
+
+
+@pytest.mark.parametrize(
+    ("mechanism", "traitors"), [("quorum", 2), ("signed-quorum", 1), ("signed-median", 2), ("averaging", 1)]
+)
+def test_other_settings_keep_their_nodes(mechanism, traitors):
+    assert all(keeps_nodes(mechanism, network=SITES, traitors=traitors, rng=seed) for seed in range(3))
