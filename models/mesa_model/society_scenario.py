@@ -161,6 +161,10 @@ class SocietyScenario(DealingScenario):
             sentences += [*describe_doubtful_weights(network), *describe_delay_rounding(channel, network)]
         return sentences
 
+    def _can_user_read_data(self) -> bool:
+        """Return True, because even the agents of a plain `Society` are there for the user's code."""
+        return True
+
     def _describe_use_of_link_weights(self) -> str:
         channel = self._find_channel() or PERFECT
         return describe_channel_use_of_weights(channel) if has_link_delays(channel) else ""

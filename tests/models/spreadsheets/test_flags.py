@@ -7,6 +7,8 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
+from accord.core.errors import SettingWarning
+from accord.models import Averaging
 from accord.models.networks.stored import _read
 
 
@@ -47,8 +49,27 @@ def test_a_flag_equals_both_its_truth_value_and_its_string(tmp_path):
     assert missing is None
 
 
-def test_a_column_with_other_words_has_plain_strings():
-    assert {*map(type, read_answers(build_village(["true", "false", "maybe", "true"])))} == {str}
+def test_sum_counts_flags_and_strings_still_join_them():
+    answers = read_answers(build_village([True, False, True, True]))
+    assert (sum(answers), sum(answers, 0.5), "is " + answers[1]) == (3, 3.5, "is False")
+
+
+def test_a_column_with_other_words_has_plain_strings_and_causes_one_warning():
+    with pytest.warns(SettingWarning, match="the column 'insured' has 'maybe', 'unknown', so") as caught:
+        village = build_village(["true", "false", "maybe", "unknown"])
+    assert len(caught) == 1
+    assert {*map(type, read_answers(village))} == {str}
+
+
+def test_other_words_matter_only_if_code_of_the_user_can_read_them():
+    class Crook(accord.Traitor):
+        def quote(self, listener):
+            return 1
+
+    people = pd.DataFrame({"name": [*"abcd"], "insured": [True, False, "unknown", False]})
+    assert Averaging.Scenario(parties=people, traitors=1).cautions() == []
+    (caution,) = Averaging.Scenario(parties=people, traitors=1, conduct=Crook).cautions()
+    assert "'unknown'" in caution
 
 
 def test_a_stored_network_keeps_its_flags(tmp_path):
