@@ -3,6 +3,7 @@
 from typing import Any, NoReturn
 
 from ...agents.conducts import Conduct
+from ...agents.merkle.ledger import Ledger
 from ...agents.party.own_traitors import ask_traitor_for_quote, takes_about
 from ...core.errors import InputError, quote_value
 from .acts import keeps_silent
@@ -24,12 +25,17 @@ def state_omitted_attribute(society: SocietyState, listener: Member, speaker: Me
 
 
 def has_opaque_values(society: SocietyState, name: str) -> bool:
-    """Return whether an attribute of some agent is a string, bytes or a tuple."""
-    return any(isinstance(getattr(agent, name, None), str | bytes | tuple) for agent in society.at)
+    """Return whether an attribute of some agent is a string, bytes, a tuple or a ledger."""
+    return any(isinstance(getattr(agent, name, None), str | bytes | tuple | Ledger) for agent in society.at)
 
 
 class OpaqueTopic(Topic):
     """An attribute with which conducts cannot compute, such as a Merkle root, in a society without `says`."""
+
+    def __init__(self, name: str, society: SocietyState) -> None:
+        super().__init__(name, society)
+        # the shortcut for honest speakers would hand over a ledger without copying it
+        self.checks_honest = any(isinstance(getattr(agent, name, None), Ledger) for agent in society.at)
 
     def make_statement(self, listener: Member, speaker: Member) -> Any:
         return None if keeps_silent(speaker) else super().make_statement(listener, speaker)

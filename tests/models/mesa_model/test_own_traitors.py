@@ -78,7 +78,7 @@ def test_a_forger_can_crash(says):
     assert hear(town) is None
 
 
-@pytest.mark.parametrize("value", ["word", b"hash", (b"hash", 2)])
+@pytest.mark.parametrize("value", ["word", b"hash", (b"hash", 2), TRUE_LEDGER])
 def test_undeclared_values_pass_unless_a_conduct_would_lie(value):
     for conduct in ("honest", "bluff", "crash(at=1)"):
         assert hear(build_town(conduct, None, news=value)) == value
@@ -87,6 +87,19 @@ def test_undeclared_values_pass_unless_a_conduct_would_lie(value):
     for conduct in ("stubborn", "crash(at=1) + extreme", Crook):
         with pytest.raises(InputError, match=r"hear needs numbers.*about=None"):
             hear(build_town(conduct, None, news=value))
+
+
+@pytest.mark.parametrize("says", [None, OMITTING])
+def test_a_listener_gets_a_copy_of_a_true_or_forged_ledger(says):
+    class Bookkeeper(accord.Traitor):
+        def quote(self, listener, about=None):
+            return FORGED_LEDGER
+
+    town = build_town(Bookkeeper, None, says, news=TRUE_LEDGER)
+    for speaker, expected in [(0, TRUE_LEDGER), (1, FORGED_LEDGER)] * 2:  # a second call can take a shortcut
+        heard = town.hear(town.at[2], town.at[speaker], "news")
+        assert heard.root == expected.root
+        assert heard is not expected
 
 
 def test_a_refusal_to_deal_that_nobody_asks_for_causes_a_warning():
