@@ -30,6 +30,8 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
     is_negotiation = "outcome_count" in column_names or "proposer_share" in column_names
     if name == "round" and is_negotiation:  # a deal in the first round has the value 0
         return "Rounds before the deal"
+    if name == "deals" and is_negotiation and "breached" in column_names:
+        return "Deals kept"
     if name in issues(column_names).values():  # a negotiated issue, such as `issue_price`
         return heading(name.removeprefix("issue_"))
     if counts_lies_in_deals(name, column_names):

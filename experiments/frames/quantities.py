@@ -163,19 +163,19 @@ COMBINED: dict[str, Quantity] = {
     ),
     "exclusive": combine_properties("Mutual exclusion", "agreement")._replace(marks=("longest_wait",)),
     "settled": Quantity(
-        "Deal in every session",
+        "Deal kept in every session",
         ("deals", "tables"),
         lambda runs: runs["deals"] == runs["tables"],
         is_awaited=True,
-        meaning="whether every session ended with a deal",
+        meaning="whether every session ended with a deal that no party broke",
     ),
     "deal_share": Quantity(
-        "Share of deals",
+        "Deals kept per session",
         ("deals", "tables"),
         lambda runs: runs["deals"] / runs["tables"],
         is_share=False,
         is_awaited=True,
-        meaning="share of the sessions that ended with a deal",
+        meaning="share of the sessions that ended with a deal that no party broke",
         total="tables",
     ),
     "one_deal": Quantity(

@@ -94,7 +94,10 @@ CHECKS = {
         lambda r: r["answered"] == 0 and r["traitor_nodes"] == "0 1 3",
         lambda c, r: c["answered"] == c["asked"],
     ),
-    "defaulting-hub": (lambda r: 2 * r["breached"] == r["tables"], lambda c, r: c["breached"] == 2),
+    "defaulting-hub": (
+        lambda r: r["breached"] == r["deals"] and r["issue_price"] > 0,
+        lambda c, r: c["breached"] == 2,
+    ),
     "defaults-on-a-ring": (lambda r: r["breached"] > 0, lambda c, r: c["efficiency"] > 1.5 * r["efficiency"]),
     "true-and-false-price": (
         lambda r: min(r["true_share"], r["false_share"]) >= 0.3 > r.steps("false_share", 2),
@@ -479,8 +482,8 @@ QUANTITIES = {
     "broken-ring": lambda r, c: [r["asked"], r["nodes"] // 2 + 1],
     "defaulting-hub": lambda r, c: [
         r["breached"],
-        r["tables"],
-        r["breached"] / r["tables"],
+        r["deals"] + r["breached"],
+        r["breached"] / (r["deals"] + r["breached"]),
         c["breached"],
         c["deals"] + c["breached"],
     ],
