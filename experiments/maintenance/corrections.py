@@ -3,11 +3,14 @@
 A folder can contain runs from before a correction. accord still opens it, but adds no runs, because the results would
 be a mixture. The manifest of a folder lists the corrections that all its runs include.
 
-This file is the table. `affected_runs.py`, `stored_parts.py`, `truthful_traitors.py` and `late_faults.py` have its
-longer conditions. `outdated.py` applies the table when a folder is opened, and `mixtures.py` when runs are added.
+This file is the table. `affected_runs.py`, `stored_parts.py`, `truthful_traitors.py`, `late_faults.py` and
+`missed_stalls.py` have its longer conditions. `outdated.py` applies the table when a folder is opened, and
+`mixtures.py` when runs are added.
 """
 
 from collections.abc import Callable, Collection, Mapping
+from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeAlias, TypeVar
 
 import numpy as np
@@ -23,11 +26,15 @@ from ...models.networks.formats.arrowheads import AS_DRAWN
 from ...models.networks.formats.ends import TRADERS_AS_ENDS
 from ...models.networks.phrases import ONE_WAY_LINKS
 from ...models.placements.worst import Worst
+from ...models.price_ledger.stalls import looks_for_stalls
 from ...models.scenario import Scenario
 from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
+from ..designs.plan import Plan
+from ..folders.layout import Layout
 from . import affected_runs, late_faults, stored_parts, truthful_traitors
 from .affected_runs import has_lost_control_seats
+from .missed_stalls import has_missed_stall
 
 if TYPE_CHECKING:
     from ...models.bargaining.scenario import NegotiationScenario
@@ -75,6 +82,7 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     `model` is its name. `meaning` says what has changed, as the end of a sentence. `concerns` says whether the results
     of a scenario can have changed. `frame` is the only frame that has changed, or empty for any frames.
     If a `symptom` is given, a folder is affected only if this function also finds it in the stored frame `runs`.
+    A `folder_symptom` does the same with the whole folder, and with the plan that continues it, if there is one.
     If the affected scenarios are no longer valid, `refusal` is a phrase of their error message.
     `other_models` names further models that had the same fault.
 
@@ -92,6 +100,7 @@ class Correction(NamedTuple, Generic[_ScenarioT]):
     other_models: tuple[str, ...] = ()
     fits_levels: Callable[[Mapping[str, Any]], bool] | None = None
     ignores_conduct: bool = False
+    folder_symptom: Callable[[Path, Layout, Plan | None], bool] | None = None
 
     def covers_any(self, models: Collection[str]) -> bool:
         """Return whether the correction applies to one of these models."""
@@ -761,6 +770,18 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         SOCIETY,
         "in bargain, a crash that is joined with another conduct is no lie before it happens",
         late_faults.joins_a_later_crash,
+    ),
+    "cut-signed-quorum": Correction(
+        "price-ledger",
+        "under signed-quorum, the placement cut also hides half of the witnesses",
+        looks_for_stalls,
+        folder_symptom=partial(has_missed_stall, mechanism="signed-quorum"),
+    ),
+    "cut-quorum": Correction(
+        "price-ledger",
+        "under quorum, the placement cut tries every node for a single traitor",
+        looks_for_stalls,
+        folder_symptom=partial(has_missed_stall, mechanism="quorum"),
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""

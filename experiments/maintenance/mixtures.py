@@ -105,7 +105,7 @@ def check_same_corrections(
             is_affected = are_read_differently(folder, layout, plan)
         else:
             is_concerned = any(map(correction.concerns, scenarios))
-            is_affected = is_concerned and may_show_symptom(folder, layout, correction)
+            is_affected = is_concerned and may_show_symptom(folder, layout, correction, plan)
         if is_affected:
             raise _refusal(folder, correction)
 
@@ -117,8 +117,12 @@ def check_same_corrections(
         )
 
 
-def may_show_symptom(folder: Path, layout: Layout, correction: Correction[Any]) -> bool:
+def may_show_symptom(
+    folder: Path, layout: Layout, correction: Correction[Any], plan: Plan | None = None
+) -> bool:
     """Return False only if the stored runs prove that a correction does not affect them."""
+    if correction.folder_symptom is not None:
+        return correction.folder_symptom(folder, layout, plan)
     if correction.symptom is None:
         return True
 

@@ -35,6 +35,7 @@ from ..spreadsheets.choice import names_in
 from .gaps import listed
 from .hooks import Calls, conduct_calls, ignored_hooks
 from .joining import Join, WithParties
+from .mixed_flags import describe_mixed_flags
 from .table_parts import find_table_parts, notes_on
 from .tables import Table
 
@@ -324,8 +325,14 @@ class PartyScenario(Scenario):
         return [*dict.fromkeys(sentence for part in parts for sentence in part.describe_ambiguity(labels))]
 
     def cautions(self) -> list[str]:
-        """Also warn if the id of a node is the name of another node, or if the ids decide the traitors' places."""
-        return [*super().cautions(), *self._describe_ambiguous_nodes(), *self._describe_placement_ties()]
+        """Also warn of ambiguous ids of nodes, of ids that decide the traitors' places, and of false as plain text."""
+        sentences = [*super().cautions(), *self._describe_ambiguous_nodes(), *self._describe_placement_ties()]
+        if self.table is not None and self._can_user_read_data():
+            sentences += describe_mixed_flags(self.table.roster)
+        return sentences
+
+    def _can_user_read_data(self) -> bool:
+        return has_own_code(self)
 
     def _describe_placement_ties(self) -> list[str]:
         places = self.__dict__.get("traitors") or self.__dict__.get("biased")

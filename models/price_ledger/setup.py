@@ -9,9 +9,10 @@ from numpy.typing import NDArray
 from ...agents.conducts import Conduct
 from ...agents.conducts._several import Several, map_nodes_to_conducts
 from ..dissemination.task import Task
-from ..placements._search import choose_traitor_nodes
+from ..placements._search import find_worst_placement
 from ..seeds import Purpose
 from .base import LedgerModel
+from .stalls import aim_at_stall
 
 __all__ = ["assign_conducts", "build_dissemination_task", "place_traitors"]
 
@@ -22,8 +23,11 @@ def place_traitors(model: LedgerModel) -> NDArray[np.intp]:
     if not scenario.traitors:
         return np.empty(0, dtype=np.intp)
 
-    placement = scenario.placement.with_witnesses(model.witness_nodes)
-    return choose_traitor_nodes(model, model.network, placement, scenario.traitors, _measure_harm)
+    network = model.network
+    rng = model.seed.stream(Purpose.PLACEMENT)
+    drawn = scenario.placement.with_witnesses(model.witness_nodes).candidates(network, scenario.traitors, rng)
+    candidates = [aim_at_stall(scenario, network, sorted(model.witness_nodes), nodes, rng) for nodes in drawn]
+    return np.sort(candidates[find_worst_placement(model, network, candidates, _measure_harm)])
 
 
 def _measure_harm(model: LedgerModel) -> tuple[float, float]:
