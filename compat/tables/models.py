@@ -81,6 +81,7 @@ NAMES: dict[str, dict[str, Entry]] = {
     "models.catalogue.price_ledger": {
         "PriceLedger.build_messages": Wrapper("messages:build_server_messages", "Server.send"),
         "PriceLedger.messages_of": Wrapper("messages:build_server_messages", "Server.send"),
+        "build_dissemination_task": Alias("models.price_ledger.setup:build_dissemination_task"),
     },
     "models.catalogue.registers": {
         "Registers.promise": Wrapper("stores:promise", "scenario.protocol.promise"),
@@ -96,6 +97,9 @@ NAMES: dict[str, dict[str, Entry]] = {
         "ModelWithGains": Alias("DealingModel"),
         "DealingScenario.check_seats": Alias("check_parties_fit_network"),
         "DealingModel.shared_parties": Alias("build_shared_party_columns"),
+    },
+    "models.dissemination.post": {
+        "Post.send_addressed_lies": Wrapper("price_ledger:send_addressed_lies", "Post.send_lies"),
     },
     "models.deals.frame": {"deal_columns": Alias("build_deal_columns")},
     "models.declarations": {

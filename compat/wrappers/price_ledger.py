@@ -1,14 +1,18 @@
 """The released ways to run a user's servers and traitors in `price-ledger`, and to explain its speed."""
 
+from collections import defaultdict
+from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.messages.mail import Mail
 from ...models.dissemination.arrays.choice import can_average_on_arrays, find_obstacle_to_loops
 from ...models.dissemination.own_servers.interface import list_server_topics
 from ...models.dissemination.own_servers.rounds import ServerRounds
+from ...models.dissemination.post import Post
 from ...models.dissemination.task import Task
 from ...models.price_ledger.scenario import PriceLedgerScenario
 from ...models.price_ledger.stage import LedgerStage
@@ -40,6 +44,15 @@ def _ask_for_one_quote(
 ) -> float | None:
     question = (speaker, listener, [price])
     return stage.ask_traitors([question], np.reshape(opinions, (-1, 1)))[0]
+
+
+def send_addressed_lies(post: Post, deal: int, lies: Sequence[tuple[int, Mail]]) -> None:
+    """Send all that a liar tells about a deal in this round, given as pairs of a listener and a message."""
+    by_listener = defaultdict(list)
+    for listener, mail in lies:
+        by_listener[listener].append(mail)
+    for listener, messages in by_listener.items():
+        post.send_lies(listener, deal, messages)
 
 
 def count_slow_seconds(seconds: float, scenario: PriceLedgerScenario, record: object) -> None:
