@@ -16,6 +16,7 @@ _PACKAGE = Path(__file__).parents[1]
 class Loops(Enum):
     """Loops that are compiled together, with their main file and the approximate seconds of their compilation."""
 
+    BELIEFS = "agents/market/traders/gjerstad_dickhaut.py", 25  # including `MARKETS`, which call them
     BOUNDED_CONFIDENCE = "agents/opinions/rules/hegselmann_krause.py", 1
     CHAINS = "models/chains/mining.py", 3
     EDGE_LISTS = "models/networks/formats/loops.py", 2

@@ -1,6 +1,7 @@
 """Compiled loops for the continuous double auction. A period equals `ContinuousDoubleAuction.trade`.
 
-All traders must be honest and see all quotes. Import this module only if `accord.core.compiled.is_fast` returns true.
+All traders must quote the prices of their strategies, and see all quotes. Import this module only if
+`accord.core.compiled.is_fast` returns true.
 
 The *maker* of a deal owns the standing quote, and the *taker* accepts it. The loop draws its random numbers in the same
 order as the institution: first the traders of a block of shouts, and then one number for each of their prices.

@@ -11,10 +11,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.market.traders import Asked, Form, Mind, OwnDeal, Report, Seats, Shout, Trader, Unlearning
+from ...agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
 from ...agents.market.traders.truthful import Truthful
+from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord
 
-__all__ = ["TraderPopulation", "follows_periods"]
+__all__ = ["TraderPopulation", "follows_periods", "list_needed_loops"]
 
 Values = NDArray[np.float64]
 
@@ -28,6 +30,13 @@ Share = tuple[Mind, NDArray[np.intp], NDArray[np.bool_]]
 def follows_periods(mind: Mind) -> bool:
     """Return whether a mind must be told when a period begins or ends."""
     return hasattr(mind, "period_begins") or hasattr(mind, "period_ends")
+
+
+def list_needed_loops(strategies: Sequence[Trader]) -> list[Loops]:
+    """Return the loops that must be compiled for a continuous double auction with these strategies."""
+    if any(isinstance(strategy, GjerstadDickhaut) for strategy in strategies):
+        return [Loops.MARKETS, Loops.BELIEFS]
+    return [Loops.MARKETS]
 
 
 class TraderPopulation:
@@ -49,6 +58,8 @@ class TraderPopulation:
         Whether some trader learns from quotes.
     listen : bool
         Whether the minds must be told the quotes.
+    needed_loops : list of Loops
+        See `list_needed_loops`.
     take_reports : bool
         Whether some mind has the method `period_ends`.
     """
@@ -66,6 +77,7 @@ class TraderPopulation:
         self._seats = seats
         self.all: list[Mind] = [strategy.mind(seats, rng) for strategy in used]
 
+        self.needed_loops = list_needed_loops(used)
         self.learns = any(strategy.learns for strategy in used)
         self._listening = [
             mind for mind in self.all if getattr(type(mind), "hear", None) is not Unlearning.hear
@@ -181,8 +193,8 @@ class TraderPopulation:
 
         The result is None if a side has several minds, or if a mind has no such form.
         """
-        found = [mind.form() for mind in self._find_minds_of_sides() if hasattr(mind, "form")]
-        return None if None in found or len(found) < 2 else (found[0], found[1])
+        forms = [mind.form() for mind in self._find_minds_of_sides() if hasattr(mind, "form")]
+        return None if None in forms or len(forms) < 2 else (forms[0], forms[1])
 
     def restore_memories(self, memories: Sequence[Values]) -> None:
         """Continue with the memories of the buyers and of the sellers that a compiled loop returns."""

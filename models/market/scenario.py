@@ -38,8 +38,10 @@ from .institutions import Institution, institutions
 from .institutions.call_auction import CallAuction
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
+from .minds import list_needed_loops
 from .network_cautions import network_cautions
 from .price_range import Spread, price_ranges, range_cautions, spreads
+from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
@@ -173,12 +175,16 @@ class MarketScenario(DealingScenario, FittedScenario):
         return min(self.periods, self.max_steps)
 
     def estimate_loop_savings(self) -> dict[Loops, float]:
-        if type(self.institution) is not ContinuousDoubleAuction or self.disturbed or self.traitors:
+        if type(self.institution) is not ContinuousDoubleAuction or self.disturbed:
             return {}
+        if self.traitors and self.conduct.lies and not does_conduct_fit_loops(self.conduct):
+            return {}
+
         traders, _ = self.valuation.traders_and_units
         learns = any(strategy.learns for strategy in self.sides)
         per_period = self.institution.estimate_period_microseconds(self.shouts, traders, learns=learns)
-        return {Loops.MARKETS: self.held_periods * per_period}
+        per_run = self._placements * self.held_periods * per_period
+        return dict.fromkeys(list_needed_loops(self.sides), per_run)
 
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units

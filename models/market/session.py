@@ -42,6 +42,7 @@ from ...agents.conducts._several import Several, claims_of
 from ...agents.market.stream import read, write
 from ...agents.market.traders import Form, Seats, Shout, Trader
 from ...core.errors import InputError
+from ...core.parameters import has_own_code, is_of_accord
 from ..deals.deal import Catch, new_tuple
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
@@ -53,12 +54,21 @@ from .minds import TraderPopulation
 from .order_book import LocalBook, OrderBook
 from .ticks import limits
 
-__all__ = ["BLOCK", "Session"]
+__all__ = ["BLOCK", "Session", "does_conduct_fit_loops"]
 
 Values = NDArray[np.float64]
 
 BLOCK = 1024
 """Number of shouts that are drawn together in a continuous double auction if no trader learns from them."""
+
+
+def does_conduct_fit_loops(conduct: Conduct) -> bool:
+    """Return whether compiled loops can trade for traitors with a conduct, such as `bluff` or `breach`.
+
+    Such traitors may lie about their units before a period, and break their deals. A broken deal uses up the same
+    units as an honoured one, so it can be found after the loop.
+    """
+    return not (conduct.quotes or conduct.schemes or conduct.needs_briefing or has_own_code(conduct))
 
 
 class Endowment(NamedTuple):
@@ -417,11 +427,19 @@ class Session(BackOffice):
     def compile_strategies(self) -> tuple[Form, Form] | None:
         """Return the compiled forms of the buyers' and of the sellers' minds.
 
-        The result is None if the population has none, or with traitors, accidents, private quotes, price controls
-        or recorded offers.
+        The result is None if the population has none, or with accidents, private quotes, price controls, recorded
+        offers, or traitors that need the single shouts.
         """
-        is_plain = not (self._traitors or self.accidents or self.is_whispered or self._has_price_controls)
-        return self.population.compile_strategies() if is_plain and self.offers is None else None
+        if self.accidents or self.is_whispered or self._has_price_controls or self.offers is not None:
+            return None
+        if self._traitors and not self._can_find_breaches_later():
+            return None
+        return self.population.compile_strategies()
+
+    def _can_find_breaches_later(self) -> bool:
+        """Return whether nobody would react to a broken deal in its period. A user's mind may read `Shout.broken`."""
+        are_minds_built_in = all(is_of_accord(type(mind)) for mind in self.population.all)
+        return are_minds_built_in and self.keeps is None and does_conduct_fit_loops(self._conduct)
 
     def run_compiled_period(self, forms: tuple[Form, Form], *, clear: bool) -> None:
         """Run a period of the continuous double auction in a compiled loop. See `loops.period`."""
@@ -457,7 +475,8 @@ class Session(BackOffice):
 
         for taker, maker, price, shout, *_ in deals[:deal_count].tolist():
             buyer, seller = self._put_buyer_first(int(taker), int(maker))
-            self._settle_deal(buyer, seller, price, self.shouted + int(shout))
+            broken = self._find_defaulters(buyer, seller, price) if self.can_fail else ()
+            self._settle_deal(buyer, seller, price, self.shouted + int(shout), broken)
         self.shouted += shouts
         self.limits = claims[np.arange(len(self.buys)), self._units_traded]
         self._active = None

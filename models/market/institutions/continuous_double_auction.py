@@ -33,7 +33,6 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ....core.compiled import is_worthwhile
-from ....core.loop_cache import Loops
 from ..order_book import LocalBook, OrderBook
 from ..session import BLOCK, Session
 from . import Institution
@@ -86,7 +85,9 @@ class ContinuousDoubleAuction(Institution):
     def trade(self, session: Session) -> None:
         """Process one shout after another."""
         spent = self.estimate_period_microseconds(session.shouts, len(session.buys), learns=session.learns)
-        if is_worthwhile(spent, Loops.MARKETS) and (forms := session.compile_strategies()):
+        # each group of loops counts the time of this period, so all must be asked
+        are_worthwhile = [is_worthwhile(spent, loops) for loops in session.population.needed_loops]
+        if all(are_worthwhile) and (forms := session.compile_strategies()):
             session.run_compiled_period(forms, clear=self.clear)
         else:
             _process_shouts(session, self._create_book(session))

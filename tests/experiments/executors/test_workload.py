@@ -2,6 +2,7 @@
 
 import pickle
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import accord
 import pytest
@@ -10,6 +11,7 @@ from accord.core.loop_cache import Loops
 from accord.experiments.executors.block import Job
 from accord.experiments.executors.workload import Workload
 from accord.models import Market
+from accord.models.market.session import Session
 
 
 @pytest.fixture(autouse=True)
@@ -42,6 +44,25 @@ def test_the_first_run_knows_the_whole_plan(monkeypatch, model, asker, runs, is_
     with pytest.raises(KeyboardInterrupt):
         accord.sweep(model, replicates=runs)
     assert answers == [compiles]
+
+
+@pytest.mark.parametrize(
+    ("settings", "runs", "compiles"),
+    [
+        ({"trader": "zip", "conduct": "breach"}, 150, True),
+        ({"trader": "zip", "conduct": "equivocating"}, 150, False),
+        ({"trader": "gjerstad-dickhaut", "conduct": "bluff"}, 150, False),
+        ({"trader": "gjerstad-dickhaut", "conduct": "bluff"}, 300, True),
+    ],
+    ids=str,
+)
+def test_a_market_with_traitors_compiles_if_all_its_loops_pay(monkeypatch, settings, runs, compiles):
+    attempts = []
+    monkeypatch.setattr(Session, "compile_strategies", lambda session: attempts.append(session))
+    monkeypatch.setattr(Session, "close", Mock(side_effect=KeyboardInterrupt))
+    with pytest.raises(KeyboardInterrupt):
+        accord.sweep("market", settings, traitors=2, replicates=runs)
+    assert bool(attempts) == compiles
 
 
 @pytest.mark.parametrize(("microseconds", "compiled_runs"), [(30_000, 0), (40_000, 95)])

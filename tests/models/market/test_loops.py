@@ -4,6 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
+from accord.agents.conducts.breach import Breach
 from accord.agents.market.traders import Asked, traders
 from accord.agents.market.traders.truthful import Truthful
 from accord.core.compiled import is_fast
@@ -93,6 +94,30 @@ def test_long_blocks_give_the_turns_of_a_finished_trader_to_others(monkeypatch: 
     assert plain.session.shouted == fast.session.shouted
 
 
+@pytest.mark.parametrize("trader", ["zero-intelligence", "zip"])
+@pytest.mark.parametrize("escrow", [True, False])
+@pytest.mark.parametrize("conduct", ["breach(p=0.7)", "bluff(share=0.2) + breach(p=0.7)"])
+def test_traitors_who_bluff_or_break_deals_use_the_loop(
+    monkeypatch: pytest.MonkeyPatch, conduct: str, escrow: bool, trader: str
+) -> None:
+    settings = {"traitors": 4, "conduct": conduct, "escrow": escrow, "trader": trader}
+    plain = played(monkeypatch, fast=False, **settings)
+    fast = played(monkeypatch, fast=True, **settings)
+
+    assert fast.session.compile_strategies()
+    assert 0 < len(plain.session.broken_by) < len(plain.deals)
+    assert plain.deals == fast.deals
+    assert plain.recorded() == fast.recorded()
+
+
+class OwnBreach(Breach):
+    """It could look at the market before it breaks a deal."""
+
+
+class OwnTruthful(Truthful):
+    """It has a compiled form, but accord does not know what a user's mind does with a breach."""
+
+
 class Generous(Truthful):
     """Names the worst price that the market allows."""
 
@@ -102,7 +127,14 @@ class Generous(Truthful):
 
 @pytest.mark.parametrize(
     "parameters",
-    [{"trader": Generous()}, {"traitors": 2, "conduct": "breach"}, {"network": "ring(n=11)"}],
+    [
+        {"trader": Generous()},
+        {"network": "ring(n=11)"},
+        {"traitors": 2, "conduct": "equivocating"},
+        {"traitors": 2, "conduct": "breach(lure=true)"},
+        {"traitors": 2, "conduct": OwnBreach()},
+        {"traitors": 2, "conduct": "breach", "trader": OwnTruthful()},
+    ],
     ids=str,
 )
 def test_other_markets_use_numpy(monkeypatch: pytest.MonkeyPatch, parameters: dict[str, Any]) -> None:

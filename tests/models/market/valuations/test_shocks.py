@@ -5,6 +5,7 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.core.errors import InputError
+from accord.core.loop_cache import Loops
 from accord.models import Market
 from accord.models.market import batch
 from accord.models.market.institutions import continuous_double_auction
@@ -49,7 +50,7 @@ def test_compiled_loops_and_batches_have_the_same_shocks(monkeypatch: pytest.Mon
         [Seed(1, 0), Seed(1, 1)],
     )
     deals = []
-    for fast in {False, batch.is_worthwhile(10**9, batch.Loops.MARKETS)}:
+    for fast in {False, batch.is_worthwhile(10**9, Loops.MARKETS)}:
         monkeypatch.setattr(continuous_double_auction, "is_worthwhile", lambda *_, fast=fast: fast)
         deals.append(Market(**settings, tax=0.5, rng=1).run().deals)
     assert deals[0] == deals[-1]
