@@ -23,6 +23,7 @@ __all__ = [
     "HEARING_ALL",
     "LEDGER_MESSAGES",
     "LINKS",
+    "MARKET_LINKS",
     "MESSAGES",
     "MET",
     "OPINIONS",
@@ -129,6 +130,10 @@ UNITS: Final = Limit(
     "units of all traders", "use fewer traders, units or periods with new values", 1_000_000, 4e8
 )
 SETTLED: Final = Limit("units in a settlement", "use fewer traders or units", 200_000)
+# the traders' lists of their neighbours and partners need about 90 bytes for each link
+MARKET_LINKS: Final = Limit(
+    "links of a market", "use fewer traders, or omit network to let all deal with each other", 250_000, 2e8
+)
 TRADER_PAIRS: Final = Limit(
     "pairs of traders that hear each other", "use fewer traders, or a network", 2_000_000, 1e8
 )

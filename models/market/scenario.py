@@ -21,7 +21,7 @@ from ...core.errors import InputError, shorten_text
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ..deals.base import DealingScenario
-from ..limits import PARTIES, UNITS, Sizes
+from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
 from ..networks.attributes import entries_of, name_in
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
@@ -190,7 +190,12 @@ class MarketScenario(DealingScenario, FittedScenario):
         traders, units = self.valuation.traders_and_units
         if self.valuation.redraws:  # a run keeps the values of its periods, unless it forgets them
             units *= self.held_periods
-        return {**super().limited_sizes(), PARTIES: traders, UNITS: units}
+        sizes = {**super().limited_sizes(), PARTIES: traders, UNITS: units}
+
+        # A complete network stores no links, so it can exceed the limits of networks. The traders list them all.
+        if self.network is not None and self.network.size is not None:
+            _, sizes[MARKET_LINKS] = self.network.size
+        return sizes
 
     @model_validator(mode="after")
     def _lies_about_deals(self) -> Self:

@@ -74,6 +74,19 @@ def test_a_scenario_is_refused_before_any_run(settings: Any, told: str) -> None:
         MarketScenario(**settings)
 
 
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"network": "complete(n=100000)"},
+        {"network": "complete", "valuation": "uniform(buyers=60000, sellers=40000)"},
+    ],
+    ids=str,
+)
+def test_a_complete_network_whose_lists_would_fill_the_memory_is_refused(settings: Any) -> None:
+    with pytest.raises(InputError, match=r"4,999,950,000 links of a market are above .* omit network"):
+        MarketScenario(**settings)
+
+
 def test_the_finest_tick_is_accepted_and_new_values_count_in_each_period() -> None:
     assert MarketScenario(tick=2**-50).tick
     for redraw, units in ((False, 14), (True, 14 * 3)):
