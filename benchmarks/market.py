@@ -4,11 +4,17 @@ The Mesa model is written in the usual way. Each agent has a method `shout`, whi
 two heaps. The quotes of traders that have already traded are removed when they reach the top of a heap. All agents
 shout in each round, in a new random order. In both programs, the values of the units are the same, a trader stops after
 its deal, and a deal leaves the other quotes valid. The times leave out the creation of the models.
+
+A second comparison shows what traitors cost. It times sweeps of the default market with ZIP traders, with two traitors
+and without any. Both record their deals, so that neither simulates its runs in a batch. The traitors of `bluff` and
+`breach` stay in the compiled loop, and those of `equivocating` leave it.
 """
 
 from collections.abc import Iterator
+from functools import partial
 from heapq import heappop, heappush
 
+import accord
 import mesa
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
@@ -16,6 +22,7 @@ from accord.models.market.supply_demand import Schedules
 from ._turns import Work, compare_times
 
 TRADERS, HIGH, SHOUTS = 1000, 200, 100_000
+REPLICATES = 10
 LIMITS = [(37 * number) % (HIGH + 1) for number in range(TRADERS)]
 
 
@@ -28,6 +35,16 @@ def measure() -> Iterator[str]:
     ours = Work(Market.run, _create_market, units=market.session.shouted)
     theirs = Work(_Plain.run, _Plain, units=plain.shouts)
     yield compare_times("a shout", ours, theirs)
+
+    honest = Work(partial(_sweep_zip_traders, traitors=0), units=REPLICATES)
+    for conduct in ("bluff", "breach", "equivocating"):
+        disturbed = Work(partial(_sweep_zip_traders, traitors=2, conduct=conduct), units=REPLICATES)
+        yield compare_times(f"a run of ZIP traders with {conduct}", disturbed, honest)
+
+
+def _sweep_zip_traders(**factors: int | str) -> None:
+    factors["trader"] = "zip"
+    accord.sweep("market", factors, replicates=REPLICATES, record=("deals",), seed=1, progress=False)
 
 
 def _create_market() -> Market:
