@@ -21,7 +21,7 @@ from ...core.errors import InputError, shorten_text
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ..deals.base import DealingScenario
-from ..limits import PARTIES, UNITS, Sizes
+from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
 from ..networks.attributes import entries_of, name_in
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
@@ -38,8 +38,10 @@ from .institutions import Institution, institutions
 from .institutions.call_auction import CallAuction
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
+from .minds import list_needed_loops
 from .network_cautions import network_cautions
 from .price_range import Spread, price_ranges, range_cautions, spreads
+from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
@@ -173,18 +175,27 @@ class MarketScenario(DealingScenario, FittedScenario):
         return min(self.periods, self.max_steps)
 
     def estimate_loop_savings(self) -> dict[Loops, float]:
-        if type(self.institution) is not ContinuousDoubleAuction or self.disturbed or self.traitors:
+        if type(self.institution) is not ContinuousDoubleAuction or self.disturbed:
             return {}
+        if self.traitors and self.conduct.lies and not does_conduct_fit_loops(self.conduct):
+            return {}
+
         traders, _ = self.valuation.traders_and_units
         learns = any(strategy.learns for strategy in self.sides)
         per_period = self.institution.estimate_period_microseconds(self.shouts, traders, learns=learns)
-        return {Loops.MARKETS: self.held_periods * per_period}
+        per_run = self._placements * self.held_periods * per_period
+        return dict.fromkeys(list_needed_loops(self.sides), per_run)
 
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units
         if self.valuation.redraws:  # a run keeps the values of its periods, unless it forgets them
             units *= self.held_periods
-        return {**super().limited_sizes(), PARTIES: traders, UNITS: units}
+        sizes = {**super().limited_sizes(), PARTIES: traders, UNITS: units}
+
+        # A complete network stores no links, so it can exceed the limits of networks. The traders list them all.
+        if self.network is not None and self.network.size is not None:
+            _, sizes[MARKET_LINKS] = self.network.size
+        return sizes
 
     @model_validator(mode="after")
     def _lies_about_deals(self) -> Self:
