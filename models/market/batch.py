@@ -20,7 +20,6 @@ from numpy.typing import NDArray
 from ...agents.market.stream import begin, read, write
 from ...agents.market.traders import Form, Seats, Trader
 from ...core.compiled import expect_work, is_worthwhile
-from ...core.loop_cache import Loops
 from ..networks.built import build
 from ..records import Detail, RunColumns
 from ..seeds import Purpose, Seed
@@ -168,8 +167,11 @@ def can_run_together(scenario: MarketScenario, runs: int, record: Collection[str
     if not is_plain:
         return False
 
-    expect_work(runs * scenario.estimate_loop_savings()[Loops.MARKETS], Loops.MARKETS)
-    return is_worthwhile(0, Loops.MARKETS)  # without a batch, each period counts its own time
+    savings = scenario.estimate_loop_savings()
+    for loops, microseconds in savings.items():
+        expect_work(runs * microseconds, loops)
+    # without a batch, each period counts its own time
+    return all(is_worthwhile(0, loops) for loops in savings)
 
 
 def has_room(schedules: Schedules, periods: int) -> bool:
