@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 from ..core.errors import InputError, UnknownNameError, quote_value
 
 __all__ = [
+    "HONEST_MEAN_PREFIX",
     "TRAITOR_NODES",
     "Column",
     "Detail",
@@ -27,6 +28,9 @@ __all__ = [
     "parse_details",
     "rows_to_step_columns",
 ]
+
+HONEST_MEAN_PREFIX = "_honest_of_accord_"
+"""The beginning of the hidden columns that frames show as `honest_NAME`."""
 
 _PLAIN = re.compile(r"[^\s'\";\\]+")
 
@@ -102,6 +106,9 @@ class Record:
         The columns of each other recorded frame, by frame and name. The model declares them in `frame_outcomes`.
     cautions
         The cautions that arose during the run. A sweep stores them with it.
+    hidden, hidden_steps
+        Further values of the run's row, and further columns of its steps. A sweep stores them, and derives columns
+        from them when its frames are read.
     """
 
     run: Mapping[str, Any]
@@ -109,15 +116,15 @@ class Record:
     parties: Mapping[str, NDArray[Any]] = field(default_factory=dict)
     frames: Mapping[str, Mapping[str, NDArray[Any]]] = field(default_factory=dict)
     cautions: tuple[str, ...] = ()
+    hidden: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    hidden_steps: Mapping[str, NDArray[Any]] = field(default_factory=dict, repr=False)
 
     def __eq__(self, other: object) -> bool:
         """Return whether all values are exactly equal. NaN equals NaN."""
         if not isinstance(other, Record):
             return NotImplemented
-        mine, theirs = (
-            {"run": each.run, "steps": each.steps, "parties": each.parties, **each.frames}
-            for each in (self, other)
-        )
+        mine = self._collect_frames()
+        theirs = other._collect_frames()
         return mine.keys() == theirs.keys() and all(
             mine[frame].keys() == theirs[frame].keys()
             and all(_same(mine[frame][key], theirs[frame][key]) for key in mine[frame])
@@ -125,6 +132,15 @@ class Record:
         )
 
     __hash__ = None  # type: ignore[assignment]  # it contains arrays, which have no hash
+
+    def _collect_frames(self) -> dict[str, Mapping[str, Any]]:
+        """Return all stored values, by frame and column."""
+        return {
+            "run": {**self.run, **self.hidden},
+            "steps": {**self.steps, **self.hidden_steps},
+            "parties": self.parties,
+            **self.frames,
+        }
 
 
 @dataclass(frozen=True)
@@ -138,16 +154,21 @@ class RunColumns:
         booleans, texts or None.
     steps
         The columns of the frame `steps`, by name, as numbers, (runs, steps). Empty if steps were not recorded.
+    hidden
+        The hidden values of the records, in the same form as `runs`.
     """
 
     runs: Mapping[str, list[Any]]
     steps: Mapping[str, NDArray[Any]]
+    hidden: Mapping[str, list[Any]] = field(default_factory=dict, repr=False)
 
     def records(self) -> list[Record]:
         """Return the record of each run."""
         return [
             Record(
-                dict(zip(self.runs, row, strict=True)), {name: each[run] for name, each in self.steps.items()}
+                dict(zip(self.runs, row, strict=True)),
+                {name: column[run] for name, column in self.steps.items()},
+                hidden={name: column[run] for name, column in self.hidden.items()},
             )
             for run, row in enumerate(zip(*self.runs.values(), strict=True))
         ]
@@ -185,7 +206,7 @@ def choose_unused_column_names(
     """
     columns = {name: name for name in names}
     used = {*taken, *columns}
-    for name in [each for each in columns if each in taken]:
+    for name in [name for name in columns if name in taken]:
         while any(f"{columns[name]}{end}" in used for end in ("", *derived)):
             columns[name] += ending
         used |= {f"{columns[name]}{end}" for end in ("", *derived)}

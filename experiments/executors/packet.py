@@ -17,12 +17,23 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution, CautionKind
+from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.values import Listed, complete_text
-from ...models.records import Record, RunColumns
+from ...models.records import HONEST_MEAN_PREFIX, Record, RunColumns
 from ..frames.columns import without_own_names
 from ..user_code.stored_files import without_folders
 
-__all__ = ["CAUTIONS_COLUMN", "Outcome", "Packet", "RunStatus", "Series", "Unpacked", "count_runs", "unpack"]
+__all__ = [
+    "CAUTIONS_COLUMN",
+    "Outcome",
+    "Packet",
+    "RunStatus",
+    "Series",
+    "Unpacked",
+    "count_runs",
+    "is_hidden_column",
+    "unpack",
+]
 
 CAUTIONS_COLUMN = "_cautions_of_accord"
 """The stored column with the cautions of each run, as JSON. It exists only if there are some, and no frame shows it."""
@@ -101,7 +112,7 @@ class Packet:
                 "traceback": [_text(each.traceback) for each in outcomes],
             },
             "outcomes": _columns([_build_row(outcome.record) for outcome in outcomes]),
-            "steps": _lay_out([(run, record.steps) for run, record in records], buffers),
+            "steps": _lay_out(_collect_steps(records), buffers),
             "parties": _lay_out([(run, record.parties) for run, record in records], buffers),
             **{
                 frame: _lay_out([(run, record.frames.get(frame, {})) for run, record in records], buffers)
@@ -127,7 +138,7 @@ class Packet:
                 "error": nothing,
                 "traceback": nothing,
             },
-            "outcomes": columns.runs,
+            "outcomes": {**columns.runs, **columns.hidden},
             "steps": layout if steps else None,
             "parties": None,
         }
@@ -158,6 +169,11 @@ class Unpacked:
             return {}
         place = self.runs["run"].index(run)
         return {name: values[place] for name, values in {**self.runs, **self.outcomes}.items()}
+
+
+def is_hidden_column(name: str) -> bool:
+    """Return whether a stored column is one that no frame shows under this name."""
+    return name in (CAUTIONS_COLUMN, GAINS_COLUMN) or name.startswith(HONEST_MEAN_PREFIX)
 
 
 def unpack(payload: bytes) -> Unpacked:
@@ -193,14 +209,28 @@ def count_runs(damaged: bytes) -> int | None:
 
 
 def _build_row(record: Record | None) -> Mapping[str, Any]:
-    """Return the outcomes of a run together with its cautions."""
+    """Return the outcomes of a run together with its hidden values and its cautions."""
     if record is None:
         return {}
+    row = {**record.run, **record.hidden} if record.hidden else record.run
     if not record.cautions:
-        return record.run
+        return row
     cautions = [Caution.of(sentence, CautionKind.RUN) for sentence in record.cautions]
     stored = [caution.reword(without_folders(caution)).to_json() for caution in cautions]
-    return {**record.run, CAUTIONS_COLUMN: json.dumps(stored)}
+    return {**row, CAUTIONS_COLUMN: json.dumps(stored)}
+
+
+def _collect_steps(records: Sequence[tuple[int, Record]]) -> list[tuple[int, Mapping[str, Any]]]:
+    """Return the number and the columns of steps of each run. A hidden column that only other runs have is NaN."""
+    hidden_names = dict.fromkeys(name for _, record in records for name in record.hidden_steps)
+    steps = []
+    for run, record in records:
+        columns = record.steps
+        if hidden_names and columns:
+            missing = np.full(len(columns["step"]), np.nan)
+            columns = {**columns, **{name: record.hidden_steps.get(name, missing) for name in hidden_names}}
+        steps.append((run, columns))
+    return steps
 
 
 def _columns(rows: Sequence[Mapping[str, Any]]) -> dict[str, list[Any]]:

@@ -22,7 +22,8 @@ from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, retry_while_in_use
 from ...core.shell import format_shell_command
 from ...models.records import Column
-from ..executors.packet import CAUTIONS_COLUMN, unpack
+from ..executors.packet import CAUTIONS_COLUMN, is_hidden_column, unpack
+from ..frames.honest_means import name_honest_means
 from ..frames.unanswered import has_llm_negotiation_columns, without_unanswered
 from .file_names import (
     CHECKSUMS,
@@ -107,11 +108,14 @@ def read_frame(
     layout: Layout,
     kept: NDArray[np.int64] | None = None,
     columns: Collection[str] | None = None,
+    *,
+    keeps_hidden: bool = False,
 ) -> "pd.DataFrame":
     """Return a frame with all finished runs, sorted by run. The columns have the dtypes of the schema.
 
     If `kept` is given, the frame has only the runs with these numbers, and files without such runs are not read. If
     `columns` is given, other columns of a recorded frame, such as "steps", are not read. `columns` must include "run".
+    With `keeps_hidden`, the frame also has the hidden values of the records, from which its caller derives columns.
     """
     import pandas as pd
 
@@ -132,6 +136,8 @@ def read_frame(
     present = set(table.column_names)
     order = [name for name in declared if name in present]
     others = [name for name in table.column_names if name not in declared and name != CAUTIONS_COLUMN]
+    if not keeps_hidden:
+        others = [name for name in others if not is_hidden_column(name)]
     # domains have different issues, whose order must not depend on the run that finished first
     names = order + (sorted(others) if frame == "deals" else others)
     if frame == "runs":  # columns that the model does not declare come before the last three columns
@@ -239,17 +245,22 @@ def _waiting(folder: Path, number: int) -> list[bytes] | None:
 def find_undeclared_columns(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
     """Return the columns in the shards that the model does not declare, by frame."""
     dtypes = {str(arrow): dtype for dtype, arrow in ARROW.items() if dtype in ("int64", "float64", "str")}
-    found: dict[str, dict[str, Column]] = {}
-    for name in sorted(chain.from_iterable(shard_files(folder).values())):
-        frame = name.partition("-")[0]
+    dtypes_by_frame: dict[str, dict[str, str]] = {}
+    for file in sorted(chain.from_iterable(shard_files(folder).values())):
+        frame = file.partition("-")[0]
         if frame in layout.columns:
-            for each in _schema(folder / name):
-                dtype = "object" if pa.types.is_list(each.type) else dtypes.get(str(each.type))
-                dtype = "bool" if pa.types.is_boolean(each.type) else dtype
-                if each.name not in (*layout.columns[frame], CAUTIONS_COLUMN) and dtype:
-                    column = Column(dtype, "1", each.name)
-                    found.setdefault(frame, {}).setdefault(each.name, column)
-    return found
+            for field in _schema(folder / file):
+                dtype = "object" if pa.types.is_list(field.type) else dtypes.get(str(field.type))
+                dtype = "bool" if pa.types.is_boolean(field.type) else dtype
+                if field.name not in layout.columns[frame] and dtype:
+                    dtypes_by_frame.setdefault(frame, {}).setdefault(field.name, dtype)
+
+    undeclared = {}
+    for frame, stored in dtypes_by_frame.items():
+        shown = {name: dtype for name, dtype in stored.items() if not is_hidden_column(name)}
+        shown |= dict.fromkeys(name_honest_means([*layout.columns[frame], *stored]).values(), "float64")
+        undeclared[frame] = {name: Column(dtype, "1", name) for name, dtype in shown.items()}
+    return undeclared
 
 
 def read_runs(folder: Path, number: int, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
@@ -345,7 +356,7 @@ def read_recorded_values_of_run(folder: Path, run: int) -> dict[str, Any]:
         else:
             rows = [row for packet in map(unpack, waiting) if (row := packet.row(run))]
         if rows:
-            return {name: value for name, value in rows[0].items() if name != CAUTIONS_COLUMN}
+            return {name: value for name, value in rows[0].items() if not is_hidden_column(name)}
     return {}
 
 

@@ -12,6 +12,7 @@ from ...models.agreement import USAGE, AgreementModel
 from ...models.catalogue import models
 from ...models.records import Column
 from ...models.shares import SHARE
+from .gain_changes import list_changes
 from .outcomes import find_deal_counts, find_model_of_runs, is_property
 from .trade_names import TRADE_NAMES
 
@@ -62,7 +63,7 @@ def _is_added_to_outcomes(runs: "pd.DataFrame", name: str) -> bool:
 
     if name.endswith("_step") and is_property(runs, name.removesuffix("_step")):
         return True
-    if is_issue_column(runs, name):
+    if is_issue_column(runs, name) or name in list_changes(runs):
         return True
 
     added = list_class_gains(runs) if is_class_column(name) else []

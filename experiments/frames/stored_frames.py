@@ -16,7 +16,9 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution
 from ...core.errors import InputError
+from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.records import Column, Detail
+from ..executors.packet import is_hidden_column
 from ..folders.file_names import FRAMES
 from ..folders.open_folder import OpenFolder, PickledState
 from ..folders.shards import (
@@ -30,6 +32,8 @@ from ..user_code.loading import find_known_model
 from .bounds import declare_shares
 from .column_owners import note_inherited_columns
 from .completing import complete_runs_frame, needs_legacy_witnesses_column
+from .gain_changes import add_gain_changes, describe_changes, find_baselines, has_gain_changes
+from .honest_means import append_honest_means, list_stored_names
 from .mesa_tables import unpack_tables
 from .truth_values import convert_truth_columns
 from .unanswered import has_llm_negotiation_columns
@@ -42,6 +46,9 @@ __all__ = ["StoredFrames"]
 
 class StoredFrames(OpenFolder):
     """An open folder that reads the frames of all its runs, or of a selection."""
+
+    _baselines: NDArray[np.int64] = np.zeros((0, 2), dtype=np.int64)
+    """The number of each run that has a baseline, and the number of this baseline. Reading the runs sets it."""
 
     def __init__(self, folder: Path | str) -> None:
         super().__init__(folder)
@@ -74,9 +81,12 @@ class StoredFrames(OpenFolder):
     @cached_property
     def runs(self) -> "pd.DataFrame":
         """The frame of runs, sorted by run."""
-        runs = self._read_frame("runs")
-        if self._whole is None:
+        if self._whole is not None:
+            runs = self._read_frame("runs")
+        else:
+            runs, hidden = self._read_stored_frame("runs")
             runs = complete_runs_frame(runs, self.manifest, self._layout)
+            runs = append_honest_means(self._append_gain_changes(runs, hidden), hidden)
             report_stray_shard_files(self.folder)
             report_lost_runs(self.folder, self.manifest, len(runs))
             if not self.is_temporary:  # summaries need these too, and a later sweep can renumber the runs
@@ -86,6 +96,31 @@ class StoredFrames(OpenFolder):
             if find_known_model(self._layout.model) is None:
                 note_inherited_columns(runs, self._layout.columns["runs"])
         return runs
+
+    def _append_gain_changes(self, runs: "pd.DataFrame", hidden: "pd.DataFrame") -> "pd.DataFrame":
+        """Return all runs of the folder with the changes of their gains, and note their baselines."""
+        if GAINS_COLUMN in hidden:
+            texts = hidden[GAINS_COLUMN].to_numpy(dtype=object, na_value=None).tolist()
+        elif has_gain_changes(self._layout.model, self._layout.columns["runs"]):
+            texts = [None] * len(runs)
+        else:
+            return runs
+
+        baselines = find_baselines(runs, texts, self._layout.design.levels)
+        numbers = runs["run"].to_numpy()
+        self._baselines = np.column_stack([numbers, numbers[baselines]])[baselines >= 0]
+        return add_gain_changes(runs, texts, baselines)
+
+    def _find_baseline_runs(self) -> dict[int, int]:
+        """Return the number of each run's baseline, if it has one. A selection need not contain these runs."""
+        numbers = self.runs["run"]
+        whole = self._find_whole()
+        has_run = np.isin(whole._baselines[:, 0], numbers)
+        return dict(whole._baselines[has_run].tolist())
+
+    def _find_whole(self) -> Self:
+        """Return the result with all runs of the folder."""
+        return self if self._whole is None else self._whole._find_whole()
 
     @property
     def _has_witnesses_alias(self) -> bool:
@@ -180,7 +215,10 @@ class StoredFrames(OpenFolder):
         Mesa models declare no columns for their reporters. The meaning of such a column is its name.
         """
         others = find_undeclared_columns(self._require_folder(reads_runs=False), self._layout)
-        return {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
+        columns = {frame: {**named, **others.get(frame, {})} for frame, named in self._layout.columns.items()}
+        if "traitor_gain" in columns["runs"]:  # only the runs show which classes and roles have changes
+            columns["runs"] |= describe_changes(self.runs)
+        return columns
 
     @cached_property
     def _run_cautions(self) -> dict[Caution, set[int]]:
@@ -203,8 +241,7 @@ class StoredFrames(OpenFolder):
     ) -> "pd.DataFrame":
         """Return a frame with all runs, or with those in `kept`. It is read from the folder if it is not in memory."""
         if self._whole is None:
-            stored = read_frame(self._require_folder(), frame, self._layout, kept, columns)
-            return convert_truth_columns(stored)
+            return append_honest_means(*self._read_stored_frame(frame, kept, columns))
 
         kept = self._kept if kept is None else np.intersect1d(kept, self._kept)
         # the attribute `tables` does not have the form in which the tables are stored
@@ -215,6 +252,18 @@ class StoredFrames(OpenFolder):
         if columns is not None:
             whole = whole[[name for name in whole.columns if name in columns]]
         return whole[whole["run"].isin(kept)].reset_index(drop=True)
+
+    def _read_stored_frame(
+        self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
+    ) -> "tuple[pd.DataFrame, pd.DataFrame]":
+        """Read a frame from the folder. Return its visible columns and its hidden columns."""
+        names = None if columns is None else list_stored_names(columns)
+        stored = read_frame(self._require_folder(), frame, self._layout, kept, names, keeps_hidden=True)
+        hidden_names = [name for name in stored.columns if is_hidden_column(name)]
+        hidden = stored[hidden_names]
+        for name in hidden_names:
+            del stored[name]
+        return convert_truth_columns(stored), hidden
 
 
 def _rank_status(status: str) -> tuple[bool, str]:

@@ -13,7 +13,7 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model.class_gains import CLASSES_COLUMN
 from ...models.mesa_model.values import is_same
 from ..executors.block import one_line, status_of
-from ..executors.packet import CAUTIONS_COLUMN, Outcome, Packet, RunStatus, unpack
+from ..executors.packet import Outcome, Packet, RunStatus, is_hidden_column, unpack
 from ..frames.unanswered import status_by_ending
 from ..maintenance.meanings import PARTIES
 from ..user_code.built_parts import Builder, list_changed_builders
@@ -127,8 +127,8 @@ def _row(model: AgreementModel) -> dict[str, Any]:
     except Exception as error:  # a sweep cannot store this result either
         return _describe_failure(error)
     row = unpack(packet.payload).row(0)
-    ignored = ("run", "seconds", "traceback", CAUTIONS_COLUMN, *STATE_COLUMNS.values())
-    return {name: value for name, value in row.items() if name not in ignored}
+    ignored = ("run", "seconds", "traceback", *STATE_COLUMNS.values())
+    return {name: value for name, value in row.items() if name not in ignored and not is_hidden_column(name)}
 
 
 def _known_to_both(

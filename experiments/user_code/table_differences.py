@@ -7,7 +7,9 @@ from typing import Any, NamedTuple
 import pyarrow as pa
 
 from ...core.errors import shorten_text
+from ...models.deals.party_gains import GAINS_COLUMN, decode_gains
 from ...models.mesa_model.class_gains import is_class_column
+from ...models.records import HONEST_MEAN_PREFIX
 from ..designs.levels import make_repr_stable
 from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
@@ -38,7 +40,7 @@ def find_difference(
     """Return a run and a text for a value that differs by more than rounding; an empty text if there is none.
 
     Recorded runs may lack a decimal in the columns `added`. With `may_lack_classes`, they may also lack the columns on
-    the classes of a society.
+    the classes of a society. They may always lack the stored gains and the honest means, as those of 0.10.0 do.
     """
     for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
         if len(old) != len(new):
@@ -49,11 +51,17 @@ def find_difference(
             is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
             lacks_time = frame != "runs" and name in _MESA_TIMES and (before is None or now is None)
             lacks_class = may_lack_classes and before is None and is_class_column(name)
-            if is_new or lacks_time or lacks_class or _is_close(before, now):
+            lacks_hidden = before is None and (name == GAINS_COLUMN or name.startswith(HONEST_MEAN_PREFIX))
+            if is_new or lacks_time or lacks_class or lacks_hidden or _is_close(before, now):
                 continue
+            if name == GAINS_COLUMN:
+                if now is not None and _are_close_gains(before, now):
+                    continue
+                return run, f"the parties of run {run} or their gains have changed"
             if name == CAUTIONS_COLUMN:
                 return run, f"the cautions of run {run} have changed"
-            return run, f"in run {run}, {name} was {shorten_text(before)} and is now {shorten_text(now)}"
+            shown = name.replace(HONEST_MEAN_PREFIX, "honest_", 1)
+            return run, f"in run {run}, {shown} was {shorten_text(before)} and is now {shorten_text(now)}"
     return -1, ""
 
 
@@ -78,6 +86,13 @@ def _pair_cells_of_unequal_columns(
 def are_close_floats(before: float, now: float) -> bool:
     """Return whether two floats are equal up to the rounding errors that differ between systems."""
     return isclose(before, now, rel_tol=1e-9, abs_tol=1e-12)
+
+
+def _are_close_gains(before: str, now: str) -> bool:
+    """Return whether two texts of stored gains have the same parties, and the same gains up to rounding."""
+    earlier = decode_gains(before)
+    later = decode_gains(now)
+    return earlier.checksum == later.checksum and _is_close(earlier.numbers.tolist(), later.numbers.tolist())
 
 
 def _is_missing(value: Any) -> bool:

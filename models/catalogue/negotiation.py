@@ -55,6 +55,7 @@ from ..bargaining.stability import list_price_war_warnings
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
 from ..deals.default_conduct import list_mild_conduct_cautions
+from ..deals.party_gains import Parties, describe_parties
 from ..declarations import Theory
 from ..records import Detail
 from ..seeds import Purpose
@@ -261,6 +262,10 @@ class Negotiation(DealingModel[NegotiationScenario]):
     def gains(self) -> NDArray[np.float64]:
         """Return the gain of each party, (n,): its discounted utility minus that of no deal at that time."""
         return self._sum_by_party(table.gains() for table in self.tables)
+
+    def _describe_parties(self) -> Parties:
+        groups = () if self.seating.roles is None else self.node_roles
+        return describe_parties(self.network, self.node_roles, groups)
 
     def dues(self) -> NDArray[np.float64]:
         """Return the gain of each party in the Nash bargaining solutions of its sessions, (n,).

@@ -8,6 +8,7 @@ reports how traitors were caught.
 
 from abc import abstractmethod
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
 from math import inf
 from typing import Annotated, Any, ClassVar, Self
 
@@ -34,10 +35,11 @@ from ..placements import Placement, placements
 from ..placements._role import RolePlacement
 from ..placements._search import choose_traitor_nodes
 from ..placements.named import Named as NamedPlacement
-from ..records import TRAITOR_NODES, Column
+from ..records import TRAITOR_NODES, Column, Record
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 from .default_conduct import HARMED_RESULTS
+from .party_gains import GAINS_COLUMN, Parties, encode_gains
 
 __all__ = ["DealingModel", "DealingScenario", "summarise_gains", "tabulate_gains"]
 
@@ -258,6 +260,10 @@ class DealingModel(AgreementModel[_Scenario_co]):
     def dues(self) -> Values:
         """Return the gain that theory predicts for each party if no party lies, (n,); NaN without a prediction."""
 
+    def _describe_parties(self) -> Parties | None:
+        """Return the parties of this run, if the model compares their gains with those of a run without traitors."""
+        return None
+
     # Common parts -------------------------------------------------------------------------------
 
     def place(self, network: Network, roles: Sequence[str] = ()) -> None:
@@ -363,6 +369,14 @@ class DealingModel(AgreementModel[_Scenario_co]):
             traitors=self.traitors,
             caught=self.caught,
         )
+
+    def recorded(self) -> Record:
+        """Return the record of the run, with the gains from which a sweep computes their changes."""
+        record = super().recorded()
+        parties = self._describe_parties()
+        if parties is None:
+            return record
+        return replace(record, hidden={GAINS_COLUMN: encode_gains(parties, self.gains(), self.traitors)})
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return () if self.stage is None else self.stage.cautions

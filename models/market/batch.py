@@ -21,6 +21,7 @@ from ...agents.market.stream import begin, read, write
 from ...agents.market.traders import Form, Seats, Trader
 from ...core.compiled import expect_work, is_worthwhile
 from ...core.loop_cache import Loops
+from ..deals.party_gains import GAINS_COLUMN, describe_parties, encode_gains_without_traitors
 from ..networks.built import build
 from ..records import Detail, RunColumns
 from ..seeds import Purpose, Seed
@@ -146,7 +147,11 @@ def run_columns(
     columns = judgements_to_columns(PROPERTIES, judged, first.names or None)
     for name, values in outcomes.items():
         columns[name] = values.tolist() if isinstance(values, np.ndarray) else [values] * len(seeds)
-    return RunColumns(columns, steps if Detail.STEPS in record else {})
+
+    sides = first.sides(np.arange(first.n))
+    parties = describe_parties(scenario.build_all_to_all_network(first), sides, groups=sides)
+    hidden = {GAINS_COLUMN: encode_gains_without_traitors(parties, runs.results.gained[:, -1])}
+    return RunColumns(columns, steps if Detail.STEPS in record else {}, hidden)
 
 
 def can_run_together(scenario: MarketScenario, runs: int, record: Collection[str]) -> bool:

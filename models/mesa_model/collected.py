@@ -9,6 +9,8 @@ import json
 from bisect import bisect_left
 from collections import deque
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain
+from operator import itemgetter
 from typing import Any
 
 import mesa
@@ -84,18 +86,55 @@ class Collected:
             for name, values in _values(self._collector).items()
         }
 
-    def means(self) -> dict[str, float]:
-        """Return the mean of each agent reporter with numbers, over the agents at the last moment with data."""
+    def means(self, without: Collection[int] = ()) -> dict[str, float]:
+        """Return the mean of each agent reporter with numbers, over the agents at the last moment with data.
+
+        The agents whose `unique_id` is in `without` do not count.
+        """
         last = max((time for _, records in self._agent_data() for time in records), default=0.0)
-        columns = {
-            name: values_to_column([*values.values()]) for name, values in self._agents_at({0: last}).items()
-        }
+        means = {}
+        for name, values in self._agents_at({0: last}).items():
+            column = values_to_column([*values.values()])
+            if column.dtype.kind not in "biuf":
+                continue
+            if without:
+                column = column[np.array([agent not in without for _, agent in values], dtype=bool)]
+            with np.errstate(all="ignore"):
+                means[name] = float(pd.Series(column).mean())
+        return means
+
+    def means_by_moment(self, names: Collection[str], without: Collection[int]) -> Columns:
+        """Return the means of some agent reporters at each moment, without the agents with the given `unique_id`.
+
+        A mean is NaN at a moment without data. Values that are not numbers count as missing.
+        """
+        times, moment_of_time = self._moments()
+        columns = self._names
+        totals = {name: np.zeros(len(times)) for name in names}
+        counts = {name: np.zeros(len(times)) for name in names}
+        for reporters, records in self._agent_data():
+            rows_by_moment = {moment_of_time[time]: rows for time, rows in records.items()}
+            rows = [*chain.from_iterable(rows_by_moment.values())]
+            sizes = np.array([*map(len, rows_by_moment.values())], dtype=np.intp)
+            moments = np.repeat(np.array([*rows_by_moment], dtype=np.intp), sizes)
+            is_counted = np.ones(len(rows), dtype=bool)
+            if without:
+                is_counted = ~np.isin([*map(itemgetter(1), rows)], [*without])
+
+            for place, reporter in enumerate(reporters, 2):
+                if columns[reporter] in names:
+                    values = _convert_to_numbers([*map(itemgetter(place), rows)])
+                    is_known = is_counted & ~np.isnan(values)
+                    name = columns[reporter]
+                    with np.errstate(all="ignore"):
+                        totals[name] += np.bincount(moments[is_known], values[is_known], len(times))
+                    counts[name] += np.bincount(moments[is_known], minlength=len(times))
         with np.errstate(all="ignore"):
-            return {
-                name: float(pd.Series(column).mean())
-                for name, column in columns.items()
-                if column.dtype.kind in "biuf"
-            }
+            return {name: totals[name] / counts[name] for name in names}
+
+    def list_reporter_columns(self) -> list[str]:
+        """Return the columns of all reporters, of the model and of its agents."""
+        return [*self._names.values()]
 
     def by_step(self) -> Columns:
         """Return the model reporters with one value for each step: the latest one that was collected in it."""
@@ -259,6 +298,14 @@ class Collected:
                 at = dict(zip(places, values, strict=False))
                 columns[names[name]] = values_to_column([at.get(place) for place in range(size)])
         return columns
+
+
+def _convert_to_numbers(values: Sequence[Any]) -> NDArray[np.float64]:
+    """Return reported values as floats, with NaN for those that are not numbers."""
+    column = values_to_column(values)
+    if column.dtype.kind not in "biuf":
+        column = np.array([value if isinstance(value, int | float) else np.nan for value in column])
+    return column.astype(np.float64)
 
 
 def _values(collector: Any) -> Mapping[str, list[Any]]:
