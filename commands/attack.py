@@ -52,7 +52,7 @@ def attack(
         typer.Option(
             metavar="COLUMN",
             help="The result that the traitors want to change: a column of the runs with numbers or booleans, or a "
-            "property, which they want to violate. In a market, the default is the smallest honest_gain.",
+            "property, which they want to violate. In a market, the default is the smallest honest_change.",
         ),
     ] = None,
     smallest: Annotated[

@@ -14,6 +14,7 @@ budget.
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cache
 from operator import is_
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -28,6 +29,7 @@ from ...core.errors import InputError
 from ...core.notebook_errors import shorten_tracebacks
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.levels import level_to_label
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
@@ -35,6 +37,7 @@ from ...models.catalogue.market import Market
 from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
+from .attack_losses import add_points_without_traitors, choose_market_ranking
 from .repeated_sweeps import claim, notes_once, overwritable
 from .response import Response, counts_deadlocks
 from .society_lies import drop_idle_conducts
@@ -77,9 +80,9 @@ def attack(
     response
         The traitors' objective: a numeric or boolean column of the runs, such as a reporter or `issue_price`, or a
         property that they try to violate. For a property, the share is taken among the runs that decided it. With None,
-        the traitors in a market minimise `honest_gain`, since efficiency counts stolen units and would hide theft.
-        Maximising `traitor_gain` finds the richest party even if its lie gains nothing, so use `accord.incentives` to
-        ask whether lying pays.
+        the traitors in a market minimise `honest_change`, the change of the honest parties' own gains. The tables
+        then have it in a further column, beside the mean of `honest_gain`. Maximising `traitor_gain` finds the
+        richest party even if its lie gains nothing, so use `traitor_change`, or ask `accord.incentives`.
     smallest
         Whether the traitors minimise the response. By default, they maximise it.
     budget
@@ -110,90 +113,87 @@ def attack(
     """
     check_sizes(budget, replicates, checks, seed)
     kind = load_model(model)
-    if response is None and issubclass(kind, Market):
-        response, smallest = "honest_gain", True
+    is_market_default = response is None and issubclass(kind, Market)
+    if is_market_default:
+        response = "honest_gain"
+        smallest = True
     sign = -1.0 if smallest else 1.0
     factors = prepare_search(kind, factors)
-    space, folder = Strategies.of(kind, factors), None if out is None else Path(out)
+    space = Strategies.of(kind, factors)
+    folder = None if out is None else Path(out)
 
+    @cache
     @notes_once()
     def trial() -> Result:
         return Stages(space, seed, None, 1, time_limit).sweep(space.defaults[:1], "trial", 1)
 
     target = Response.of(kind, response, trial)
+    ranking = choose_market_ranking(target, folder) if is_market_default else target
+    is_change = ranking != target or ("_change" in target.name and target.name in list_changes(trial().runs))
     space = drop_idle_conducts(
         Stages(space, seed, folder, 1, time_limit), replicates, are_named="conduct" in factors
     )
     stages = Stages(space, seed, folder, workers, time_limit)
-    runs, tried = _Runs(stages, target), list[_Tried]()
+    runs = _Runs(stages, target, ranking, needs_baselines=is_change)
     if folder is not None:
-        claim(folder, {"response": runs.response.name, "smallest": smallest})
+        claim(folder, {"response": ranking.name, "smallest": smallest})
     setting_cautions = warn_of_settings(space)
+
+    tried: list[_Tried] = []
     try:
         with notes_once():
             known = runs.simulate(space.defaults, "catalogue", replicates)
             for name, strategies in stages.batches(budget, "attack", progress):
-                found = runs.simulate(strategies, name, replicates)
-                stages.optimiser.learn(sign * each.mean for each in found)
+                batch = runs.simulate(strategies, name, replicates)
+                stages.optimiser.learn(sign * attempt.mean for attempt in batch)
                 if not tried:
-                    _check_influence(runs.response, [*known, *found])
-                tried += found
-            last = f"{budget}-{checks}"  # with a larger budget, others can win
-            # earlier versions counted undecided runs and could choose other winners, whose runs stay in the folder
-            if any(count_undecided(attempt.tally) for attempt in (*known, *tried)):
-                last += "-decided"
-            prefers_inconclusive = runs.response.is_property and not smallest
-            best, earlier = (
-                [one for some in (known, tried) for one in _worst_first(some, sign, each)[:FINALISTS]]
-                for each in (prefers_inconclusive, False)
-            )
-            ties = not all(map(is_, best, earlier))  # earlier versions did not break ties
-            name = f"selection-{last}{'-ties' * ties}{stages.suffix}"
-            again = runs.simulate([each.strategy for each in best], name, checks, stage=1)
-            (winner, usual), earlier = (
-                [_worst_first(some, sign, each)[0] for some in (again, again[: min(FINALISTS, len(known))])]
-                for each in (prefers_inconclusive, False)
-            )
-            ties = ties or not all(map(is_, (winner, usual), earlier))
-            control = {**winner.strategy, "conduct": Honest()}
-            if not last.endswith("-decided") and any(count_undecided(each.tally) for each in again):
-                last += "-decided"
-            name = f"check-{last}{'-ties' * ties}{stages.suffix}"
-            final = runs.simulate([winner.strategy, usual.strategy, control], name, checks, stage=2)
+                    _check_influence(ranking, [*known, *batch])
+                tried += batch
+            # with a larger budget, others can win
+            final = _select_and_check(runs, known, tried, f"{budget}-{checks}", checks, smallest=smallest)
     except KeyboardInterrupt:
         way_out = f"the same call continues the search in {out}" if folder else "to keep runs, give a folder"
         raise KeyboardInterrupt(f"stopped after {len(tried)} of {budget} strategies; {way_out}") from None
 
     names = list_given_names(factors)
     return Attack(
-        response=runs.response,
+        response=target,
         smallest=smallest,
-        strategies=name_levels_in_table(_tabulate_strategies(known, tried), names),
+        strategies=name_levels_in_table(_tabulate_strategies(runs, known, tried), names),
         check=runs.last,
-        table=name_levels_in_table(_tabulate_check(runs.response, final), names),
+        table=name_levels_in_table(_tabulate_check(runs, final), names),
         run=int(np.argmax(np.nan_to_num(sign * final[0].values, nan=-np.inf))),
-        beyond=space.beyond(winner.strategy),
+        beyond=space.beyond(final[0].strategy),
         proven=tuple(runs.proven or ()),
         unproven=runs.unproven,
         broken=tuple(runs.broken.values()),
-        tallies=tuple(each.tally for each in final),
-        searched=tuple(each.tally for each in (*known, *tried)),
+        tallies=tuple(attempt.tally for attempt in final),
+        searched=tuple(attempt.tally for attempt in (*known, *tried)),
         setting_cautions=setting_cautions,
+        ranking=None if ranking == target else ranking,
     )
 
 
 class _Tried(NamedTuple):
-    """A strategy, the value of the response in each of its runs, and the tally of these runs."""
+    """A strategy, its value in each of its runs, and the tally of these runs.
+
+    `values` rank the strategies. They differ from the `responses` only in the default search in a market.
+    """
 
     strategy: Strategy
     values: NDArray[np.float64]
+    responses: NDArray[np.float64]
     tally: Counter[str]
 
     @property
     def mean(self) -> float:
         """The mean of the known values; NaN if there are none."""
-        known = self.values[~np.isnan(self.values)]
-        return float(known.mean()) if len(known) else np.nan
+        return _average_known(self.values)
+
+
+def _average_known(values: NDArray[np.float64]) -> float:
+    known = values[~np.isnan(values)]
+    return float(known.mean()) if len(known) else np.nan
 
 
 @dataclass
@@ -202,8 +202,12 @@ class _Runs:
 
     Attributes
     ----------
+    ranking
+        The result by which strategies are ranked; usually the response.
+    needs_baselines
+        Whether this result is a change of gains, so that each sweep also needs runs without traitors.
     last
-        The result of the latest sweep.
+        The result of the latest sweep, without the runs that have no traitors.
     proven
         The properties that are guaranteed in all runs so far; None before the first run.
     unproven
@@ -214,6 +218,8 @@ class _Runs:
 
     stages: Stages
     response: Response
+    ranking: Response
+    needs_baselines: bool
     last: Result = field(init=False)
     proven: Sequence[str] | None = None
     unproven: str = ""
@@ -223,29 +229,75 @@ class _Runs:
         self, strategies: Sequence[Strategy], name: str, replicates: int, stage: int = 0
     ) -> list[_Tried]:
         """Return the response in the runs of strategies; see `Stages.sweep`."""
-        self.last = self.stages.sweep(strategies, name, replicates, stage)
+        if self.needs_baselines:
+            points = add_points_without_traitors(strategies, self.stages.space)
+            self.last = self.stages.sweep(points, name, replicates, stage).only(
+                range(len(strategies) * replicates)
+            )
+        else:
+            self.last = self.stages.sweep(strategies, name, replicates, stage)
         runs = self.last.runs
         self._compare(runs[runs["status"] == "ok"], name)
         if counts_deadlocks(runs, self.response.name):
             self.stages.suffix = "-deadlocks"
-        outcome = self.response.outcome(runs)
-        values, marks = np.asarray(outcome.values, dtype=np.float64), marks_of(runs, outcome)
+
+        outcome = self.ranking.outcome(runs)
+        values = np.asarray(outcome.values, dtype=np.float64)
+        responses = np.asarray(self.response.values(runs), dtype=np.float64)
+        marks = marks_of(runs, outcome)
         places = (slice(first, first + replicates) for first in range(0, len(runs), replicates))
         return [
-            _Tried(strategy, values[own], tally_of(marks.iloc[own]))
+            _Tried(strategy, values[own], responses[own], tally_of(marks.iloc[own]))
             for strategy, own in zip(strategies, places, strict=True)
         ]
 
     def _compare(self, runs: pd.DataFrame, name: str) -> None:
         if "uncovered" in runs.columns and not self.unproven:
-            self.unproven = next((each for each in runs["uncovered"].fillna("") if each), "")
+            self.unproven = next((reason for reason in runs["uncovered"].fillna("") if reason), "")
         proofs = guaranteed(runs)
         for proof in set(proofs):
-            self.proven = [each for each in (proof if self.proven is None else self.proven) if each in proof]
-            for each in proof:
-                wrong = runs.loc[(proofs == proof) & (runs[each] == "violated"), "run"]
+            so_far = proof if self.proven is None else self.proven
+            self.proven = [guarantee for guarantee in so_far if guarantee in proof]
+            for guarantee in proof:
+                wrong = runs.loc[(proofs == proof) & (runs[guarantee] == "violated"), "run"]
                 if len(wrong):
-                    self.broken.setdefault(each, f"{each} in run {wrong.iloc[0]} of {name}")
+                    self.broken.setdefault(guarantee, f"{guarantee} in run {wrong.iloc[0]} of {name}")
+
+
+def _select_and_check(
+    runs: _Runs, known: Sequence[_Tried], tried: Sequence[_Tried], label: str, checks: int, *, smallest: bool
+) -> list[_Tried]:
+    """Return the check of the worst strategy, of the worst conduct of the catalogue, and of honest traitors.
+
+    Earlier versions counted undecided runs and broke no ties. They could choose other winners, whose runs stay in the
+    folder. The names of the sweeps therefore add "-decided" and "-ties" to the `label` in these cases.
+    """
+    sign = -1.0 if smallest else 1.0
+    breaks_ties = runs.response.is_property and not smallest
+
+    def choose_finalists(prefers_inconclusive: bool) -> list[_Tried]:
+        rankings = (_worst_first(attempts, sign, prefers_inconclusive) for attempts in (known, tried))
+        return [attempt for ranked in rankings for attempt in ranked[:FINALISTS]]
+
+    def name_sweep(stage: str, attempts: Sequence[_Tried], has_ties: bool) -> str:
+        decided = "-decided" if any(count_undecided(attempt.tally) for attempt in attempts) else ""
+        ties = "-ties" if has_ties else ""
+        return f"{stage}-{label}{decided}{ties}{runs.stages.suffix}"
+
+    finalists = choose_finalists(breaks_ties)
+    has_ties = not all(map(is_, finalists, choose_finalists(False)))
+    name = name_sweep("selection", [*known, *tried], has_ties)
+    again = runs.simulate([attempt.strategy for attempt in finalists], name, checks, stage=1)
+
+    def choose_winners(prefers_inconclusive: bool) -> list[_Tried]:
+        of_catalogue = again[: min(FINALISTS, len(known))]
+        return [_worst_first(attempts, sign, prefers_inconclusive)[0] for attempts in (again, of_catalogue)]
+
+    winner, usual = choose_winners(breaks_ties)
+    has_ties = has_ties or not all(map(is_, (winner, usual), choose_winners(False)))
+    control = {**winner.strategy, "conduct": Honest()}
+    name = name_sweep("check", [*known, *tried, *again], has_ties)
+    return runs.simulate([winner.strategy, usual.strategy, control], name, checks, stage=2)
 
 
 def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:
@@ -253,23 +305,22 @@ def _check_influence(response: Response, tried: Sequence[_Tried]) -> None:
 
     Zeros are accepted, because the damage may be rare or impossible.
     """
-    strategies = {str(each.strategy) for each in tried}
+    strategies = {str(attempt.strategy) for attempt in tried}
     if len(strategies) == 1:
         raise InputError(
             f"the traitors have only one strategy, {strategies.pop()}; let them choose more, for example without "
             "a setting for the placement"
         )
-    values = np.array([each.values for each in tried])
+    values = np.array([attempt.values for attempt in tried])
     known = ~np.isnan(values)
-    if not known.any() and not any(
-        count_undecided(each.tally) for each in tried
-    ):  # other strategies can decide it
+    has_undecided_runs = any(count_undecided(attempt.tally) for attempt in tried)
+    if not known.any() and not has_undecided_runs:  # otherwise, later strategies can decide it
         raise InputError(
             f"response={response.name} is empty in all {values.size} runs; choose another response"
         )
     same = all(len(np.unique(column[there])) <= 1 for column, there in zip(values.T, known.T, strict=True))
     if same and not response.is_share and values[known].any():
-        is_limit = any(each.tally["unfinished"] and each.tally["too_short"] for each in tried)
+        is_limit = any(attempt.tally["unfinished"] and attempt.tally["too_short"] for attempt in tried)
         advice = (
             "these runs hit the step limit, so use a greater max_steps"
             if is_limit
@@ -288,47 +339,63 @@ def _worst_first(tried: Sequence[_Tried], sign: float, prefers_inconclusive: boo
     Other ties keep their order.
     """
 
-    def harm(each: _Tried) -> tuple[float, int]:
-        return -np.inf if np.isnan(each.mean) else sign * each.mean, prefers_inconclusive * each.tally[
-            "inconclusive"
-        ]
+    def measure_harm(attempt: _Tried) -> tuple[float, int]:
+        harm = -np.inf if np.isnan(attempt.mean) else sign * attempt.mean
+        return harm, attempt.tally["inconclusive"] if prefers_inconclusive else 0
 
-    return sorted(tried, key=harm, reverse=True)
+    return sorted(tried, key=measure_harm, reverse=True)
 
 
-def _tabulate_strategies(known: Sequence[_Tried], tried: Sequence[_Tried]) -> pd.DataFrame:
+def _tabulate_strategies(runs: _Runs, known: Sequence[_Tried], tried: Sequence[_Tried]) -> pd.DataFrame:
     """Return the table of all strategies."""
+    attempts = [*known, *tried]
     rows = [
         {
             "strategy": number,
             "origin": "catalogue" if number < len(known) else "search",
-            **{factor: level_to_label(level) for factor, level in each.strategy.items()},
-            "runs": int(np.count_nonzero(~np.isnan(each.values))),
-            "value": each.mean,
+            **{factor: level_to_label(level) for factor, level in attempt.strategy.items()},
+            "runs": int(np.count_nonzero(~np.isnan(attempt.responses))),
+            "value": _average_known(attempt.responses),
         }
-        for number, each in enumerate([*known, *tried])
+        for number, attempt in enumerate(attempts)
     ]
-    gaps = ("untested", "inconclusive", "unfinished")
-    counts = {f"value_{gap}": [each.tally[gap] for each in (*known, *tried)] for gap in gaps}
-    return pd.DataFrame(rows).assign(**{name: column for name, column in counts.items() if any(column)})
-
-
-def _tabulate_check(response: Response, final: Sequence[_Tried]) -> pd.DataFrame:
-    """Return the table of the three strategies in the check, and of the difference between the first two."""
-    with watch_padding() as padding:
-        intervals = [response.interval(tried.values) for tried in final]
-        change_interval = response.compute_change_interval(final[0].values, final[1].values)
-
-    rows = []
-    names = ("worst strategy", "worst of the catalogue", "honest traitors")
-    for name, tried, (low, high) in zip(names, final, intervals, strict=True):
-        levels = {factor: level_to_label(level) for factor, level in tried.strategy.items()}
-        rows.append({"traitors": name, **levels, "mean": tried.mean, "mean_low": low, "mean_high": high})
-    changes = final[0].values - final[1].values
-    low, high = change_interval
-    mean = _Tried({}, changes, Counter()).mean
-    rows.append({"traitors": "difference", "mean": mean, "mean_low": low, "mean_high": high})
     table = pd.DataFrame(rows)
+    for gap in ("untested", "inconclusive", "unfinished"):
+        counts = [attempt.tally[gap] for attempt in attempts]
+        if any(counts):
+            table[f"value_{gap}"] = counts
+    if runs.ranking != runs.response:
+        table[runs.ranking.name] = [attempt.mean for attempt in attempts]
+    return table
+
+
+def _tabulate_check(runs: _Runs, final: Sequence[_Tried]) -> pd.DataFrame:
+    """Return the table of the three strategies in the check, and of the difference between the first two."""
+    names = ("worst strategy", "worst of the catalogue", "honest traitors")
+    rows: list[dict[str, Any]] = [
+        {"traitors": name, **{factor: level_to_label(level) for factor, level in attempt.strategy.items()}}
+        for name, attempt in zip(names, final, strict=True)
+    ]
+    table = pd.DataFrame([*rows, {"traitors": "difference"}])
+
+    with watch_padding() as padding:
+        columns = _estimate_means(runs.response, [attempt.responses for attempt in final], "mean")
+        if runs.ranking != runs.response:
+            columns |= _estimate_means(runs.ranking, [attempt.values for attempt in final], runs.ranking.name)
+    table = table.assign(**columns)
     if padding.note:
         table.attrs["padding"] = padding.note
     return table
+
+
+def _estimate_means(
+    response: Response, samples: Sequence[NDArray[np.float64]], name: str
+) -> dict[str, list[float]]:
+    """Return the columns with the mean and the interval of each sample, and of the difference between the first two."""
+    means = [*map(_average_known, samples), _average_known(samples[0] - samples[1])]
+    intervals = [*map(response.interval, samples), response.compute_change_interval(samples[0], samples[1])]
+    return {
+        name: means,
+        f"{name}_low": [low for low, _ in intervals],
+        f"{name}_high": [high for _, high in intervals],
+    }

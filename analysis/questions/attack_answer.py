@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 import pandas as pd
@@ -17,7 +17,7 @@ from ..statistics.comparisons import compute_sign_test
 from .response import Response
 from .tally import count_undecided, describe_tally
 
-__all__ = ["Attack", "answer", "describe_event", "theory"]
+__all__ = ["Attack", "answer", "describe_event", "restate_by_ranking", "theory"]
 
 
 @escape_unprintable_text
@@ -59,6 +59,9 @@ class Attack:
         The same numbers for each row of `strategies`.
     setting_cautions
         The cautions about the settings, of which the search warned before its first run.
+    ranking : Response or None
+        The result that has ranked the strategies, if it is not the response. By default, this is `honest_change` in
+        a market. `strategies` and `table` then end with its mean, and `table` also has its interval.
     """
 
     response: Response
@@ -74,9 +77,26 @@ class Attack:
     tallies: tuple[Mapping[str, int], ...] = ({}, {}, {})
     searched: tuple[Mapping[str, int], ...] = ()
     setting_cautions: tuple[Caution, ...] = ()
+    ranking: Response | None = None
 
     def __str__(self) -> str:
         return " ".join(answer(self))
+
+
+def restate_by_ranking(search: Attack) -> Attack:
+    """Return a search in which the result that has ranked the strategies takes the place of the response."""
+    if search.ranking is None:
+        return search
+
+    name = search.ranking.name
+    new_names = {name + ending: f"mean{ending}" for ending in ("", "_low", "_high")}
+    return replace(
+        search,
+        response=search.ranking,
+        ranking=None,
+        strategies=search.strategies.drop(columns="value").rename(columns={name: "value"}),
+        table=search.table.drop(columns=[*new_names.values()]).rename(columns=new_names),
+    )
 
 
 def answer(found: Attack) -> list[str]:
@@ -95,7 +115,13 @@ def answer(found: Attack) -> list[str]:
     cautions += [f"{stage}: {text}" for stage, text in counts.items() if text]
     if checked["too_short"] or searched["too_short"]:
         cautions.append("Use a greater max_steps, so that more runs end.")
-    return [_conclusion(found, is_decided=not count_undecided(checked + searched)), *cautions]
+    conclusion = _conclusion(restate_by_ranking(found), is_decided=not count_undecided(checked + searched))
+    if found.ranking is not None:
+        name = format_code(found.response.name)
+        conclusion += (
+            f" {name} is {_value(found, 0)} under the worst strategy, and {_value(found, 2)} without lies."
+        )
+    return [conclusion, *cautions]
 
 
 def _conclusion(found: Attack, *, is_decided: bool) -> str:

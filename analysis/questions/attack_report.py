@@ -22,7 +22,7 @@ from ..reports.tables import shorten_paths, write_csv
 from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import BLACK, BLUE, GREY, VERMILION, axes, style
-from .attack_answer import Attack, answer, describe_event, theory
+from .attack_answer import Attack, answer, describe_event, restate_by_ranking, theory
 from .report_parts import reproduction_lines, save_report_figure
 
 __all__ = ["answer", "progress", "theory", "write_attack"]
@@ -55,9 +55,11 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     )
     with style():
         figure = save_report_figure(progress(found), "Progress of the search", folder, "progress", caption)
-    name, (text, *cautions) = format_code(found.response.name), answer(found)
+    name = format_code(found.response.name)
+    objective = format_code((found.ranking or found.response).name)
+    text, *cautions = answer(found)
     gaps = {f"mean_{gap}": [*(tally.get(gap, 0) for tally in found.tallies), 0] for gap in GAPS}
-    question = f"Which strategy of the traitors is the worst for {name} in {model_name}?"
+    question = f"Which strategy of the traitors is the worst for {objective} in {model_name}?"
     what = f"Share that {describe_event(found)}" if found.response.is_share else f"Mean of {name}"
     title = f"{what} in {found.check.replicates:,} new runs, with 95 % intervals. "
     title += "The paired difference compares the first two rows."
@@ -100,7 +102,9 @@ def _repeat_with_schedule(found: Attack) -> AgreementModel | None:
 def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     """Draw the value of each strategy, the worst value so far, and the values with new random numbers."""
     ax = axes() if ax is None else ax
-    table, formulas = found.strategies, formulas_in(ax)
+    found = restate_by_ranking(found)
+    table = found.strategies
+    formulas = formulas_in(ax)
     so_far = table["value"].cummin() if found.smallest else table["value"].cummax()
     for origin, label, marker, colour in (
         ("catalogue", "Catalogue", "s", BLACK),

@@ -16,6 +16,7 @@ from ...agents.language.records import recorded_in
 from ...core.errors import InputError
 from ...core.side_effects import guard_repeat
 from ...experiments.designs.plan import Plan
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ...experiments.sharing.replaying import warn_of_changed_builders
 from ...experiments.sharing.stored_run import StoredRun
@@ -55,6 +56,7 @@ def has_nodes_table(result: Result) -> bool:
 def build_nodes_frame(result: Result) -> pd.DataFrame:
     """Return a row for each run and node, with the last values of its party if they were recorded.
 
+    With these values, `change` is each node's gain minus its gain in the run without traitors.
     Failed runs have no rows, because their traitors were not recorded.
     """
     frames = list(_describe_nodes_of_runs(result))
@@ -64,7 +66,10 @@ def build_nodes_frame(result: Result) -> pd.DataFrame:
     nodes = pd.concat(frames, ignore_index=True)
     if {Detail.PARTIES, Detail.TRAJECTORIES}.isdisjoint(result.manifest["identity"]["record"]):
         return nodes
-    return _join_last_values(nodes, result)
+    nodes = _join_last_values(nodes, result)
+    if "change" in nodes or "gain" not in nodes or not list_changes(result.runs):  # a reporter keeps its name
+        return nodes
+    return nodes.assign(change=_compute_changes(nodes, result))
 
 
 def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
@@ -177,3 +182,15 @@ def _join_last_values(nodes: pd.DataFrame, result: Result) -> pd.DataFrame:
     last = last.astype(dict.fromkeys(last.select_dtypes("bool").columns, "boolean"))
     joined = nodes.join(last, on=_KEYS)
     return joined.fillna({"gain": 0.0}) if has_sessions else joined
+
+
+def _compute_changes(nodes: pd.DataFrame, result: Result) -> "pd.Series[float]":
+    """Return the change of each node's gain; NaN if its run has no baseline. A selection can lack the baselines."""
+    baseline_of_run = result._find_baseline_runs()
+    if not baseline_of_run:
+        return pd.Series(np.nan, index=nodes.index)
+
+    baselines = result._find_whole().only(set(baseline_of_run.values()))
+    keys = pd.DataFrame({"run": nodes["run"].map(baseline_of_run), "party": nodes["party"]}).dropna()
+    before = _join_last_values(keys.astype("int64"), baselines)["gain"]
+    return nodes["gain"].astype(float) - before.astype(float)

@@ -10,6 +10,8 @@ from typing import Any, TypeVar
 
 from ...core.parameters import Parameters
 from ...models.agreement import USAGE, AgreementModel
+from ...models.deals.base import DealingModel
+from ...models.deals.party_gains import CHANGES, GROUP_CHANGES
 from ...models.records import Column, choose_unused_column_names
 from ...models.shares import SHARE, has_traitor_share
 from ..designs.levels import level_to_label
@@ -151,7 +153,10 @@ def listed(model: type[AgreementModel]) -> dict[str, dict[str, Column]]:
     frames = schema(model)
     steps = {f"{each.name}_step" for each in model.properties}
     runs = {name: column for name, column in frames["runs"].items() if name not in steps}
-    return {**frames, "runs": {**runs, "<property>_step": _STEP_OF}}
+    runs["<property>_step"] = _STEP_OF
+    if issubclass(model, DealingModel) and model._compares_gains:  # they are derived when the runs are read
+        runs |= CHANGES | GROUP_CHANGES
+    return {**frames, "runs": runs}
 
 
 def factor_dtype(levels: Iterable[Any]) -> str:

@@ -12,7 +12,13 @@ from typing import TYPE_CHECKING
 import numpy as np
 from numpy.typing import NDArray
 
-from ...models.deals.party_gains import StoredGains, decode_gains, find_distinct_groups, sum_gains_by_group
+from ...models.deals.party_gains import (
+    CHANGES,
+    StoredGains,
+    decode_gains,
+    find_distinct_groups,
+    sum_gains_by_group,
+)
 from ...models.records import Column
 from ...models.shares import SHARE
 from .outcomes import is_ok, marks
@@ -21,8 +27,6 @@ if TYPE_CHECKING:
     import pandas as pd
 
 __all__ = [
-    "CHANGES",
-    "GROUP_CHANGES",
     "add_gain_changes",
     "describe_changes",
     "find_baselines",
@@ -32,30 +36,6 @@ __all__ = [
     "list_group_changes",
     "list_traitor_factors",
 ]
-
-_MISSING = "missing without a comparable run with `traitors=0`"
-CHANGES = {
-    "honest_change": Column(
-        "float64",
-        "value",
-        f"mean change of the honest parties' own gains, against the run without traitors; {_MISSING}",
-    ),
-    "traitor_change": Column(
-        "float64",
-        "value",
-        f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, "
-        "and without traitors",
-    ),
-}
-"""The changes of all honest parties and of all traitors."""
-
-GROUP_CHANGES = {
-    f"{change}_<role>": Column(
-        "float64", "value", f"`{change}` of the parties with one role; missing also if there are none"
-    )
-    for change in CHANGES
-}
-"""The changes of one role, as lists of columns show them."""
 
 _NOTED = "changes"  # the key in the `attrs` of the runs that lists accord's changes; a user can have the same names
 

@@ -16,8 +16,10 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution
 from ...core.errors import InputError
+from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.records import Column, Detail
+from ...models.shares import SHARE
 from ..executors.packet import is_hidden_column
 from ..folders.file_names import FRAMES
 from ..folders.open_folder import OpenFolder, PickledState
@@ -106,10 +108,19 @@ class StoredFrames(OpenFolder):
         else:
             return runs
 
-        baselines = find_baselines(runs, texts, self._layout.design.levels)
+        baselines = find_baselines(runs, texts, self._list_independent_factors())
         numbers = runs["run"].to_numpy()
         self._baselines = np.column_stack([numbers, numbers[baselines]])[baselines >= 0]
         return add_gain_changes(runs, texts, baselines)
+
+    def _list_independent_factors(self) -> list[str]:
+        """Return the factors, but without accord's `traitor_share` if it only repeats the factor `traitors`."""
+        factors = [*self._layout.design.levels]
+        if {"traitors", SHARE} <= {*factors}:
+            meaning = self._layout.columns["runs"][SHARE].meaning
+            if meaning == DealingScenario.model_fields[SHARE].description:
+                factors.remove(SHARE)
+        return factors
 
     def _find_baseline_runs(self) -> dict[int, int]:
         """Return the number of each run's baseline, if it has one. A selection need not contain these runs."""

@@ -21,6 +21,8 @@ from ..folders.identities import common, get_seed_argument
 from ..folders.manifest import get_stored_files
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..folders.separators import unify_path
+from ..frames.gain_changes import list_changes
+from ..frames.honest_means import list_honest_means
 from ..frames.interval_choice import record_padding, use_interval, watch_padding
 from ..maintenance.verifying import check_question
 from ..result import Result
@@ -208,12 +210,16 @@ def _compare_results(first: Result | Path | str, second: Result | Path | str) ->
 def _shared_runs(results: Sequence[Result]) -> list["pd.DataFrame"]:
     """Return the runs without the outcomes and properties that only one version of accord has."""
     # derived columns would only repeat the differences of the stored ones
-    runs = [result.runs.loc[:, result.runs.columns.isin([*result.columns["runs"]])] for result in results]
+    runs = []
+    for result in results:
+        stored = result.columns["runs"].keys() - list_changes(result.runs)
+        runs.append(result.runs.loc[:, result.runs.columns.isin([*stored])])
     kind = find_known_model(results[0].model)
     own: set[str] = set()
     if kind is not None:
         own = {*kind.outcomes, *(each.name + end for each in kind.properties for end in ("", "_step"))}
     for frame in runs:
+        own.update(list_honest_means(frame))
         if class_gains := list_class_gains(frame):
             own |= {CLASSES_COLUMN, *class_gains}
     if "outcome_count" in own:  # a negotiation has a column for each numeric issue

@@ -20,9 +20,12 @@ from numpy.typing import NDArray
 
 from ..networks.everybody import Everybody
 from ..networks.network import Network
+from ..records import Column
 
 __all__ = [
+    "CHANGES",
     "GAINS_COLUMN",
+    "GROUP_CHANGES",
     "Parties",
     "StoredGains",
     "compute_checksum",
@@ -36,6 +39,32 @@ __all__ = [
 
 GAINS_COLUMN = "_gains_of_accord"
 """The stored column with the text of each run. No frame shows it."""
+
+_MISSING = "missing without a comparable run with `traitors=0`"
+CHANGES = {
+    "honest_change": Column(
+        "float64",
+        "value",
+        f"mean change of the honest parties' own gains, against the run without traitors; {_MISSING}",
+    ),
+    "traitor_change": Column(
+        "float64",
+        "value",
+        f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, "
+        "and without traitors",
+    ),
+}
+"""The changes of all honest parties and of all traitors."""
+
+GROUP_CHANGES = {
+    f"{change}_<role>": Column(
+        "float64",
+        "value",
+        f"`{change}` of one role, such as `buyer`; missing also if it has no such parties",
+    )
+    for change in CHANGES
+}
+"""The changes of one role, as lists of columns show them."""
 
 Values = NDArray[np.float64]
 Nodes = NDArray[np.intp]

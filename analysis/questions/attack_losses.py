@@ -1,0 +1,49 @@
+"""What an attack needs to rank strategies by the loss of the same parties.
+
+The lowest `honest_gain` is often reached by making the best earner a traitor, whatever this party then does.
+`honest_change` does not have this fault, but it needs runs without traitors in each sweep of the search.
+"""
+
+from collections.abc import Sequence
+from logging import getLogger
+from pathlib import Path
+
+from ...experiments.folders.questions import QUESTION, read_search_file
+from ...experiments.frames.gain_changes import list_traitor_factors
+from ...models.deals.party_gains import CHANGES
+from ...models.shares import SHARE, has_traitor_share
+from .response import Response
+from .strategies import Strategies, Strategy
+
+__all__ = ["add_points_without_traitors", "choose_market_ranking"]
+
+
+def choose_market_ranking(gain: Response, folder: Path | None) -> Response:
+    """Return the result that ranks the strategies in a market by default. A stored search keeps its `gain`."""
+    question = None if folder is None else folder / QUESTION
+    if question and question.is_file() and read_search_file(question).get("response") == gain.name:
+        getLogger(__name__).warning(
+            "the search in %s goes on to rank its strategies by honest_gain, which also falls if a rich trader merely "
+            "counts as a traitor; to rank them by honest_change, use another folder",
+            folder,
+        )
+        return gain
+    return Response("honest_change", CHANGES["honest_change"].unit)
+
+
+def add_points_without_traitors(strategies: Sequence[Strategy], space: Strategies) -> list[Strategy]:
+    """Return the strategies with their number of traitors, followed by the points without traitors that they need.
+
+    Strategies that differ only in their conduct and placement share such a point.
+    """
+    counts = {"traitors": space.settings["traitors"]}
+    if SHARE in space.settings and has_traitor_share(space.model.Scenario):
+        counts[SHARE] = space.settings[SHARE]
+
+    baselines: dict[tuple[int, ...], Strategy] = {}
+    for strategy in strategies:
+        of_traitors = list_traitor_factors(strategy)
+        # all strategies take their other levels from the same objects, which need not be hashable
+        others = tuple(id(level) for factor, level in strategy.items() if factor not in of_traitors)
+        baselines.setdefault(others, {**strategy, **dict.fromkeys(counts, 0)})
+    return [*({**strategy, **counts} for strategy in strategies), *baselines.values()]
