@@ -32,7 +32,6 @@ from ..deals.base import DealingModel
 from ..deals.deal import Deal
 from ..deals.default_conduct import list_mild_conduct_cautions
 from ..deals.frame import build_deal_columns
-from ..deals.party_gains import Parties, describe_parties
 from ..declarations import Theory
 from ..market import batch
 from ..market.acting import ActingSession
@@ -134,6 +133,7 @@ class Market(DealingModel[MarketScenario]):
     }
 
     stage: "DealStage[Market] | None"
+    _compares_gains = True
 
     def setup(self) -> None:
         """Build supply, demand and the network, and place the traders."""
@@ -345,9 +345,6 @@ class Market(DealingModel[MarketScenario]):
     def gains(self) -> Values:
         """Return the gain of each trader so far, (n,)."""
         return self.session.gains.copy()
-
-    def _describe_parties(self) -> Parties:
-        return describe_parties(self.network, self.node_roles, groups=self.node_roles)
 
     def dues(self) -> Values:
         """Return the gain that each trader would have so far in the equilibria of the periods, (n,)."""

@@ -104,6 +104,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
     step_outcomes = columns.STEP_OUTCOMES
     party_outcomes = columns.PARTY_OUTCOMES
     frame_outcomes = columns.FRAME_OUTCOMES
+    _compares_gains = True
 
     def setup(self) -> None:
         """Build the network and the bargains, and open all sessions."""

@@ -23,7 +23,7 @@ from ...agents.conducts.named import Named
 from ...agents.conducts.ring import Ring
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.errors import InputError
 from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AgreementModel
@@ -39,7 +39,8 @@ from ..records import TRAITOR_NODES, Column, Record
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 from .default_conduct import HARMED_RESULTS
-from .party_gains import GAINS_COLUMN, Parties, encode_gains
+from .party_gains import GAINS_COLUMN, Parties, describe_parties, encode_gains
+from .same_parties import Choice, choose_nodes_by_loss
 
 __all__ = ["DealingModel", "DealingScenario", "summarise_gains", "tabulate_gains"]
 
@@ -201,6 +202,9 @@ class DealingModel(AgreementModel[_Scenario_co]):
     traitors: NDArray[np.intp]
     deals: list[Deal]
     stage: DealStage | None = None  # the acting agents
+    _compares_gains: ClassVar[bool] = False
+    """Whether harm is measured against the run without traitors. Such a model can define `_describe_parties`."""
+    _choice: Choice | None = None  # of the traitors' nodes, if the model compares gains
 
     shared_outcomes: ClassVar[dict[str, Column]] = {
         "nodes": Column("int64", "parties", "number of parties"),
@@ -260,17 +264,17 @@ class DealingModel(AgreementModel[_Scenario_co]):
     def dues(self) -> Values:
         """Return the gain that theory predicts for each party if no party lies, (n,); NaN without a prediction."""
 
-    def _describe_parties(self) -> Parties | None:
-        """Return the parties of this run, if the model compares their gains with those of a run without traitors."""
-        return None
+    def _describe_parties(self) -> Parties:
+        """Return the parties at the start of the run. By default, their groups are their roles."""
+        return describe_parties(self.network, self.node_roles, groups=self.node_roles)
 
     # Common parts -------------------------------------------------------------------------------
 
     def place(self, network: Network, roles: Sequence[str] = ()) -> None:
         """Store the network and place the traitors on it. `roles` has the role of each node, if any.
 
-        If the placement returns several sets of nodes, the model uses the set that minimises the total gain of the
-        honest parties.
+        If the placement returns several sets of nodes, the model uses the most harmful one; see the placement
+        `worst`.
 
         Raises
         ------
@@ -284,6 +288,9 @@ class DealingModel(AgreementModel[_Scenario_co]):
         if isinstance(self.conduct, Several):
             self.conduct = self.conduct.copy_for_nodes(network.node_labels, roles)
         self.traitors = self._placed() if self.scenario.traitors else np.empty(0, dtype=np.intp)
+        if self.issues_warnings:
+            for caution in self._list_placement_cautions():
+                issue_caution(caution)
 
     def _placed(self) -> NDArray[np.intp]:
         """Return the traitors' nodes."""
@@ -293,9 +300,16 @@ class DealingModel(AgreementModel[_Scenario_co]):
         if isinstance(placement, RolePlacement):
             rng = self.seed.stream(Purpose.PLACEMENT)
             return placement.draw_nodes(self.node_roles, self.scenario.traitors, rng)
-        return choose_traitor_nodes(
-            self, self.network, placement, self.scenario.traitors, type(self)._measure_harm
-        )
+        return self._choose_most_harmful_nodes(placement)
+
+    def _choose_most_harmful_nodes(self, placement: Placement) -> NDArray[np.intp]:
+        """Return the traitors' nodes among the candidates of a placement, which usually has only one."""
+        if not self._compares_gains:
+            count = self.scenario.traitors
+            return choose_traitor_nodes(self, self.network, placement, count, type(self)._measure_harm)
+
+        self._choice = choose_nodes_by_loss(self, placement)
+        return self._choice.nodes
 
     def _measure_harm(self) -> tuple[float]:
         """Return the total gain of the honest parties, with a minus sign."""
@@ -373,13 +387,17 @@ class DealingModel(AgreementModel[_Scenario_co]):
     def recorded(self) -> Record:
         """Return the record of the run, with the gains from which a sweep computes their changes."""
         record = super().recorded()
-        parties = self._describe_parties()
-        if parties is None:
+        if not self._compares_gains:
             return record
-        return replace(record, hidden={GAINS_COLUMN: encode_gains(parties, self.gains(), self.traitors)})
+        text = encode_gains(self._describe_parties(), self.gains(), self.traitors)
+        return replace(record, hidden={GAINS_COLUMN: text})
 
     def cautions_of_run(self) -> tuple[str, ...]:
-        return () if self.stage is None else self.stage.cautions
+        of_agents = () if self.stage is None else self.stage.cautions
+        return (*of_agents, *self._list_placement_cautions())
+
+    def _list_placement_cautions(self) -> tuple[Caution, ...]:
+        return () if self._choice is None else self._choice.cautions
 
 
 def summarise_gains(

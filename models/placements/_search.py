@@ -1,6 +1,6 @@
 """The search for the most harmful candidate of a placement. Each model only defines how it measures harm."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, TypeVar
 
 import numpy as np
@@ -15,7 +15,7 @@ from .given import Given
 if TYPE_CHECKING:
     from ..agreement import AgreementModel
 
-__all__ = ["choose_traitor_nodes", "find_worst_placement"]
+__all__ = ["choose_traitor_nodes", "find_worst_placement", "run_trial"]
 
 
 _Model = TypeVar("_Model", bound="AgreementModel[Scenario]")
@@ -39,9 +39,11 @@ def find_worst_placement(
     if len(candidates) == 1:
         return 0
 
-    harms = []
-    for nodes in candidates:
-        scenario = model.scenario.but(placement=Given.at(map(int, nodes), network))
-        trial = type(model)(scenario, rng=model.seed).run()
-        harms.append(measure_harm(trial))
+    harms = [measure_harm(run_trial(model, network, nodes)) for nodes in candidates]
     return harms.index(max(harms))
+
+
+def run_trial(model: _Model, network: Network, nodes: Iterable[int]) -> _Model:
+    """Return the finished run with the settings and the seed of a model, and with traitors at the given nodes."""
+    scenario = model.scenario.but(placement=Given.at(map(int, nodes), network))
+    return type(model)(scenario, rng=model.seed).run()

@@ -8,10 +8,12 @@ in models with messages. There, a stall counts for more than a faulty sender who
 In `price-ledger`, it leaves the fewest true entries, and random candidates are followed by
 one more, the placement `witnesses`. With ``of=spare-witnesses``, the witnesses stay honest in all candidates.
 In `biased-averaging`, harm is measured as in averaging, and in `optimisation` by the final `distance`.
-In all other models, the most harmful run is the one in which the honest parties gain least. A `Society` with
-several classes weights each class's honest mean by its full size, and a class of only traitors counts with their gains.
+In `negotiation`, `market` and a `Society`, the most harmful run has the lowest `honest_change`: the honest parties lose
+most against their own gains in a run without traitors. In all other models, it is the run in which the honest parties
+gain least. This measure also decides, with a warning, if the run without traitors fails or has other parties. A
+`Society` then weights each class's honest mean by its full size, and a class of only traitors counts with their gains.
 **Names.** Adversarial placement by random search; a lower bound on the worst case.
-**Cost.** One further run for each candidate.
+**Cost.** One further run for each candidate, and in those three models one without traitors.
 """
 
 from collections.abc import Collection, Sequence

@@ -1,0 +1,89 @@
+"""The search for the traitors' nodes under which the other parties lose most of their own gains.
+
+The lowest honest gain would be no measure of harm: it is often reached by turning the best earner into a traitor,
+whatever this party then does. Each candidate is therefore compared with one trial without traitors.
+"""
+
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ...agents.language.server import HaltError
+from ...core.cautions import Caution, CautionKind
+from ...core.side_effects import SideEffectError
+from ..placements import Placement
+from ..placements._search import run_trial
+from ..seeds import Purpose
+from ..shares import SHARE, has_traitor_share
+
+if TYPE_CHECKING:
+    from .base import DealingModel
+
+__all__ = ["Choice", "choose_nodes_by_loss"]
+
+_FALLBACK = (
+    "placement=worst cannot measure what the same parties lose, because the run without traitors {}; it took the "
+    "lowest honest gain instead, which can merely remove the best earners; {}"
+)
+_HAS_FAILED = _FALLBACK.format("failed", "sweep traitors=0 to see the error")
+_HAS_OTHER_PARTIES = _FALLBACK.format(
+    "has other nodes, links, classes or roles", "keep these the same, or use another placement"
+)
+
+
+class Choice(NamedTuple):
+    """The traitors' nodes in ascending order, and the cautions about their choice.
+
+    `has_gains` says whether some party gains or loses anything without traitors.
+    """
+
+    nodes: NDArray[np.intp]
+    cautions: tuple[Caution, ...] = ()
+    has_gains: bool = False
+
+
+def choose_nodes_by_loss(model: "DealingModel[Any]", placement: Placement) -> Choice:
+    """Return the first candidate of a placement under which the honest parties lose most.
+
+    If the trial without traitors fails or has other parties, the model's `_measure_harm` decides, with a caution.
+    """
+    rng = model.seed.stream(Purpose.PLACEMENT)
+    candidates = placement.candidates(model.network, model.scenario.traitors, rng)
+    if len(candidates) == 1:
+        return Choice(np.sort(candidates[0]))
+
+    baseline = _run_without_traitors(model)
+    parties = None if baseline is None else baseline._describe_parties()
+    losses: list[float] = []
+    other_harms = []
+    for nodes in candidates:
+        trial = run_trial(model, model.network, nodes)
+        other_harms.append(trial._measure_harm())
+        if baseline is not None and trial._describe_parties() == parties:
+            losses.append(_sum_honest_losses(baseline, trial))
+
+    if baseline is not None and len(losses) == len(candidates):
+        return Choice(np.sort(candidates[losses.index(max(losses))]), has_gains=bool(baseline.gains().any()))
+
+    text = _HAS_FAILED if baseline is None else _HAS_OTHER_PARTIES
+    caution = Caution(text, CautionKind.DECISIVE_SETTING, subject="placement")
+    return Choice(np.sort(candidates[other_harms.index(max(other_harms))]), (caution,))
+
+
+def _run_without_traitors(model: "DealingModel[Any]") -> "DealingModel[Any] | None":
+    """Return the finished run with the model's seed and settings, but without traitors; None if it fails."""
+    scenario = model.scenario
+    has_share = has_traitor_share(type(scenario)) and getattr(scenario, SHARE) is not None
+    count = SHARE if has_share else "traitors"  # a society's constructor can read the share
+    try:
+        return type(model)(scenario.but(**{count: 0}), rng=model.seed).run()
+    except (HaltError, SideEffectError):  # these must end the whole run
+        raise
+    except Exception:  # the user's code can rely on traitors
+        return None
+
+
+def _sum_honest_losses(baseline: "DealingModel[Any]", trial: "DealingModel[Any]") -> float:
+    with np.errstate(all="ignore"):  # the gains of a user's agents can be infinite
+        return float((baseline.gains() - trial.gains())[trial.honest].sum())
