@@ -17,6 +17,7 @@ from ...models.deals.party_gains import (
     StoredGains,
     decode_gains,
     find_distinct_groups,
+    read_checksum,
     sum_gains_by_group,
 )
 from ...models.records import Column
@@ -114,9 +115,10 @@ def find_baselines(
     exact = _match_runs(runs, [*same_settings, *same_traitors], has_no_traitors, usable_texts)
     loose = _match_runs(runs, same_settings, has_no_traitors, usable_texts)
 
+    checksums = [None if text is None else read_checksum(text) for text in usable_texts]
     for row in rows_with_traitors:
         baseline = loose[row] if exact[row] is None else exact[row]
-        if baseline is not None and baseline >= 0 and _have_same_parties(texts[row], texts[baseline]):
+        if baseline is not None and baseline >= 0 and checksums[row] == checksums[baseline]:
             baselines[row] = baseline
     return baselines
 
@@ -143,12 +145,6 @@ def _match_runs(
         if first >= 0 and (texts[row] is None or texts[row] != texts[first]):
             candidate_of_key[keys[row]] = -1
     return [candidate_of_key.get(key) for key in keys]
-
-
-def _have_same_parties(text: str | None, other_text: str | None) -> bool:
-    if text is None or other_text is None:
-        return False
-    return decode_gains(text).checksum == decode_gains(other_text).checksum
 
 
 def add_gain_changes(

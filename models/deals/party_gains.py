@@ -4,8 +4,8 @@ The parties of a run form *groups*: its roles in a market or a negotiation, and 
 traitors stores the gain of each party, because any of them can be a traitor in another run. A run with traitors needs
 only the total gains of the honest parties and of the traitors in each group.
 
-The stored text has a JSON object, a space, and the numbers as little-endian doubles in base64. All runs of a batch
-share the object, and base64 is many times faster than decimal numbers.
+The stored text has a header in JSON, a space, and the numbers in base64. It is short because a batch of markets needs
+only microseconds for a run, and each further byte then costs noticeable time on its way to the folder.
 """
 
 import json
@@ -13,6 +13,8 @@ from binascii import a2b_base64, b2a_base64
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from itertools import groupby, pairwise
+from math import ceil
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -34,6 +36,7 @@ __all__ = [
     "encode_gains",
     "encode_gains_without_traitors",
     "find_distinct_groups",
+    "read_checksum",
     "sum_gains_by_group",
 ]
 
@@ -65,6 +68,8 @@ GROUP_CHANGES = {
     for change in CHANGES
 }
 """The changes of one role, as lists of columns show them."""
+
+_DOUBLE = np.dtype("<f8")
 
 Values = NDArray[np.float64]
 Nodes = NDArray[np.intp]
@@ -143,24 +148,37 @@ def encode_gains(parties: Parties, gains: Values, traitors: Nodes) -> str:
         return encode_gains_without_traitors(parties, gains[np.newaxis])[0]
 
     names, members = _number_groups(parties.groups)
-    nodes = traitors.tolist()
-    totals = sum_gains_by_group(gains, members, nodes)
-    header = _encode_header(parties.checksum, names, traitors=nodes, members=[])
-    return header + b2a_base64(totals.astype("<f8").tobytes(), newline=False).decode()
+    totals = sum_gains_by_group(gains, members, traitors.tolist())
+    header = _encode_header(parties.checksum, names, traitors.tolist(), members=[], count=totals.size)
+    return header + _encode_rows(totals.reshape(1, -1))[0]
 
 
 def encode_gains_without_traitors(parties: Parties, gains: Values) -> list[str]:
     """Return the texts of some runs that have the same parties and no traitors. `gains` has the shape (runs, n)."""
     names, members = _number_groups(parties.groups)
-    header = _encode_header(parties.checksum, names, traitors=[], members=members)
-    rows = np.ascontiguousarray(gains, dtype="<f8")
-    return [header + b2a_base64(row.tobytes(), newline=False).decode() for row in rows]
+    header = _encode_header(parties.checksum, names, [], members=members, count=gains.shape[1])
+    return [header + numbers for numbers in _encode_rows(gains)]
 
 
 def decode_gains(text: str) -> StoredGains:
-    """Return the content of a run's text."""
+    """Return the content of a run's text.
+
+    >>> text = encode_gains(Parties("c0ffee", ["b", "b", "a"]), np.array([0.0, 2.5, -1.0]), np.arange(0))
+    >>> text
+    '["c0ffee",["a","b"],[],[[1,2],[0,1]],3] YAAAAAAAAARAAAAAAAAA8L8='
+    >>> decode_gains(text).members, decode_gains(text).numbers.tolist()
+    ([1, 1, 0], [0.0, 2.5, -1.0])
+    """
     header, _, numbers = text.rpartition(" ")
-    return StoredGains(**json.loads(header), numbers=np.frombuffer(a2b_base64(numbers), dtype="<f8"))
+    checksum, groups, traitors, stretches, count = json.loads(header)
+    members = [index for index, length in stretches for _ in range(length)]
+    return StoredGains(checksum, groups, traitors, members, _decode_row(numbers, count))
+
+
+def read_checksum(text: str) -> str:
+    """Return the checksum of the parties in a run's text."""
+    checksum: str = json.loads(text.rpartition(" ")[0])[0]
+    return checksum
 
 
 def find_distinct_groups(texts: Iterable[str]) -> tuple[Nodes, list[list[str]]]:
@@ -170,7 +188,7 @@ def find_distinct_groups(texts: Iterable[str]) -> tuple[Nodes, list[list[str]]]:
     """
     place_of_header: dict[str, int] = {}
     places = [place_of_header.setdefault(text.rpartition(" ")[0], len(place_of_header)) for text in texts]
-    return np.array(places, dtype=np.intp), [json.loads(header)["groups"] for header in place_of_header]
+    return np.array(places, dtype=np.intp), [json.loads(header)[1] for header in place_of_header]
 
 
 def _number_groups(groups: Sequence[str]) -> tuple[list[str], list[int]]:
@@ -180,6 +198,30 @@ def _number_groups(groups: Sequence[str]) -> tuple[list[str], list[int]]:
     return names, [index_of_name[name] for name in groups]
 
 
-def _encode_header(checksum: str, groups: list[str], *, traitors: list[int], members: list[int]) -> str:
-    header = {"checksum": checksum, "groups": groups, "traitors": traitors, "members": members}
-    return json.dumps(header, separators=(",", ":")) + " "
+def _encode_header(
+    checksum: str, groups: list[str], traitors: list[int], *, members: list[int], count: int
+) -> str:
+    """Return the beginning of a text with `count` numbers. It lists the stretches of nodes with the same group."""
+    stretches = [(index, len(list(nodes))) for index, nodes in groupby(members)]
+    return json.dumps([checksum, groups, traitors, stretches, count], separators=(",", ":")) + " "
+
+
+def _encode_rows(rows: Values) -> list[str]:
+    """Return each row in base64: one bit for each number, which is set unless it is 0, and then the other numbers."""
+    is_stored = rows != 0
+    masks = np.packbits(is_stored, axis=1)
+    doubles = rows[is_stored].astype(_DOUBLE).tobytes()
+    ends = (is_stored.sum(axis=1).cumsum() * _DOUBLE.itemsize).tolist()
+    return [
+        b2a_base64(mask.tobytes() + doubles[start:end], newline=False).decode()
+        for mask, (start, end) in zip(masks, pairwise([0, *ends]), strict=True)
+    ]
+
+
+def _decode_row(text: str, count: int) -> Values:
+    content = a2b_base64(text)
+    mask_size = ceil(count / 8)
+    is_stored = np.unpackbits(np.frombuffer(content[:mask_size], dtype=np.uint8), count=count).astype(bool)
+    row = np.zeros(count)
+    row[is_stored] = np.frombuffer(content[mask_size:], dtype=_DOUBLE)
+    return row
