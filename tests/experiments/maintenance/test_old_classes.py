@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
-from accord import compare, sweep
+from accord import InputError, compare, sweep
 from accord.analysis.runs.headlines import find_headlines
 from accord.core.errors import SettingWarning
 from accord.experiments import VersionWarning
@@ -48,13 +48,14 @@ def test_a_folder_that_compares_flags_with_strings_grows_without_a_caution():
     assert grown.runs["honest_gain"].tolist() == [0.25] * 3
 
 
-@pytest.mark.filterwarnings(
-    "ignore:conduct=stubborn did not act"
-)  # `worst` chose a shopper, whom nobody asks
+def test_a_folder_with_the_former_worst_placement_does_not_grow():
+    with pytest.raises(InputError, match="no longer prefers the best earners"):
+        sweep("shop.py:Shop", LIAR | {"placement": "worst"}, **SETTINGS, replicates=3, out="worst")
+
+
 @pytest.mark.parametrize(
     ("folder", "model", "factors", "old", "new"),
     [
-        ("worst", "Shop", LIAR | {"placement": "worst"}, 250 / 9, 30),
         ("equivocation", "Shop", LIAR | {"conduct": "equivocating"}, 271.875 / 9, 300 / 9),
         ("flags", "Village", {"parties": PEOPLE}, 1, 0.25),
     ],
