@@ -219,14 +219,14 @@ def find_price_column(columns: Iterable[Any]) -> tuple[str, ...]:
     >>> find_price_column(["issue_lease", "issue_rent in euros"]), find_price_column(["issue_rent", "issue_price"])
     (('issue_rent in euros',), ('issue_price',))
     """
-    found = tuple(
+    prices = tuple(
         name
         for name in map(str, columns)
         if re.match(r"issue_(price|rent|salary|wage|euros per unit)\b", name, re.I)
     )
-    if "issue_price" in found:
+    if "issue_price" in prices:
         return ("issue_price",)
-    return found if len(found) == 1 else ()
+    return prices if len(prices) == 1 else ()
 
 
 def format_party_names(nodes: Iterable[int], labels: Sequence[str] | Mapping[int, str] | None) -> str:

@@ -102,14 +102,14 @@ class Packet:
     def of(cls, outcomes: Sequence[Outcome]) -> "Packet":
         """Pack finished runs. Raises TypeError or ValueError if a record contains values that a frame cannot store."""
         buffers: list[bytes] = []
-        records = [(each.run, each.record) for each in outcomes if each.record is not None]
+        records = [(outcome.run, outcome.record) for outcome in outcomes if outcome.record is not None]
         header = {
             "runs": {
-                "run": [each.run for each in outcomes],
-                "status": [each.status for each in outcomes],
-                "seconds": [each.seconds for each in outcomes],
-                "error": [_text(each.error) for each in outcomes],
-                "traceback": [_text(each.traceback) for each in outcomes],
+                "run": [outcome.run for outcome in outcomes],
+                "status": [outcome.status for outcome in outcomes],
+                "seconds": [outcome.seconds for outcome in outcomes],
+                "error": [_text(outcome.error) for outcome in outcomes],
+                "traceback": [_text(outcome.traceback) for outcome in outcomes],
             },
             "outcomes": _columns([_build_row(outcome.record) for outcome in outcomes]),
             "steps": _lay_out(_collect_steps(records), buffers),
@@ -124,11 +124,12 @@ class Packet:
     @classmethod
     def of_columns(cls, runs: Sequence[int], seconds: float, columns: RunColumns) -> "Packet":
         """Pack successful runs that took `seconds` each. The packet is the same as that of their records."""
-        nothing, steps = [None] * len(runs), columns.steps
+        nothing = [None] * len(runs)
+        steps = columns.steps
         layout = {
             "runs": runs,
             "lengths": [*map(len, steps.get("step", ()))],
-            "columns": [[name, each.dtype.str, None] for name, each in steps.items()],
+            "columns": [[name, column.dtype.str, None] for name, column in steps.items()],
         }
         header = {
             "runs": {
@@ -142,7 +143,7 @@ class Packet:
             "steps": layout if steps else None,
             "parties": None,
         }
-        return cls._packed(header, [each.tobytes() for each in steps.values()])
+        return cls._packed(header, [column.tobytes() for column in steps.values()])
 
     @classmethod
     def _packed(cls, header: Mapping[str, Any], buffers: Sequence[bytes]) -> "Packet":
@@ -180,7 +181,9 @@ def unpack(payload: bytes) -> Unpacked:
     """Return the content of a packet's payload. The recorded columns are read-only arrays."""
     line, _, buffers = payload.partition(b"\n")
     header = json.loads(line)
-    view, start, series = memoryview(buffers), 0, {}
+    view = memoryview(buffers)
+    start = 0
+    series = {}
     if "rows" in header:  # a journal of an earlier version
         rows = header.pop("rows")
         outcomes = _columns([row.pop("outcome") for row in rows])
@@ -204,8 +207,8 @@ def unpack(payload: bytes) -> Unpacked:
 
 def count_runs(damaged: bytes) -> int | None:
     """Return the number of runs in damaged packets; None if the beginning of the first one is damaged, too."""
-    found = _RUNS.findall(damaged)
-    return sum(each.count(b",") + 1 for each in found) if found else None
+    lists = _RUNS.findall(damaged)
+    return sum(numbers.count(b",") + 1 for numbers in lists) if lists else None
 
 
 def _build_row(record: Record | None) -> Mapping[str, Any]:
@@ -283,10 +286,10 @@ def _lay_out(frames: Sequence[tuple[int, Mapping[str, Any]]], buffers: list[byte
             )
         lengths += sizes
     layout, lists = [], []
-    for name, given in zip(
+    for name, arrays in zip(
         names, zip(*(columns.values() for _, columns in frames), strict=True), strict=True
     ):
-        parts = [*map(np.asarray, given)]
+        parts = [*map(np.asarray, arrays)]
         if {part.ndim for part in parts} != {1}:
             raise ValueError(
                 f"recorded column {name!r:.80} must have one dimension, not {max(part.ndim for part in parts)}; "
@@ -294,29 +297,29 @@ def _lay_out(frames: Sequence[tuple[int, Mapping[str, Any]]], buffers: list[byte
             )
         if len(parts) > 1 and any(part.dtype == object for part in parts):  # NaN must not become a text
             parts = [
-                np.where(np.isnan(each), np.array(None), each) if each.dtype.kind == "f" else each
-                for each in parts
+                np.where(np.isnan(part), np.array(None), part) if part.dtype.kind == "f" else part
+                for part in parts
             ]
         values = parts[0] if len(parts) == 1 else np.concatenate(parts)
         words = None
         if values.dtype.kind not in "biuf":
             cells = values.tolist()
             if _are_lists(cells):
-                cells = [_encoded(each) if isinstance(each, Listed) else None for each in cells]
+                cells = [_encoded(cell) if isinstance(cell, Listed) else None for cell in cells]
                 lists.append(name)
             values, words = _encode_texts(cells)
         elif values.dtype.kind == "f" and values.dtype.itemsize > 8:
             values = values.astype(np.float64)  # Parquet has no floats with more than 64 bits
         buffers.append(np.ascontiguousarray(values).tobytes())
         layout.append([name, values.dtype.str, words])
-    found = {"runs": [run for run, _ in frames], "lengths": lengths, "columns": layout}
-    return {**found, "lists": lists} if lists else found
+    description = {"runs": [run for run, _ in frames], "lengths": lengths, "columns": layout}
+    return {**description, "lists": lists} if lists else description
 
 
 def _are_lists(cells: Sequence[Any]) -> bool:
     """Return whether some values are lists of a Mesa model, and all others are missing."""
     return Listed in {*map(type, cells)} and all(
-        isinstance(each, Listed) or each is None or each != each for each in cells
+        isinstance(cell, Listed) or cell is None or cell != cell for cell in cells
     )
 
 
@@ -325,10 +328,10 @@ def _encode_texts(cells: Sequence[Any]) -> tuple[NDArray[Any], list[str]]:
     numbers: dict[str, int] = {}
     places = [
         -1
-        if each is None
+        if cell is None
         else numbers.setdefault(
-            str(each) if isinstance(each, _COMPLETE) else complete_text(each), len(numbers)
+            str(cell) if isinstance(cell, _COMPLETE) else complete_text(cell), len(numbers)
         )
-        for each in cells
+        for cell in cells
     ]
-    return np.array(places, dtype=np.int32), [str(_text(each)) for each in numbers]
+    return np.array(places, dtype=np.int32), [str(_text(text)) for text in numbers]

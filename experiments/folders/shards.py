@@ -119,7 +119,8 @@ def read_frame(
     """
     import pandas as pd
 
-    table, declared = read_table(folder, frame, layout, kept, columns), layout.columns[frame]
+    table = read_table(folder, frame, layout, kept, columns)
+    declared = layout.columns[frame]
     # the paths in levels change if the folder moves, and further levels can change the type of a factor's column
     has_other_labels = "results_folder" in declared or (frame == "runs" and layout.growth is not None)
     if has_other_labels and table.num_columns:
@@ -146,14 +147,14 @@ def read_frame(
     names = [name for name in names if columns is None or name in columns]
     series = {name: _series(table.column(name), declared.get(name)) for name in names}
     # Columns from several shards are new arrays, which long frames need not copy again. Others can be read-only.
-    is_new = frame == "steps" and all(each.num_chunks > 1 for each in table.columns)
-    found = pd.DataFrame(series, copy=not is_new)
+    is_new = frame == "steps" and all(column.num_chunks > 1 for column in table.columns)
+    rows = pd.DataFrame(series, copy=not is_new)
     if frame not in ("runs", "steps", "parties") or not has_llm_negotiation_columns(layout.columns["runs"]):
-        return found
+        return rows
     if frame == "runs":
-        return without_unanswered(found)
+        return without_unanswered(rows)
     finished = read_frame(folder, "runs", layout, kept).query("status == 'ok'")["run"]
-    return found[found["run"].isin(finished)].reset_index(drop=True)
+    return rows[rows["run"].isin(finished)].reset_index(drop=True)
 
 
 def read_table(
@@ -169,9 +170,9 @@ def read_table(
         kept = earlier_runs if kept is None else np.intersect1d(kept, earlier_runs)
 
     numbers = None if kept is None else pa.array(kept)
-    tables = (each for each in _tables(folder, frame, layout, numbers, columns) if each.num_columns)
+    tables = (shard for shard in _tables(folder, frame, layout, numbers, columns) if shard.num_columns)
     if numbers is not None:  # filter each shard at once, so that the other runs never fill the memory
-        tables = (each.filter(pc.is_in(each["run"], numbers)) for each in tables)
+        tables = (shard.filter(pc.is_in(shard["run"], numbers)) for shard in tables)
     table = joined(list(tables))
     if table.num_columns:
         runs = table.column("run").to_numpy()
@@ -208,7 +209,7 @@ def has_rows(folder: Path, frame: str, number: int, layout: Layout) -> bool:
     # Shards of earlier versions have no checksums. But each of their successful runs has rows of these frames.
     if frame != "steps":
         declared = layout.columns.get(frame, {}).keys() - {"run", "step"}
-        others = any(shard_file(frame, each) in names for each, names in shard_files(folder).items())
+        others = any(shard_file(frame, shard) in names for shard, names in shard_files(folder).items())
         if frame not in ("parties", "operations") or not (declared or others):
             return False
     return "ok" in _read(folder / shard_file("runs", number), ["status"])["status"].unique().to_pylist()
@@ -236,10 +237,9 @@ def _waiting(folder: Path, number: int) -> list[bytes] | None:
     runs_file = folder / shard_file("runs", number)
     if runs_file.exists():
         return None
-    found = list(read_journal(folder / journal_file(number)))
-    return (
-        None if runs_file.exists() else found
-    )  # another process may have converted the journal in the meantime
+    entries = list(read_journal(folder / journal_file(number)))
+    # another process may have converted the journal in the meantime
+    return None if runs_file.exists() else entries
 
 
 def find_undeclared_columns(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
@@ -282,11 +282,11 @@ def read_runs(folder: Path, number: int, layout: Layout) -> tuple[NDArray[np.int
 
 def runs_in(payloads: Iterable[bytes], journal: Path, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
     """Return the numbers and statuses of the runs in entries of a journal."""
-    found = [unpack(payload).runs for payload in payloads]
-    runs = np.array([run for each in found for run in each["run"]], dtype=np.int64)
+    packets = [unpack(payload).runs for payload in payloads]
+    runs = np.array([run for columns in packets for run in columns["run"]], dtype=np.int64)
     if runs.max(initial=-1) >= layout.total:
         raise _another_sweep(journal)
-    return runs, [status for each in found for status in each["status"]]
+    return runs, [status for columns in packets for status in columns["status"]]
 
 
 def _check_sweep(path: Path, layout: Layout) -> None:
@@ -310,8 +310,8 @@ def _check_sweep(path: Path, layout: Layout) -> None:
 
 def _agree(column: pa.ChunkedArray, expected: pa.Array) -> bool:
     """Return whether two columns have the same settings. Paths can differ, because files can move."""
-    texts = [each for each in (column, expected) if pa.types.is_string(each.type)]
-    if any(pc.any(pc.match_substring_regex(each, r"[/\\]")).as_py() for each in texts):
+    texts = [array for array in (column, expected) if pa.types.is_string(array.type)]
+    if any(pc.any(pc.match_substring_regex(array, r"[/\\]")).as_py() for array in texts):
         return True
     try:
         equal = pc.equal(column, expected)  # other versions of accord can have other types of numbers
@@ -330,9 +330,9 @@ def read_run_numbers_and_statuses(folder: Path, layout: Layout) -> tuple[NDArray
     runs: list[NDArray[np.int64]] = [np.zeros(0, dtype=np.int64)]
     statuses: list[str] = []
     for number in shard_numbers(folder):
-        found = read_runs(folder, number, layout)
-        runs.append(found[0])
-        statuses += found[1]
+        runs_of_shard, statuses_of_shard = read_runs(folder, number, layout)
+        runs.append(runs_of_shard)
+        statuses += statuses_of_shard
     numbers = np.concatenate(runs)
     _check_distinct(numbers, folder)
     return numbers, statuses
@@ -374,7 +374,7 @@ def _read(
             raise _build_damage_error(path)
         file = pq.ParquetFile(pa.BufferReader(content), page_checksum_verification=True, pre_buffer=False)
         if optional is not None:
-            columns = [each for each in file.schema_arrow.names if each in optional]
+            columns = [name for name in file.schema_arrow.names if name in optional]
         # if a program ends soon after Arrow has started threads, Arrow can abort it
         table = file.read(columns, use_threads=len(content) > _LARGE)
     except FileInUseError:  # the file is not damaged, so nothing may repair it
@@ -406,10 +406,8 @@ def _schema(path: Path) -> pa.Schema:
 
 
 def _build_damage_error(path: Path) -> DamageError:
-    problem, resume = (
-        "damaged" if path.exists() else "missing",
-        format_shell_command("accord", "resume", path.parent),
-    )
+    problem = "damaged" if path.exists() else "missing"
+    resume = format_shell_command("accord", "resume", path.parent)
     return DamageError(f"{path} is {problem}; {resume} repeats the runs of this shard")
 
 

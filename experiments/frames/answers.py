@@ -37,7 +37,8 @@ def build_answers_frame(
 
     if "requests" not in runs.columns or "invalid_answers" not in runs.columns:
         raise InputError("these runs have no answers, because they have no language model and no person")
-    rows, others = [], []
+    rows = []
+    differing_runs = []
     for run, status, requests in runs[["run", "status", "requests"]].itertuples(index=False):
         if status in ("timeout", "crashed") or (status == "ok" and pd.isna(requests)):
             continue
@@ -45,13 +46,14 @@ def build_answers_frame(
         # a failed run fails again, and its answers until then count
         with Usage() as usage, only_records("the frame of answers asks no server"), suppress(Exception):
             repeat()
-        rows += [{"run": run, **each} for each in usage.dialogue]
+        rows += [{"run": run, **answer} for answer in usage.dialogue]
         if pd.notna(requests) and requests != len(usage.answers):
-            others.append(run)
-    if others:
+            differing_runs.append(run)
+    if differing_runs:
         getLogger(__name__).warning(
             "the frame of answers is not that of the recorded runs for %d runs, because their repetitions used other "
             "answers; accord replay shows the reason, for example for run %d",
-            *(len(others), others[0]),
+            len(differing_runs),
+            differing_runs[0],
         )
     return pd.DataFrame(rows, columns=list(_COLUMNS)).astype(_NUMBERS)

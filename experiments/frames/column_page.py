@@ -42,6 +42,9 @@ python -m accord.experiments.frames.column_page docs
   `result.accusations` with `record=["accusations"]`.
 - `runs` also has the headline results that combine several columns, such as `deal_share`, and a column `NAME_held` for
   each property. [Analyse a sweep with pandas](pandas.md) explains them.
+- In `Market`, `Negotiation` and a `Society`, `runs` ends with `honest_change`, `traitor_change`, and the same changes
+  for each role or class. A negotiation has these only if its nodes have `roles`. A society then adds `honest_NAME`
+  to `runs` and `steps`, which is the mean of the agent reporter `NAME` without the traitors.
 - The factors of a sweep are columns of `runs`, next to `replicate`. `accord show MODEL` explains them.
 - Numbers without a unit, and texts, have the unit 1. Opinions have the unit of the initial opinions. Money and value
   have the unit of the model's prices and preferences. A round is the time that a message takes by default.
@@ -68,7 +71,7 @@ def pages() -> dict[str, str]:
         frame: {
             name: column
             for name, column in columns.items()
-            if all(each[frame].get(name) == column for each in frames.values())
+            if all(of_model[frame].get(name) == column for of_model in frames.values())
         }
         for frame, columns in first.items()
     }
@@ -79,7 +82,9 @@ def pages() -> dict[str, str]:
             f"# Columns of the model {_title(name)}\n\n[Columns](../columns.md) has those of every model.\n"
         )
         added = {
-            frame: {each: column for each, column in columns.items() if each not in shared.get(frame, ())}
+            frame: {
+                heading: column for heading, column in columns.items() if heading not in shared.get(frame, ())
+            }
             for frame, columns in own.items()
         }
         made[f"columns/{name}.md"] = [title, *_tables(added)]

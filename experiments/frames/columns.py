@@ -112,7 +112,7 @@ def schema(
     runs = {
         "run": _RUN,
         "model": MODEL,
-        **{factor: _factor(model, factor, each) for factor, each in levels.items()},
+        **{factor: _factor(model, factor, own_levels) for factor, own_levels in levels.items()},
         **({"control": _CONTROL} if controlled else {}),
         **_BEFORE,
         **_verdict(model),
@@ -151,7 +151,7 @@ def without_own_names(columns: Mapping[str, _Value], frame: str) -> Mapping[str,
 def listed(model: type[AgreementModel]) -> dict[str, dict[str, Column]]:
     """Return the columns of each frame for a list. One entry describes the steps of all properties."""
     frames = schema(model)
-    steps = {f"{each.name}_step" for each in model.properties}
+    steps = {f"{judged.name}_step" for judged in model.properties}
     runs = {name: column for name, column in frames["runs"].items() if name not in steps}
     runs["<property>_step"] = _STEP_OF
     if issubclass(model, DealingModel) and model._compares_gains:  # they are derived when the runs are read
@@ -167,7 +167,7 @@ def factor_dtype(levels: Iterable[Any]) -> str:
     >>> factor_dtype([1, 2]), factor_dtype([1, 0.5]), factor_dtype(["ring", 1]), factor_dtype([1, None])
     ('int64', 'float64', 'str', 'str')
     """
-    kinds = {type(level_to_label(each)) for each in levels}
+    kinds = {type(level_to_label(level)) for level in levels}
     for allowed, dtype in (({bool}, "bool"), ({int}, "int64"), ({int, float}, "float64")):
         if kinds and kinds <= allowed:
             return dtype
@@ -188,16 +188,16 @@ def _factor(model: type[AgreementModel], factor: str, levels: Iterable[Any]) -> 
 
 def _verdict(model: type[AgreementModel]) -> dict[str, Column]:
     columns = {
-        each.name: Column("str", "1", f"held, violated or inconclusive: {each.meaning}")
-        for each in model.properties
+        judged.name: Column("str", "1", f"held, violated or inconclusive: {judged.meaning}")
+        for judged in model.properties
     }
     steps = {
-        f"{each.name}_step": Column(
+        f"{judged.name}_step": Column(
             "Int64",
             "steps",
-            f"step at which {each.name} began to hold or was violated; missing if neither happened",
+            f"step at which {judged.name} began to hold or was violated; missing if neither happened",
         )
-        for each in model.properties
+        for judged in model.properties
     }
     return columns | steps
 

@@ -119,24 +119,24 @@ def mark_points_with_levels(
             # True equals 1 in Python, but they are different levels
             return type(part) is bool, list(part) if isinstance(part, tuple) else level_to_label(part)
 
-        known = [meaning(each) for each in design.levels[factor]]
-        found = []
+        known = [meaning(level) for level in design.levels[factor]]
+        matches = []
         texts: dict[str, list[int]] = {}
         for place, level in enumerate(design.levels[factor]):
             if isinstance(level, str):
                 texts.setdefault(level, []).append(place)
         is_level = isinstance(wanted, str) and wanted in texts
-        for each in [wanted] if is_level else expand_levels(wanted, factor, distinct=False):
+        for choice in [wanted] if is_level else expand_levels(wanted, factor, distinct=False):
             # different texts, such as "1" and "1.0", can have the same meaning
-            exact = texts.get(each) if isinstance(each, str) else None
-            if isinstance(each, type):  # the manifest has only the label of a class
-                exact = texts.get(level_to_label(each if field is None else build_part(field, each)))
-            same = exact or [place for place, level in enumerate(known) if level == meaning(each)]
-            same = same or _find_rounded_level(design.levels[factor], _read(each))
+            exact = texts.get(choice) if isinstance(choice, str) else None
+            if isinstance(choice, type):  # the manifest has only the label of a class
+                exact = texts.get(level_to_label(choice if field is None else build_part(field, choice)))
+            same = exact or [place for place, level in enumerate(known) if level == meaning(choice)]
+            same = same or _find_rounded_level(design.levels[factor], _read(choice))
             if not same:
-                raise InputError(_describe_unknown_level(factor, each, design.levels[factor]))
-            found += same
-        chosen &= np.isin(places[factor], found)
+                raise InputError(_describe_unknown_level(factor, choice, design.levels[factor]))
+            matches += same
+        chosen &= np.isin(places[factor], matches)
     return chosen
 
 

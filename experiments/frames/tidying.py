@@ -16,7 +16,7 @@ __all__ = ["tidy_runs_frame"]
 
 _PLAIN = {"Int64": "int64", "boolean": "bool"}
 """Dtypes that statsmodels does not know, and what replaces them."""
-_VERDICTS = [str(each) for each in (Status.VIOLATED, Status.INCONCLUSIVE, Status.HELD)]
+_VERDICTS = [str(status) for status in (Status.VIOLATED, Status.INCONCLUSIVE, Status.HELD)]
 
 
 def tidy_runs_frame(runs: "pd.DataFrame", levels: Mapping[str, Iterable[Any]]) -> "pd.DataFrame":
@@ -32,8 +32,8 @@ def tidy_runs_frame(runs: "pd.DataFrame", levels: Mapping[str, Iterable[Any]]) -
     """
     import pandas as pd
 
-    orders = {factor: [str(level_to_label(each)) for each in known] for factor, known in levels.items()}
-    orders |= {each: _VERDICTS for each in runs.columns if is_property(runs, each)}
+    orders = {factor: [str(level_to_label(level)) for level in known] for factor, known in levels.items()}
+    orders |= {name: _VERDICTS for name in runs.columns if is_property(runs, name)}
     columns: dict[str, Any] = {}
     for name, column in runs.items():
         values: Any = column

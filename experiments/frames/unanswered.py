@@ -20,7 +20,7 @@ _KEPT = ("ended", "nodes", "edges", *USAGE, "results_folder", "seconds", "error"
 
 def has_llm_negotiation_columns(columns: Collection[str]) -> bool:
     """Return whether the columns are those of negotiations with speakers."""
-    return all(each in columns for each in ("ended", "tables", "invalid_answers"))
+    return all(name in columns for name in ("ended", "tables", "invalid_answers"))
 
 
 def status_by_ending(row: Mapping[Any, Any]) -> str | None:
@@ -30,7 +30,7 @@ def status_by_ending(row: Mapping[Any, Any]) -> str | None:
     'invalid'
     """
     endings = str(row["ended"]).split() if has_llm_negotiation_columns(row) else ()
-    return next((each.value for each in UNANSWERED if each in endings), None)
+    return next((ending.value for ending in UNANSWERED if ending in endings), None)
 
 
 def without_unanswered(runs: "pd.DataFrame") -> "pd.DataFrame":
@@ -46,5 +46,5 @@ def without_unanswered(runs: "pd.DataFrame") -> "pd.DataFrame":
         error=runs["error"].mask(
             marked & runs["error"].isna(), "InvalidAnswers: a party gave no valid answer"
         ),
-        **{each: runs[each].mask(marked) for each in results},
+        **{name: runs[name].mask(marked) for name in results},
     )

@@ -138,10 +138,10 @@ def compare(
 def _compare_results(first: Result | Path | str, second: Result | Path | str) -> "pd.DataFrame":
     import pandas as pd
 
-    folders = [each.folder if isinstance(each, Result) else Path(each) for each in (first, second)]
+    folders = [source.folder if isinstance(source, Result) else Path(source) for source in (first, second)]
     if any(map(is_question, folders)):
         return _compare_questions(folders)
-    results = [each if isinstance(each, Result) else Result.open(each) for each in (first, second)]
+    results = [source if isinstance(source, Result) else Result.open(source) for source in (first, second)]
     _check(results)
     runs = _shared_runs(results)
     named = {name for result in results for name in result.manifest.get("parts", {})}
@@ -149,7 +149,7 @@ def _compare_results(first: Result | Path | str, second: Result | Path | str) ->
         field: [distinct_levels(result, field, named) for result in results]
         for field in compared_settings(results)
     }
-    numbers = {field: level_numbers(*each) for field, each in known.items()}
+    numbers = {field: level_numbers(*levels) for field, levels in known.items()}
     # parameters with one level in each result, if these levels differ, and the seed
     apart = {
         field: [level_to_label(levels[0]) for levels, _ in known[field]]
@@ -162,7 +162,7 @@ def _compare_results(first: Result | Path | str, second: Result | Path | str) ->
 
     # equal settings have the same number in both frames
     keys = pd.DataFrame(
-        {field: np.concatenate(each) for field, each in numbers.items() if field not in apart}
+        {field: np.concatenate(pair) for field, pair in numbers.items() if field not in apart}
     )
     joint = (
         keys.groupby([*keys]).ngroup().to_numpy() if len(keys.columns) else np.zeros(sum(map(len, runs)), int)
@@ -173,32 +173,34 @@ def _compare_results(first: Result | Path | str, second: Result | Path | str) ->
 
     tables = [missing_runs(runs, points, pairs)]
     for name, values in constants.items():
-        columns = [pd.Series([each] * len(frame)) for each, frame in zip(values, runs, strict=True)]
+        columns = [pd.Series([value] * len(frame)) for value, frame in zip(values, runs, strict=True)]
         tables.append(exact_differences(name, columns, runs, pairs, point))
-    factors = dict.fromkeys(each for result in results for each in result.factors)
+    factors = dict.fromkeys(factor for result in results for factor in result.factors)
     for name in dict.fromkeys([*runs[0], *runs[1]]):
         if name in _NOT_COMPARED or name in factors:
             continue
         columns = [frame.get(name, pd.Series([None] * len(frame))) for frame in runs]
         if "seed" in constants:
-            found = mean_differences(runs, name, points, [np.arange(len(each)) for each in runs])
-            differs = found["difference"].abs() > 0
+            differences = mean_differences(runs, name, points, [np.arange(len(frame)) for frame in runs])
+            differs = differences["difference"].abs() > 0
             for one, other in zip(_COUNTS[::2], _COUNTS[1::2], strict=True):
-                if one in found and other in found:  # equal means can be those of different numbers of runs
-                    differs |= (found[one] - found[other]).abs() > 0
-            tables.append(found[differs].assign(column=name, runs=0, differing=0))
+                if (
+                    one in differences and other in differences
+                ):  # equal means can be those of different numbers of runs
+                    differs |= (differences[one] - differences[other]).abs() > 0
+            tables.append(differences[differs].assign(column=name, runs=0, differing=0))
             continue
-        found = exact_differences(name, columns, runs, pairs, point)
-        if len(found):
-            found = found.join(mean_differences(runs, name, points, pairs, paired=True))
-        tables.append(found)
+        differences = exact_differences(name, columns, runs, pairs, point)
+        if len(differences):
+            differences = differences.join(mean_differences(runs, name, points, pairs, paired=True))
+        tables.append(differences)
 
-    shown = [each for each in factors if each.partition(".")[0] not in apart]
-    levels = pd.concat([with_defaults(each, shown) for each in results]).groupby(joint).first()
-    table = pd.concat([each for each in tables if len(each)] or tables[:1])
+    shown = [factor for factor in factors if factor.partition(".")[0] not in apart]
+    levels = pd.concat([with_defaults(result, shown) for result in results]).groupby(joint).first()
+    table = pd.concat([part for part in tables if len(part)] or tables[:1])
     if "is_padded" in table and table["is_padded"].any():
         record_padding()
-    counts = [each for each in _COUNTS if each in table and table[each].any()]
+    counts = [count for count in _COUNTS if count in table and table[count].any()]
     table = table.reindex(columns=[*_COLUMNS, *counts])
     table[counts] = table[counts].fillna(0).astype(int)
     levels = levels.rename(
@@ -217,7 +219,7 @@ def _shared_runs(results: Sequence[Result]) -> list["pd.DataFrame"]:
     kind = find_known_model(results[0].model)
     own: set[str] = set()
     if kind is not None:
-        own = {*kind.outcomes, *(each.name + end for each in kind.properties for end in ("", "_step"))}
+        own = {*kind.outcomes, *(judged.name + end for judged in kind.properties for end in ("", "_step"))}
     for frame in runs:
         own.update(list_honest_means(frame))
         if class_gains := list_class_gains(frame):
@@ -230,13 +232,13 @@ def _shared_runs(results: Sequence[Result]) -> list["pd.DataFrame"]:
     getLogger(__name__).warning("only one result has %s, so these columns are not compared", ", ".join(later))
 
     def shared(names: str) -> str:
-        return " ".join(each for each in names.split() if each not in later)
+        return " ".join(name for name in names.split() if name not in later)
 
     return [
-        each.drop(columns=later, errors="ignore").assign(
-            vacuous=each["vacuous"].map(shared, na_action="ignore")
+        frame.drop(columns=later, errors="ignore").assign(
+            vacuous=frame["vacuous"].map(shared, na_action="ignore")
         )
-        for each in runs
+        for frame in runs
     ]
 
 
@@ -253,7 +255,7 @@ def _compare_questions(folders: Sequence[Path]) -> "pd.DataFrame":
             )
         check_question(folder)
     results = [{name: Result.open(folder / name) for name in sweeps_in(folder)} for folder in folders]
-    firsts = [next(iter(each.values())) for each in results]
+    firsts = [next(iter(sweeps.values())) for sweeps in results]
     _check_model(firsts)
     one, other = (
         _portable(first, read_search_file(folder / QUESTION))
@@ -273,7 +275,9 @@ def _compare_questions(folders: Sequence[Path]) -> "pd.DataFrame":
     tables = []
     for names in _same_rounds(*results):
         pair = [
-            each[name] for each, name in zip(results, names, strict=True) if name and len(each[name].runs)
+            sweeps[name]
+            for sweeps, name in zip(results, names, strict=True)
+            if name and len(sweeps[name].runs)
         ]
         if len(pair) == 2:
             tables.append(_compare_results(*pair).assign(**{SUBFOLDER: " | ".join(dict.fromkeys(names))}))
@@ -287,10 +291,10 @@ def _compare_questions(folders: Sequence[Path]) -> "pd.DataFrame":
             f"{folders[0]} has no finished runs; compute them with the call that made this folder"
         )
     # columns without values would change the types of the others
-    filled = [each.dropna(axis=1, how="all") for each in (pd.DataFrame(rows), *tables) if len(each)]
+    filled = [part.dropna(axis=1, how="all") for part in (pd.DataFrame(rows), *tables) if len(part)]
     table = pd.concat(filled, ignore_index=True) if filled else pd.DataFrame()
-    counted = [each for each in _COUNTS if each in table]
-    factors = [each for each in table if each not in (SUBFOLDER, *_COLUMNS, *counted)]
+    counted = [count for count in _COUNTS if count in table]
+    factors = [name for name in table if name not in (SUBFOLDER, *_COLUMNS, *counted)]
     table = table.reindex(columns=[SUBFOLDER, *factors, *_COLUMNS, *counted])
     table[counted] = table[counted].fillna(0).astype(int)
     return table.astype({"run_a": "Int64", "run_b": "Int64"})
@@ -303,10 +307,12 @@ def _same_rounds(one: Collection[str], other: Collection[str]) -> list[tuple[str
     """
     pairs = [(name, name) for name in one if name in other]
     left = [name for name in other if name not in one]
-    for name in (each for each in one if each not in other):
+    for name in one:
+        if name in other:
+            continue
         stage = name.partition("-")[0]
-        partner = next((each for each in left if each.partition("-")[0] == stage), "")
-        left = [each for each in left if each != partner]
+        partner = next((candidate for candidate in left if candidate.partition("-")[0] == stage), "")
+        left = [candidate for candidate in left if candidate != partner]
         pairs.append((name, partner))
     return sorted([*pairs, *(("", name) for name in left)], key=lambda pair: pair[0] or pair[1])
 
@@ -320,16 +326,16 @@ def _portable(result: Result, settings: Any) -> Any:
 
 def _check(results: Sequence[Result]) -> None:
     _check_model(results)
-    for each in results:
-        if each.runs.empty:
+    for result in results:
+        if result.runs.empty:
             raise InputError(
-                f"{each.folder} has no finished runs; "
-                f"compute them with {format_shell_command('accord', 'resume', each.folder)}"
+                f"{result.folder} has no finished runs; "
+                f"compute them with {format_shell_command('accord', 'resume', result.folder)}"
             )
 
 
 def _check_model(results: Sequence[Result]) -> None:
-    one, other = (each.manifest["identity"]["model"] for each in results)
+    one, other = (result.manifest["identity"]["model"] for result in results)
     if one != other:
         raise InputError(
             f"{results[0].folder} has runs of the model {one}, and {results[1].folder} has runs of {other}; compare "

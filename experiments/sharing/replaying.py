@@ -53,7 +53,7 @@ def replay_and_compare_run(
     """
     before, after = describe_differing_versions([then, now])
 
-    def compare(found: Mapping[str, Any], model: AgreementModel | None = None) -> bool:
+    def compare(repeated: Mapping[str, Any], model: AgreementModel | None = None) -> bool:
         """Compare the run with its record, and return whether it ended as recorded."""
         row = recorded()
         if "status" in row and status_by_ending(row):  # the model ends normally, and `ended` is compared
@@ -61,11 +61,17 @@ def replay_and_compare_run(
         if model is not None and model.has_names:
             row = {
                 **row,
-                **{each: _name_parties(row[each], found[each], model) for each in PARTIES if each in row},
+                **{
+                    column: _name_parties(row[column], repeated[column], model)
+                    for column in PARTIES
+                    if column in row
+                },
             }
         if before != after:
-            row, found = _known_to_both(row, found, model)
-        differing = [each for each in found if each in row and not _same(row[each], found[each])]
+            row, repeated = _known_to_both(row, repeated, model)
+        differing = [
+            column for column in repeated if column in row and not _same(row[column], repeated[column])
+        ]
         if "status" in differing:  # a different status causes all other differences
             differing = ["status"]
         columns = f"these columns differ: {', '.join(differing)}"
@@ -132,31 +138,35 @@ def _row(model: AgreementModel) -> dict[str, Any]:
 
 
 def _known_to_both(
-    row: Mapping[str, Any], found: Mapping[str, Any], model: AgreementModel | None
+    row: Mapping[str, Any], repeated: Mapping[str, Any], model: AgreementModel | None
 ) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
     """Return a recorded and a repeated run without the columns and properties that a later version has added.
 
     If that version has added runs, the old ones have None in its new columns. Missing decimals are NaN.
     """
-    never_none = {name for name, each in found.items() if isinstance(each, float)}
+    never_none = {name for name, value in repeated.items() if isinstance(value, float)}
     never_none.add(CLASSES_COLUMN)
-    if model is not None and "vacuous" in row and "vacuous" in found:
-        new = {each.name for each in model.properties if row.get(each.name) is None}
+    if model is not None and "vacuous" in row and "vacuous" in repeated:
+        new = {judged.name for judged in model.properties if row.get(judged.name) is None}
         never_none |= new | {
             name for name, column in model.outcomes.items() if new and column.dtype == "int64"
         }
-        found = {**found, "vacuous": " ".join(each for each in found["vacuous"].split() if each not in new)}
-    return {name: each for name, each in row.items() if each is not None or name not in never_none}, found
+        repeated = {
+            **repeated,
+            "vacuous": " ".join(name for name in repeated["vacuous"].split() if name not in new),
+        }
+    known = {name: value for name, value in row.items() if value is not None or name not in never_none}
+    return known, repeated
 
 
-def _name_parties(recorded: Any, found: Any, model: AgreementModel) -> Any:
+def _name_parties(recorded: Any, repeated: Any, model: AgreementModel) -> Any:
     """Return a list of parties with their names. Earlier versions recorded their node ids."""
     assert has_network(model)
     assert model.network.labels is not None
     nodes = {str(node): node for node in range(len(model.network.labels))}
     # the column `witnesses` has a list for each property, as in "agreement: 3 5; soundness: 2"
-    lists = [each.rpartition(": ") for each in str(recorded).split("; ")]
-    if recorded == found or not nodes.keys() >= {word for *_, ids in lists for word in ids.split()}:
+    lists = [listed.rpartition(": ") for listed in str(recorded).split("; ")]
+    if recorded == repeated or not nodes.keys() >= {word for *_, ids in lists for word in ids.split()}:
         return recorded
     return "; ".join(
         name + colon + model.format_party_names(nodes[word] for word in ids.split())
@@ -168,28 +178,28 @@ def _describe_failure(error: BaseException) -> dict[str, Any]:
     return {"status": status_of(error), "error": one_line(error)}
 
 
-def _same(recorded: Any, found: Any) -> bool:
+def _same(recorded: Any, repeated: Any) -> bool:
     """Return whether a value equals the recorded value. Columns with mixed types are recorded as text.
 
     Floats may differ by rounding, because the last bit of a function such as the sine depends on the system. Integers
     and words must be equal.
     """
-    missing = [each is None or each != each for each in (recorded, found)]
+    missing = [value is None or value != value for value in (recorded, repeated)]
     if any(missing):
         return all(missing)
-    if isinstance(recorded, list) and isinstance(found, list):
-        return len(recorded) == len(found) and all(map(_same, recorded, found))
-    if isinstance(recorded, float) and isinstance(found, float):
-        return are_close_floats(recorded, found)
+    if isinstance(recorded, list) and isinstance(repeated, list):
+        return len(recorded) == len(repeated) and all(map(_same, recorded, repeated))
+    if isinstance(recorded, float) and isinstance(repeated, float):
+        return are_close_floats(recorded, repeated)
 
-    is_word = isinstance(found, str) and not found.startswith(("(", "[", "{"))
+    is_word = isinstance(repeated, str) and not repeated.startswith(("(", "[", "{"))
     if isinstance(recorded, str) and not is_word:
-        return _are_close_texts(recorded, str(found))
-    return is_same(recorded, found)
+        return _are_close_texts(recorded, str(repeated))
+    return is_same(recorded, repeated)
 
 
-def _are_close_texts(recorded: str, found: str) -> bool:
+def _are_close_texts(recorded: str, repeated: str) -> bool:
     """Return whether the texts of two values, such as dicts, differ at most in the rounding of their floats."""
     before = [float(number) for number in _FLOAT.findall(recorded)]
-    now = [float(number) for number in _FLOAT.findall(found)]
-    return _FLOAT.sub("0.0", recorded) == _FLOAT.sub("0.0", found) and _same(before, now)
+    now = [float(number) for number in _FLOAT.findall(repeated)]
+    return _FLOAT.sub("0.0", recorded) == _FLOAT.sub("0.0", repeated) and _same(before, now)

@@ -43,11 +43,11 @@ def build_deal_columns(
     return {
         "step": np.asarray(steps, dtype=np.int64),
         "order": np.arange(len(deals)),
-        "parties": np.array([model.format_party_names(each.parties) for each in deals], dtype=object),
+        "parties": np.array([model.format_party_names(deal.parties) for deal in deals], dtype=object),
         "outcome": (
-            np.array([each.outcome for each in deals], dtype=np.float64)
+            np.array([deal.outcome for deal in deals], dtype=np.float64)
             if outcomes is None
             else np.array(outcomes, dtype=object)
         ),
-        "ending": np.array([each.ending.value for each in deals], dtype=object),
+        "ending": np.array([deal.ending.value for deal in deals], dtype=object),
     }

@@ -42,7 +42,9 @@ class Collected:
     """
 
     def __init__(self, model: mesa.Model, simulator: Any, taken: Collection[str]) -> None:
-        self._model, self._simulator, self._taken = model, simulator, taken
+        self._model = model
+        self._simulator = simulator
+        self._taken = taken
         self._ends: list[float] = []  # the times of the start and of the end of each step
         # Mesa 3.3 does not store the times at which a model collects data, so accord notes them after each event
         self._seen: Any = None  # the latest DataCollector
@@ -170,7 +172,7 @@ class Collected:
         """Return the columns of the frame `parties`, at the first and the last moment with data, or at every moment."""
         times, numbers = self._moments()
         parts = [
-            (reporters, {numbers[time]: agents_then(each) for time, each in records.items()})
+            (reporters, {numbers[time]: agents_then(rows) for time, rows in records.items()})
             for reporters, records in self._agent_data()
         ]
         if not parts:
@@ -180,14 +182,14 @@ class Collected:
         steps: list[int] = []
         agents: list[Any] = []
         for moment in moments if every else sorted({*moments[:1], *moments[-1:]}):
-            found = [(reporters, records[moment]) for reporters, records in parts if moment in records]
-            present = dict.fromkeys(record[1] for _, records in found for record in records)
+            collected = [(reporters, records[moment]) for reporters, records in parts if moment in records]
+            present = dict.fromkeys(record[1] for _, records in collected for record in records)
             steps += [moment] * len(present)
             agents += present
             for name, column in columns.items():
                 at = {
                     record[1]: record[2 + reporters.index(name)]
-                    for reporters, records in found
+                    for reporters, records in collected
                     if name in reporters
                     for record in records
                 }
@@ -222,7 +224,9 @@ class Collected:
         named = getattr(self._model, "datacollector", None)
         if named is not None:
             return named
-        own = {name: each for name, each in vars(self._model).items() if isinstance(each, mesa.DataCollector)}
+        own = {
+            name: value for name, value in vars(self._model).items() if isinstance(value, mesa.DataCollector)
+        }
         if len({*map(id, own.values())}) > 1:
             raise InputError(
                 f"{type(self._model).__name__} has several DataCollectors: {', '.join(own)}; assign the one that "
@@ -265,7 +269,7 @@ class Collected:
         if getattr(collector, "agent_reporters", None):
             yield [*collector.agent_reporters], agents
         for kind, reporters in getattr(collector, "agenttype_reporters", {}).items():
-            yield [*reporters], {time: each[kind] for time, each in kinds.items() if kind in each}
+            yield [*reporters], {time: by_kind[kind] for time, by_kind in kinds.items() if kind in by_kind}
 
     def _step_at(self, time: float) -> int:
         """Return the step to which a time belongs."""
@@ -273,12 +277,13 @@ class Collected:
 
     def _agents_at(self, times: Mapping[int, float]) -> dict[str, dict[tuple[int, Any], Any]]:
         """Return the values of each agent reporter at some times, by the key of the time and by `unique_id`."""
-        names, found = self._names, dict[str, Any]()
+        names = self._names
+        reports: dict[str, dict[tuple[int, Any], Any]] = {}
         for reporters, records in self._agent_data():
             rows = [((key, row[1]), row) for key, time in times.items() for row in records.get(time, ())]
             for place, name in enumerate(reporters, 2):
-                found.setdefault(names[name], {}).update({at: row[place] for at, row in rows})
-        return found
+                reports.setdefault(names[name], {}).update({at: row[place] for at, row in rows})
+        return reports
 
     def _timed(self, times: Sequence[float]) -> Columns:
         """Return the column `time`. It is missing if neither the model nor a simulator has a time."""
@@ -292,7 +297,8 @@ class Collected:
 
     def _reported(self, places: Sequence[int], size: int) -> Columns:
         """Return a column for each model reporter, with its values at the given places. Later values replace others."""
-        columns, names = {}, self._names
+        columns = {}
+        names = self._names
         for name, values in _values(self._collector).items():
             if values:
                 at = dict(zip(places, values, strict=False))
@@ -318,7 +324,7 @@ def _texts(names: Collection[Any]) -> dict[Any, str]:
     """Return a different text for each name. Names can be other objects, such as the number 1 next to the text "1"."""
     texts = {name: str(name) for name in names}
     used = {name for name in names if isinstance(name, str)}
-    for name in [each for each in texts if not isinstance(each, str)]:
+    for name in [key for key in texts if not isinstance(key, str)]:
         texts[name] = choose_unused_column_names([str(name)], used, _REPORTED)[str(name)]
         used.add(texts[name])
     return texts
