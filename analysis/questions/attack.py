@@ -34,6 +34,7 @@ from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
+from ...models.deals.party_gains import CHANGES
 from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
@@ -129,7 +130,8 @@ def attack(
 
     target = Response.of(kind, response, trial)
     ranking = choose_market_ranking(target, folder) if is_market_default else target
-    is_change = ranking != target or ("_change" in target.name and target.name in list_changes(trial().runs))
+    may_be_change = target.name.startswith(tuple(CHANGES))  # a reporter can have such a name, too
+    is_change = ranking != target or (may_be_change and target.name in list_changes(trial().runs))
     space = drop_idle_conducts(
         Stages(space, seed, folder, 1, time_limit), replicates, are_named="conduct" in factors
     )

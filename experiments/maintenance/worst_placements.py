@@ -23,10 +23,9 @@ def has_gains(runs: Any) -> bool:
 
 def may_compare_placements(factors: Mapping[str, Any]) -> bool:
     """Return whether the recorded levels of the placement contain `worst`, or a class of the user."""
-    levels = [
-        level for factor in factors if factor.partition(".")[0] == "placement" for level in factors[factor]
-    ]
-    names = [
-        level.get("name") if isinstance(level, Mapping) else level for level in factors.get("placement", ())
-    ]
-    return "'worst'" in repr(levels) or any(name not in placements for name in names)
+    for level in factors.get("placement", ()):
+        name = level.get("name") if isinstance(level, Mapping) else level
+        if name not in placements:
+            return True
+    recorded = [levels for factor, levels in factors.items() if factor.partition(".")[0] == "placement"]
+    return "'worst'" in repr(recorded)

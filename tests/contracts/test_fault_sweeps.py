@@ -38,6 +38,8 @@ def build_model(name, **settings):
 def measure_harm(name, run):
     if name in HARMS:
         return HARMS[name](run)
+    if name in ("market", "negotiation"):
+        return (build_model(name, traitors=0).run().gains() - run.gains())[run.honest].sum()
     return run.harm() if hasattr(run, "harm") else -run.gains()[run.honest].sum()
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from accord import InputError, attack, compare, sweep
 from accord.experiments import Result, VersionWarning
+from accord.experiments.maintenance.worst_placements import may_compare_placements
 from pandas.testing import assert_frame_equal
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
@@ -52,6 +53,11 @@ def test_a_folder_with_the_former_worst_placement_opens_but_does_not_grow(name, 
         assert "worst-losses" in caplog.text
     with pytest.raises(InputError, match="no longer prefers the best earners"):
         run_sweep(name, 2, name)
+
+
+def test_the_recorded_levels_show_worst_without_the_code_of_the_user():
+    factors = [Result.open(name).manifest["identity"]["factors"] for name in ("worst-town", "town")]
+    assert [*map(may_compare_placements, factors)] == [True, False]
 
 
 @pytest.mark.filterwarnings("ignore:placement=worst compares the gains", "ignore:.*no effect|.*traitors=0")

@@ -162,7 +162,8 @@ def test_placements_may_look_for_the_worst() -> None:
         institution="call-auction", trader="truthful", traitors=3, placement="worst(draws=5)", conduct="bluff"
     )
     usual = market(institution="call-auction", trader="truthful", traitors=3, conduct="bluff")
-    assert worst.gains()[worst.honest].sum() <= usual.gains()[usual.honest].sum()
+    before = market(institution="call-auction", trader="truthful").gains()
+    assert (before - worst.gains())[worst.honest].sum() >= (before - usual.gains())[usual.honest].sum()
 
 
 def test_replicates_differ() -> None:

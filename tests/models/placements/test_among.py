@@ -26,8 +26,8 @@ class Firm(accord.Society):
         super().__init__(lambda node, data: Clerk if node >= 7 else mesa.Agent, **settings)
 
     def step(self):
-        for agent in self.at:
-            agent.gain = 5 if agent.node == 8 else 1
+        self.at[7].gain = 9
+        self.at[0].gain = -5 if self.at[8].is_traitor else 1
 
 
 def find_traitors(firm):
