@@ -17,12 +17,23 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution, CautionKind
+from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.values import Listed, complete_text
-from ...models.records import Record, RunColumns
+from ...models.records import HONEST_MEAN_PREFIX, Record, RunColumns
 from ..frames.columns import without_own_names
 from ..user_code.stored_files import without_folders
 
-__all__ = ["CAUTIONS_COLUMN", "Outcome", "Packet", "RunStatus", "Series", "Unpacked", "count_runs", "unpack"]
+__all__ = [
+    "CAUTIONS_COLUMN",
+    "Outcome",
+    "Packet",
+    "RunStatus",
+    "Series",
+    "Unpacked",
+    "count_runs",
+    "is_hidden_column",
+    "unpack",
+]
 
 CAUTIONS_COLUMN = "_cautions_of_accord"
 """The stored column with the cautions of each run, as JSON. It exists only if there are some, and no frame shows it."""
@@ -91,17 +102,17 @@ class Packet:
     def of(cls, outcomes: Sequence[Outcome]) -> "Packet":
         """Pack finished runs. Raises TypeError or ValueError if a record contains values that a frame cannot store."""
         buffers: list[bytes] = []
-        records = [(each.run, each.record) for each in outcomes if each.record is not None]
+        records = [(outcome.run, outcome.record) for outcome in outcomes if outcome.record is not None]
         header = {
             "runs": {
-                "run": [each.run for each in outcomes],
-                "status": [each.status for each in outcomes],
-                "seconds": [each.seconds for each in outcomes],
-                "error": [_text(each.error) for each in outcomes],
-                "traceback": [_text(each.traceback) for each in outcomes],
+                "run": [outcome.run for outcome in outcomes],
+                "status": [outcome.status for outcome in outcomes],
+                "seconds": [outcome.seconds for outcome in outcomes],
+                "error": [_text(outcome.error) for outcome in outcomes],
+                "traceback": [_text(outcome.traceback) for outcome in outcomes],
             },
             "outcomes": _columns([_build_row(outcome.record) for outcome in outcomes]),
-            "steps": _lay_out([(run, record.steps) for run, record in records], buffers),
+            "steps": _lay_out(_collect_steps(records), buffers),
             "parties": _lay_out([(run, record.parties) for run, record in records], buffers),
             **{
                 frame: _lay_out([(run, record.frames.get(frame, {})) for run, record in records], buffers)
@@ -113,11 +124,12 @@ class Packet:
     @classmethod
     def of_columns(cls, runs: Sequence[int], seconds: float, columns: RunColumns) -> "Packet":
         """Pack successful runs that took `seconds` each. The packet is the same as that of their records."""
-        nothing, steps = [None] * len(runs), columns.steps
+        nothing = [None] * len(runs)
+        steps = columns.steps
         layout = {
             "runs": runs,
             "lengths": [*map(len, steps.get("step", ()))],
-            "columns": [[name, each.dtype.str, None] for name, each in steps.items()],
+            "columns": [[name, column.dtype.str, None] for name, column in steps.items()],
         }
         header = {
             "runs": {
@@ -127,11 +139,11 @@ class Packet:
                 "error": nothing,
                 "traceback": nothing,
             },
-            "outcomes": columns.runs,
+            "outcomes": {**columns.runs, **columns.hidden},
             "steps": layout if steps else None,
             "parties": None,
         }
-        return cls._packed(header, [each.tobytes() for each in steps.values()])
+        return cls._packed(header, [column.tobytes() for column in steps.values()])
 
     @classmethod
     def _packed(cls, header: Mapping[str, Any], buffers: Sequence[bytes]) -> "Packet":
@@ -160,11 +172,18 @@ class Unpacked:
         return {name: values[place] for name, values in {**self.runs, **self.outcomes}.items()}
 
 
+def is_hidden_column(name: str) -> bool:
+    """Return whether a stored column is one that no frame shows under this name."""
+    return name in (CAUTIONS_COLUMN, GAINS_COLUMN) or name.startswith(HONEST_MEAN_PREFIX)
+
+
 def unpack(payload: bytes) -> Unpacked:
     """Return the content of a packet's payload. The recorded columns are read-only arrays."""
     line, _, buffers = payload.partition(b"\n")
     header = json.loads(line)
-    view, start, series = memoryview(buffers), 0, {}
+    view = memoryview(buffers)
+    start = 0
+    series = {}
     if "rows" in header:  # a journal of an earlier version
         rows = header.pop("rows")
         outcomes = _columns([row.pop("outcome") for row in rows])
@@ -188,19 +207,33 @@ def unpack(payload: bytes) -> Unpacked:
 
 def count_runs(damaged: bytes) -> int | None:
     """Return the number of runs in damaged packets; None if the beginning of the first one is damaged, too."""
-    found = _RUNS.findall(damaged)
-    return sum(each.count(b",") + 1 for each in found) if found else None
+    lists = _RUNS.findall(damaged)
+    return sum(numbers.count(b",") + 1 for numbers in lists) if lists else None
 
 
 def _build_row(record: Record | None) -> Mapping[str, Any]:
-    """Return the outcomes of a run together with its cautions."""
+    """Return the outcomes of a run together with its hidden values and its cautions."""
     if record is None:
         return {}
+    row = {**record.run, **record.hidden} if record.hidden else record.run
     if not record.cautions:
-        return record.run
+        return row
     cautions = [Caution.of(sentence, CautionKind.RUN) for sentence in record.cautions]
     stored = [caution.reword(without_folders(caution)).to_json() for caution in cautions]
-    return {**record.run, CAUTIONS_COLUMN: json.dumps(stored)}
+    return {**row, CAUTIONS_COLUMN: json.dumps(stored)}
+
+
+def _collect_steps(records: Sequence[tuple[int, Record]]) -> list[tuple[int, Mapping[str, Any]]]:
+    """Return the number and the columns of steps of each run. A hidden column that only other runs have is NaN."""
+    hidden_names = dict.fromkeys(name for _, record in records for name in record.hidden_steps)
+    steps = []
+    for run, record in records:
+        columns = record.steps
+        if hidden_names and columns:
+            missing = np.full(len(columns["step"]), np.nan)
+            columns = {**columns, **{name: record.hidden_steps.get(name, missing) for name in hidden_names}}
+        steps.append((run, columns))
+    return steps
 
 
 def _columns(rows: Sequence[Mapping[str, Any]]) -> dict[str, list[Any]]:
@@ -253,10 +286,10 @@ def _lay_out(frames: Sequence[tuple[int, Mapping[str, Any]]], buffers: list[byte
             )
         lengths += sizes
     layout, lists = [], []
-    for name, given in zip(
+    for name, arrays in zip(
         names, zip(*(columns.values() for _, columns in frames), strict=True), strict=True
     ):
-        parts = [*map(np.asarray, given)]
+        parts = [*map(np.asarray, arrays)]
         if {part.ndim for part in parts} != {1}:
             raise ValueError(
                 f"recorded column {name!r:.80} must have one dimension, not {max(part.ndim for part in parts)}; "
@@ -264,29 +297,29 @@ def _lay_out(frames: Sequence[tuple[int, Mapping[str, Any]]], buffers: list[byte
             )
         if len(parts) > 1 and any(part.dtype == object for part in parts):  # NaN must not become a text
             parts = [
-                np.where(np.isnan(each), np.array(None), each) if each.dtype.kind == "f" else each
-                for each in parts
+                np.where(np.isnan(part), np.array(None), part) if part.dtype.kind == "f" else part
+                for part in parts
             ]
         values = parts[0] if len(parts) == 1 else np.concatenate(parts)
         words = None
         if values.dtype.kind not in "biuf":
             cells = values.tolist()
             if _are_lists(cells):
-                cells = [_encoded(each) if isinstance(each, Listed) else None for each in cells]
+                cells = [_encoded(cell) if isinstance(cell, Listed) else None for cell in cells]
                 lists.append(name)
             values, words = _encode_texts(cells)
         elif values.dtype.kind == "f" and values.dtype.itemsize > 8:
             values = values.astype(np.float64)  # Parquet has no floats with more than 64 bits
         buffers.append(np.ascontiguousarray(values).tobytes())
         layout.append([name, values.dtype.str, words])
-    found = {"runs": [run for run, _ in frames], "lengths": lengths, "columns": layout}
-    return {**found, "lists": lists} if lists else found
+    description = {"runs": [run for run, _ in frames], "lengths": lengths, "columns": layout}
+    return {**description, "lists": lists} if lists else description
 
 
 def _are_lists(cells: Sequence[Any]) -> bool:
     """Return whether some values are lists of a Mesa model, and all others are missing."""
     return Listed in {*map(type, cells)} and all(
-        isinstance(each, Listed) or each is None or each != each for each in cells
+        isinstance(cell, Listed) or cell is None or cell != cell for cell in cells
     )
 
 
@@ -295,10 +328,10 @@ def _encode_texts(cells: Sequence[Any]) -> tuple[NDArray[Any], list[str]]:
     numbers: dict[str, int] = {}
     places = [
         -1
-        if each is None
+        if cell is None
         else numbers.setdefault(
-            str(each) if isinstance(each, _COMPLETE) else complete_text(each), len(numbers)
+            str(cell) if isinstance(cell, _COMPLETE) else complete_text(cell), len(numbers)
         )
-        for each in cells
+        for cell in cells
     ]
-    return np.array(places, dtype=np.int32), [str(_text(each)) for each in numbers]
+    return np.array(places, dtype=np.int32), [str(_text(text)) for text in numbers]
