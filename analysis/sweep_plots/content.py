@@ -1,0 +1,174 @@
+"""Content: the results that the picture of a sweep shows, and their estimates. Nothing is drawn yet."""
+
+from collections.abc import Mapping, Sequence
+from copy import copy
+from typing import Any, NamedTuple
+
+from ...core.errors import InputError, UnknownNameError
+from ...experiments.frames.outcomes import issues
+from ...experiments.frames.trade_names import add_needed_trade_names
+from ...experiments.result import Result
+from ...models.mesa_model.class_gains import list_leading_class_gains
+from ..runs.frames import require_rows_and_columns, select_finished_runs
+from ..runs.headlines import find_frame_headlines, find_headlines
+from ..runs.outcomes import list_numeric_outcomes, list_properties
+from ..runs.quantities import quantities
+from ..runs.reporter_names import find_reporters
+from ..runs.reporters import add_reporter_advice, add_reporter_means
+from ..statistics.endings import read_outcome
+from ..statistics.pairs import Pairs, pair_with_baseline
+from ..statistics.result_titles import find_result_title
+from .estimates import STEP, Estimates, by_setting, over_time
+from .factor_labels import run_labels, setting_name
+from .roles import (
+    Choice,
+    Roles,
+    assign_roles,
+    check_factors,
+    list_separated_factors,
+    list_shown_factors,
+    rename_step_factor,
+    require_one_panel,
+)
+
+__all__ = ["Picture", "list_step_columns", "name_setting", "plan_picture"]
+
+
+class Picture(NamedTuple):
+    """What a picture shows, before anything is drawn."""
+
+    result: Result  # without the runs of the baseline
+    roles: Roles
+    estimates: dict[str, Estimates]  # by the name of the result
+    baseline: str  # the setting to which differences refer; empty if the picture shows means
+    note: str  # about headline results that the runs lack
+
+
+def plan_picture(
+    original: Result,
+    given_names: Sequence[str],
+    given_choice: Choice,
+    against: Mapping[str, Any] | None,
+    *,
+    has_one_panel: bool,
+    wraps_columns: bool,
+) -> Picture:
+    """Choose the results and the roles of the factors that the user has left open, and compute the estimates."""
+    pairs = None if against is None else pair_with_baseline(original, against).drop_unpaired()
+    result = add_reporter_means(original.without_absolute_paths(), given_names)
+    baseline = "" if pairs is None else name_setting(result, pairs.factors, int(pairs.partners[0]))
+    result, choice = rename_step_factor(result, given_choice)
+    check_factors(result, choice)
+    require_rows_and_columns(select_finished_runs(result.runs), (), "plot")
+
+    shown = copy(result)
+    if pairs is not None:
+        vars(shown).update(runs=result.runs.iloc[pairs.treated])
+    factors = list_shown_factors(result, shown.runs, choice, pairs)
+    first, note = (given_names[0], "") if given_names else _choose_default_result(result, choice.x)
+    names = [first, *given_names[1:]]
+    if not (given_names or has_one_panel or wraps_columns):
+        class_gains = list_leading_class_gains(result.runs)
+        if first in class_gains:  # one class can profit from the loss of another
+            names = class_gains
+    if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
+        _require_steps(result, names)
+        choice = choice._replace(x=STEP)
+
+    roles = assign_roles(shown, choice, factors, has_one_panel=has_one_panel)
+    if has_one_panel:
+        require_one_panel(shown.runs, roles)
+    places = factors if roles.is_sample else list_separated_factors(roles)
+    estimates = {
+        name: _estimate_means(result, name, places, pairs, is_over_time=roles.x == STEP) for name in names
+    }
+    return Picture(shown, roles, estimates, baseline, note)
+
+
+def _choose_default_result(result: Result, x: str) -> tuple[str, str]:
+    """Return the first headline result that suits the horizontal axis, and the note about missing ones."""
+    names, note = find_headlines(result)
+    if x == STEP:
+        recorded = list_step_columns(result)
+        declared = find_frame_headlines(result).names  # the lead is chosen by the ends of the runs
+        names = (*(name for name in declared if name in recorded), *recorded, *declared)
+    return names[0], note.replace("`", "")
+
+
+def _estimate_means(
+    result: Result, name: str, places: Sequence[str], pairs: Pairs | None, *, is_over_time: bool
+) -> Estimates:
+    """Return the means of a result, or of its differences in some pairs."""
+    if pairs is None:
+        return over_time(result, name, places) if is_over_time else by_setting(result.runs, name, places)
+    if is_over_time:
+        estimates = over_time(result, name, places, pairs)
+    else:
+        change = pairs.subtract_partners(read_outcome(result.runs, name))
+        estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
+    title = find_result_title(name, result.runs)
+    # a difference of lower bounds is no lower bound
+    note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
+    note = note.replace("are lower bounds", "are uncertain in both directions")
+    label = f"Change: {title[:1].lower()}{title[1:]}"
+    return estimates._replace(
+        numbers=estimates.numbers.assign(is_bound=False), label=label, note=note, span=(0,)
+    )
+
+
+def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
+    """Return the levels of some factors in the run at a place, as text."""
+    return setting_name(run_labels(result, factors, [place]).iloc[0].to_dict())
+
+
+def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
+    """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
+    is_final = _has_final_value(result, y)
+    if not is_final and x not in ("", STEP):
+        raise InputError(f'{y} is recorded only over time; use x="step" and by="{x}"')
+    if is_final and not x and list(factors) == [by]:
+        raise InputError(f'{by} is the only factor with several levels; use x="{by}"')
+    has_steps = "steps" in result.manifest["plan"]["record"]
+    return x == STEP or not is_final or (not factors and y in list_step_columns(result) and has_steps)
+
+
+def _has_final_value(result: Result, y: str) -> bool:
+    """Return whether a result has one value for each run. Raise InputError if it has no values over time either."""
+    recorded = list_step_columns(result)
+    columns = add_needed_trade_names(result.runs, {y} - {*recorded}).columns
+    is_final = y in columns or y in issues([*columns]) or (y in quantities and y not in recorded)
+    if is_final or y in recorded:
+        return is_final
+    combined = [name for name, quantity in quantities.items() if quantity.fits_columns(set(columns))]
+    known = [
+        *list_properties(result),
+        *list_numeric_outcomes(result),
+        *combined,
+        *recorded,
+        *find_reporters(result),
+    ]
+    raise add_reporter_advice(UnknownNameError("column of this result", y, known), result, y)
+
+
+def _require_steps(result: Result, names: Sequence[str]) -> None:
+    """Raise InputError unless all these results were recorded over time."""
+    recorded = list_step_columns(result)
+    only_final = [name for name in names if _has_final_value(result, name) and name not in recorded]
+    if not only_final:
+        return
+    y = only_final[0]
+    column = result.columns["runs"].get(y)
+    is_reporter = y in find_reporters(result) or (column is not None and column.meaning == y)
+    advice = ""
+    if is_reporter and "trajectories" not in result.manifest["plan"]["record"]:
+        advice = '; to draw a reporter of agents over time, repeat the sweep with record=["trajectories"]'
+    raise InputError(
+        f"{y} is one number for each run; draw it against a factor, or a column over time "
+        f"({', '.join(recorded) or 'none'}){advice}"
+    )
+
+
+def list_step_columns(result: Result) -> list[str]:
+    """Return the columns of the frame of steps, and the reporters of agents, that can be drawn over time."""
+    reported = find_reporters(result) if "trajectories" in result.manifest["plan"]["record"] else {}
+    return [name for name in (*result.columns.get("steps", ()), *reported) if name not in ("run", STEP)]

@@ -1,0 +1,179 @@
+"""Roles: which factors of a sweep go on the horizontal axis, into colours and into panels, and which are combined."""
+
+from collections.abc import Mapping, Sequence
+from copy import copy
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+import pandas as pd
+
+from ...core.errors import InputError, UnknownNameError, quote_value
+from ...experiments.result import Result
+from ...models.records import choose_unused_column_names
+from ..statistics.by_factor import has_sampled_design
+from ..statistics.pairs import Pairs, list_varied_factors
+from .estimates import STEP
+
+__all__ = [
+    "FACTOR_OPTIONS",
+    "MAX_LEVELS",
+    "Choice",
+    "Roles",
+    "assign_roles",
+    "check_factors",
+    "choose_factors",
+    "list_separated_factors",
+    "list_shown_factors",
+    "rename_step_factor",
+    "require_one_panel",
+]
+
+_MAX_COLOURS = 7  # largest number of levels that different colours can show
+MAX_LEVELS = 24  # largest number of levels that have a panel each, or an entry in the legend
+FACTOR_OPTIONS = ("hue", "col", "row")
+
+
+class Choice(NamedTuple):
+    """The factors that the user has chosen for the horizontal axis, the colours and the panels. Each can be empty."""
+
+    x: str = ""
+    by: str = ""
+    col: str = ""
+    row: str = ""
+
+
+class Roles(NamedTuple):
+    """The factors on the horizontal axis, in colours and in panels, and those whose levels are combined."""
+
+    x: str
+    by: str
+    panels: list[str]
+    combined: list[str]
+    is_sample: bool
+    rows_first: bool
+
+
+def choose_factors(x: str, by: str, options: Mapping[str, Any]) -> Choice:
+    """Combine `x` and `by` with seaborn's options `hue`, `col` and `row`."""
+    chosen = {option: options.get(option) for option in FACTOR_OPTIONS}
+    for option, factor in chosen.items():
+        if not isinstance(factor, str | None):
+            raise InputError(
+                f'{option}={quote_value(factor)} must be the name of one factor, such as "traitors"'
+            )
+
+    hue, col, row = (factor or "" for factor in chosen.values())
+    if by and hue and by != hue:
+        raise InputError(
+            f"by={quote_value(by)} and hue={quote_value(hue)} both choose the colours; give only one"
+        )
+    if row and options.get("col_wrap"):
+        raise InputError("col_wrap fills several rows, so it cannot be combined with row; give only one")
+    return Choice(x, by or hue, col, row)
+
+
+def rename_step_factor(result: Result, choice: Choice) -> tuple[Result, Choice]:
+    """Give another name to a factor that is called `step`, because this name belongs to the steps of the runs."""
+    if STEP not in list_varied_factors(result):
+        return result, choice
+    names = choose_unused_column_names([STEP], {*result.runs.columns}, "_level")
+    levels = {names.get(factor, factor): given for factor, given in result.design.levels.items()}
+    renamed = copy(result)
+    vars(renamed).update(
+        runs=result.runs.rename(columns=names), _design=replace(result.design, levels=levels)
+    )
+    by, col, row = (names.get(factor, factor) for factor in (choice.by, choice.col, choice.row))
+    return renamed, Choice(choice.x, by, col, row)
+
+
+def check_factors(result: Result, choice: Choice) -> None:
+    """Raise InputError unless the factors that the user has chosen can be drawn together."""
+    for option, factor in {"by": choice.by, "col": choice.col, "row": choice.row}.items():
+        if factor and factor in (choice.x, STEP):
+            raise InputError(f"{factor} belongs on the horizontal axis; choose another factor for {option}")
+    for factor in filter(None, choice):
+        if factor not in (*list_varied_factors(result), STEP):
+            raise UnknownNameError("factor with several levels", factor, [*list_varied_factors(result), STEP])
+
+    if choice.col and choice.col == choice.row:
+        raise InputError(f"col and row are both {choice.col}; give only one")
+    for factor in filter(None, (choice.col, choice.row)):
+        if result.runs[factor].nunique() > MAX_LEVELS:
+            raise InputError(
+                f"{factor} has more than {MAX_LEVELS} levels, too many for panels; use it as x or hue"
+            )
+
+
+def list_shown_factors(result: Result, shown: pd.DataFrame, choice: Choice, pairs: Pairs | None) -> list[str]:
+    """Return the factors that the user has chosen, and those that vary among the `shown` runs."""
+    varied = list_varied_factors(result)
+    # a selection of runs can have fewer levels than its sweep
+    factors = [name for name in varied if name in choice or shown[name].nunique(dropna=False) > 1]
+    off_axis = {choice.by, choice.col, choice.row}
+    if pairs is not None and off_axis.issuperset(factors):  # the only other level is on the axis
+        compared = [name for name in varied if name not in (*off_axis, *pairs.shared)]
+        return factors + compared[:1]
+    return factors
+
+
+def assign_roles(result: Result, choice: Choice, factors: Sequence[str], *, has_one_panel: bool) -> Roles:
+    """Give a role to each factor for which the user has chosen none."""
+    runs = result.runs
+    is_sample = bool(factors) and has_sampled_design(result)
+    unchosen = [factor for factor in factors if factor not in choice]
+    x = choice.x or _choose_axis(runs, unchosen, is_sample=is_sample)
+    others = [factor for factor in unchosen if factor != x]
+
+    if is_sample:  # a level of a group must be shared by several points
+        separable = _list_with_few_levels(runs, others, min(_MAX_COLOURS, len(result.design) // 2))
+        for_colours = separable
+    else:
+        separable = _list_with_few_levels(runs, others, MAX_LEVELS)
+        for_colours = _list_with_few_levels(runs, others, _MAX_COLOURS) + _list_numeric(runs, others)
+        if has_one_panel:
+            for_colours += separable
+    by = choice.by or next(iter(for_colours), "")
+
+    unplaced = (factor for factor in separable if factor != by)
+    col = choice.col or next(unplaced, "")
+    row = choice.row or next(unplaced, "")
+    panels = list(filter(None, (col, row)))
+    combined = [factor for factor in others if factor not in (by, *panels)]
+    return Roles(x, by, panels, combined, is_sample and x != STEP, rows_first=bool(row) and not col)
+
+
+def _choose_axis(runs: pd.DataFrame, factors: Sequence[str], *, is_sample: bool) -> str:
+    """Return the first factor with numbers, or else the first one. A sample prefers numbers with many levels."""
+    numeric = _list_numeric(runs, factors)
+    if is_sample:
+        few = _list_with_few_levels(runs, numeric, _MAX_COLOURS)
+        numeric.sort(key=lambda factor: factor in few)
+    return next(iter([*numeric, *factors]), "model")
+
+
+def _list_numeric(runs: pd.DataFrame, factors: Sequence[str]) -> list[str]:
+    return [factor for factor in factors if runs[factor].dtype.kind in "iuf"]
+
+
+def _list_with_few_levels(runs: pd.DataFrame, factors: Sequence[str], most: int) -> list[str]:
+    return [factor for factor in factors if runs[factor].nunique(dropna=False) <= most]
+
+
+def list_separated_factors(roles: Roles) -> list[str]:
+    """Return the columns whose levels have separate points. Without a factor, the model is the only level."""
+    placed = dict.fromkeys([roles.x, roles.by, *roles.panels])
+    factors = [name for name in placed if name not in ("", STEP)]
+    return factors or ["model"]
+
+
+def require_one_panel(runs: pd.DataFrame, roles: Roles) -> None:
+    """Raise InputError if a factor needs panels."""
+    if not roles.panels:
+        return
+    name = roles.panels[0]
+    level = runs[name].tolist()[0]
+    chosen = f"{name}={level!r}" if name.isidentifier() else f"**{ ({name: level})!r}"
+    raise InputError(
+        f"ax is one panel, but each level of {name} needs its own; leave out ax, or choose one level first, as in "
+        f"result.select({chosen})"
+    )
