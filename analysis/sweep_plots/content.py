@@ -136,7 +136,8 @@ def _has_final_value(result: Result, y: str) -> bool:
     """Return whether a result has one value for each run. Raise InputError if it has no values over time either."""
     recorded = list_step_columns(result)
     columns = add_needed_trade_names(result.runs, {y} - {*recorded}).columns
-    is_final = y in columns or y in issues([*columns]) or (y in quantities and y not in recorded)
+    is_stored = y in columns or y in issues([*columns])
+    is_final = is_stored or (y in quantities and y not in recorded)
     if is_final or y in recorded:
         return is_final
     combined = [name for name, quantity in quantities.items() if quantity.fits_columns(set(columns))]

@@ -49,6 +49,7 @@ def draw_picture(
     width: float | None,
     options: Mapping[str, Any],
 ) -> "FacetGrid | Axes":
+    """Draw a picture on the user's Axes, or else on a new grid of panels."""
     look = _choose_look(picture, options)
     frames = {y: _tabulate_points(picture, y, look) for y in picture.estimates}
     note = " ".join(filter(None, [picture.note, *_describe_estimates(picture, look)]))
@@ -204,7 +205,8 @@ def _describe_estimates(picture: Picture, look: _Look) -> Iterator[str]:
 
 def _explain_marks(roles: Roles, estimates: Estimates, by_seaborn: bool) -> list[str]:
     """Return sentences that explain unusual marks, and name the factors that the picture does not separate."""
-    means, sentences = estimates.numbers["mean"], []
+    means = estimates.numbers["mean"]
+    sentences = []
     if (estimates.numbers.get("mean_upper", means) > means).any():
         sentences.append(
             "The marks show only the lower ends." if by_seaborn else "Broad bars show the ranges."
@@ -214,9 +216,10 @@ def _explain_marks(roles: Roles, estimates: Estimates, by_seaborn: bool) -> list
             sentences.append("They have open marks.")
         if means.isna().any():
             sentences.append("A cross on the axis marks a setting without a value.")
-        among = [each for each in estimates.numbers[means.notna()].get("among", ()) if each]
-        if len(among) > 1:  # their labels may have no room
-            sentences.append(f"One share rests on only {min(among, key=lambda text: int(text.split()[0]))}.")
+        run_counts = [text for text in estimates.numbers[means.notna()].get("among", ()) if text]
+        if len(run_counts) > 1:  # their labels may have no room
+            fewest = min(run_counts, key=lambda text: int(text.split()[0]))
+            sentences.append(f"One share rests on only {fewest}.")
     if roles.combined and roles.is_sample:
         sentences.append(f"The points of the sample also differ in {', '.join(roles.combined)}.")
     elif roles.combined:
@@ -238,7 +241,8 @@ def _draw_estimates(
     ax: "Axes", estimates: Estimates, rows: Any, look: _Look, *, is_sample: bool
 ) -> dict[str, Any]:
     """Draw some rows of the estimates, and return the mark of each group by its label."""
-    along, hue, levels = look.along, look.hue, estimates.levels
+    along, hue = look.along, look.hue
+    levels = estimates.levels
     numbers = estimates.numbers if look.has_intervals else estimates.numbers.assign(low=np.nan, high=np.nan)
     if along is None or along.is_numeric:
         x = levels[STEP if along is None else along.name].to_numpy(dtype=float)
@@ -250,11 +254,11 @@ def _draw_estimates(
     key = {}
     groups = np.zeros(len(levels)) if hue is None else hue.places(levels)
     for place, colour in enumerate(look.shades):
-        own = np.flatnonzero(is_shown & (groups == place))
-        if not len(own):
+        members = np.flatnonzero(is_shown & (groups == place))
+        if not len(members):
             continue
-        own = own[np.argsort(x[own], kind="stable")]
-        shown = (ax, x[own], numbers.iloc[own], marks.Group(colour, place, len(look.shades)))
+        members = members[np.argsort(x[members], kind="stable")]
+        shown = (ax, x[members], numbers.iloc[members], marks.Group(colour, place, len(look.shades)))
         if is_sample:
             mark = marks.dots(*shown)
         elif along is None or (along.is_numeric and len(along.levels) > _MAX_BARS and _is_plain(estimates)):

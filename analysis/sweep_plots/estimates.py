@@ -95,6 +95,7 @@ def by_setting(
     reasons = [marks.any() for kind, marks in outcome.gaps.items() if kind != "missing"]
     if outcome.values.isna().all() and not any(reasons):
         raise InputError(f"no run has a value of {name}; draw another result")
+
     groups = number_groups(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes={_NAME: outcome})
     numbers = pd.DataFrame({end: table[f"{_NAME}{suffix}"] for end, suffix in _ENDS.items()})
@@ -105,7 +106,8 @@ def by_setting(
     numbers["is_uncovered"] = _mark_uncovered_groups(runs, groups)
     if outcome.is_share:
         counts = zip(table["runs"] - count_gaps(table, _NAME, "untested"), table["runs"], strict=True)
-        numbers["among"] = [f"{some} of {every} runs" if some < every else "" for some, every in counts]
+        numbers["among"] = [f"{tested} of {total} runs" if tested < total else "" for tested, total in counts]
+
     label = find_result_title(name, runs)
     quantity = find_quantity(runs, name)
     if outcome.is_share and (quantity is None or quantity.is_share):  # a fraction can be 0 or 1 in all runs
@@ -114,10 +116,8 @@ def by_setting(
     note = f"{describe_endings(table, _NAME)} {describe_misleading_mean(runs, name)}".strip()
     span: tuple[float, ...] = ()
     if has_converged(runs, outcome):
-        span, note = (
-            (0, MAX_CONVERGED_ERROR),
-            f"All values are 0, apart from errors below {MAX_CONVERGED_ERROR:g}. {note}".strip(),
-        )
+        span = (0, MAX_CONVERGED_ERROR)
+        note = f"All values are 0, apart from errors below {MAX_CONVERGED_ERROR:g}. {note}".strip()
     elif outcome.bounds == (0, 1) and (outcome.is_share or not _is_reporter(runs, name)):
         span = (0,) if (outcome.values > 0).any() and not outcome.is_share else (0, 1)
     return Estimates(
@@ -138,8 +138,10 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         raise InputError(f"{name} contains {kind}, which have no mean; draw a column with numbers")
     if steps[name].isna().all():
         raise InputError(f"no run has a value of {name}; draw another result")
-    every = np.sort(steps[STEP].unique())
-    wanted = every[_choose_places(len(every), int(np.clip(_VALUES // len(runs), 20, _STEPS)))]
+
+    all_steps = np.sort(steps[STEP].unique())
+    max_steps = int(np.clip(_VALUES // len(runs), 20, _STEPS))
+    wanted = all_steps[_choose_places(len(all_steps), max_steps)]
     values = read_values_at_steps(steps, runs, name, wanted)
     column = _find_step_declaration(result, name)
     is_share = _reports_truth_values(result, steps, name)
@@ -164,19 +166,23 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     stopped = is_stopped(runs) if judges_termination(runs) else last.notna()
     ends = last.where(stopped).groupby(groups).max().fillna(np.inf).to_numpy(dtype=float)
     is_shown = (wanted[np.newaxis] <= ends[:, np.newaxis]).ravel()
-    numbers = pd.DataFrame(
-        {end: table[[each + suffix for each in outcomes]].to_numpy().ravel() for end, suffix in _ENDS.items()}
-    ).assign(is_bound=False, is_uncovered=np.repeat(_mark_uncovered_groups(runs, groups), len(wanted)))
+
+    numbers = pd.DataFrame()
+    for end, suffix in _ENDS.items():
+        numbers[end] = table[[key + suffix for key in outcomes]].to_numpy().ravel()
+    numbers["is_bound"] = False
+    numbers["is_uncovered"] = np.repeat(_mark_uncovered_groups(runs, groups), len(wanted))
     levels = runs.loc[~groups.duplicated(), list(factors)]
     levels = levels.iloc[np.repeat(np.arange(len(levels)), len(wanted))]
     levels = levels.assign(**{STEP: np.tile(wanted, len(table))})
+    levels = levels[is_shown].reset_index(drop=True)
+    numbers = numbers[is_shown].reset_index(drop=True)
 
     sentences = [describe_endings(table)]
-    if (last[is_cut(runs)] < every[-1]).any():
+    if (last[is_cut(runs)] < all_steps[-1]).any():
         sentences.append("A run that hit the step limit has no later values.")
-    if len(wanted) < len(every):
-        sentences.append(f"The curves have {len(wanted):,} of {len(every):,} steps.")
-    levels, numbers = (each[is_shown].reset_index(drop=True) for each in (levels, numbers))
+    if len(wanted) < len(all_steps):
+        sentences.append(f"The curves have {len(wanted):,} of {len(all_steps):,} steps.")
     note = " ".join(filter(None, sentences))
     if is_share:
         label = _label_share(heading(name))
@@ -235,4 +241,4 @@ def _choose_places(count: int, most: int) -> list[int]:
     if count <= most:
         return list(range(count))
     places = (*np.linspace(0, count - 1, most // 2), *np.geomspace(1, count - 1, most // 2))
-    return sorted({round(each) for each in places})
+    return sorted({round(place) for place in places})

@@ -15,7 +15,7 @@ from ...experiments.user_code.loading import find_known_model
 from ..labels import number
 from ..runs.spelling import find_changed_parameters
 
-__all__ = ["define_named_levels", "factor_labels", "run_labels", "setting_name"]
+__all__ = ["define_named_levels", "factor_labels", "find_level_label", "run_labels", "setting_name"]
 
 
 def factor_labels(result: Result, factor: str) -> dict[Any, str]:
@@ -32,14 +32,16 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
     """
     if factor not in result.factors:
         raise UnknownNameError("factor", factor, list(result.factors))
-    levels = [each if isinstance(each, Hashable) else str(each) for each in result.factors[factor]]
-    objects = _objects(result, factor)
+    levels = [level if isinstance(level, Hashable) else str(level) for level in result.factors[factor]]
+    objects = _build_parts(result, factor)
     also = _list_shown_parameters(result, factor, objects.values())
     texts = {level: spelled(objects[level], also) if level in objects else level for level in levels}
+
     short = {level: "none" if text is None else number(text) for level, text in texts.items()}
     short |= {level: _visible(short[level]) for level in levels if isinstance(level, str)}
     is_distinct = len({*short.values()}) == len(short)
     labels = short if is_distinct else {level: _visible(str(level)) for level in levels}
+
     names = result._levels.get_differences(factor) | result._levels.get_names(factor)
     labels = {level: names.get(str(level), label) for level, label in labels.items()}
     # the frame has only texts if the levels have different types
@@ -48,7 +50,7 @@ def factor_labels(result: Result, factor: str) -> dict[Any, str]:
 
 def define_named_levels(result: Result, factor: str) -> dict[str, str]:
     """Return what each named level of a factor stands for, by its name. Parameters with defaults are written too."""
-    objects = _objects(result, factor)
+    objects = _build_parts(result, factor)
     definitions = {}
     for level, name in result._levels.get_names(factor).items():
         if level not in objects:
@@ -66,12 +68,17 @@ def run_labels(result: Result, factors: Sequence[str], places: Sequence[int]) ->
     """Return the labels of some factors for the runs at some places. These places are the index."""
     labels = pd.DataFrame(index=list(places))
     for factor in factors:
-        known, levels = factor_labels(result, factor), result.runs[factor].iloc[list(places)]
-        labels[factor] = [
-            known.get(None, "none") if pd.isna(level) else known.get(level) or number(level)
-            for level in levels
-        ]
+        known = factor_labels(result, factor)
+        levels = result.runs[factor].iloc[list(places)]
+        labels[factor] = [find_level_label(level, known) for level in levels]
     return labels
+
+
+def find_level_label(level: Any, labels: Mapping[Any, str]) -> str:
+    """Return the label of a level from a frame, given the `factor_labels` of its factor."""
+    if pd.isna(level):
+        return labels.get(None, "none")
+    return labels.get(level) or number(level)
 
 
 def setting_name(levels: Mapping[Any, str]) -> str:
@@ -98,7 +105,7 @@ def _visible(text: str) -> str:
     return text if text and text == " ".join(text.split()) else repr(text)
 
 
-def _objects(result: Result, factor: str) -> dict[Any, Parameters]:
+def _build_parts(result: Result, factor: str) -> dict[Any, Parameters]:
     """Return the objects that the levels describe. Levels with files or code of the user remain texts."""
     kind = find_known_model(result.model)
     info = None if kind is None else kind.Scenario.model_fields.get(factor)

@@ -1,13 +1,14 @@
 """Marks: how one panel shows the estimates of one group of runs."""
 
 from collections.abc import Iterable
-from itertools import combinations
+from itertools import chain, combinations
 from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.lines import Line2D
+from matplotlib.text import Text
 from matplotlib.transforms import ScaledTranslation
 
 from ..styles.style import GREY, font_size, marker_of
@@ -56,11 +57,14 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
         "transform": ax.transData + shift if apart else ax.transData,
     }
     mark: dict[str, Any] = {"marker": marker_of(group.place), "markersize": 4 if len(x) <= 15 else 2.5}
-    mean, low, high = (numbers[each].fillna(numbers["mean"]).to_numpy() for each in ("mean", "low", "high"))
+
+    mean, low, high = (numbers[end].fillna(numbers["mean"]).to_numpy() for end in ("mean", "low", "high"))
     (line,) = ax.plot(x, mean, linestyle="-" if joined else "none", **look, **mark)
     if apart:
         ax.set_xmargin(0.09)
-    known, is_bound = ~np.isnan(mean), numbers["is_bound"].to_numpy()
+
+    known = ~np.isnan(mean)
+    is_bound = numbers["is_bound"].to_numpy()
     if numbers["low"].notna().any():
         high = np.where(is_bound, mean, high)
         bars = ax.vlines(x[known], low[known], high[known], color=group.colour, linewidth=0.8)
@@ -71,6 +75,7 @@ def points(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group, *, joined: boo
             x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look, **mark
         )
     draw_rings(ax, x, numbers, group.colour, transform=look["transform"])
+
     if "among" in numbers and len(x) <= 15:
         for at, height, text in zip(x[known], mean[known], numbers["among"][known], strict=True):
             if text:
@@ -101,17 +106,25 @@ def _annotate_share(ax: Axes, text: str, x: float, share: float, group: Group, *
 
 def drop_crowded_annotations(panels: Iterable[Axes]) -> None:
     """Remove all annotations next to the marks of a finished figure, if two of them overlap."""
-    annotations = [[each for each in ax.texts if each.get_label() == _ANNOTATION] for ax in panels]
-    several = [each for each in annotations if len(each) > 1]
-    if not several:
+    annotations = [_list_annotations(ax) for ax in panels]
+    crowded = [texts for texts in annotations if len(texts) > 1]
+    if not crowded:
         return
-    figure: Any = several[0][0].get_figure()
+
+    figure: Any = crowded[0][0].get_figure()
     figure.figure.draw_without_rendering()  # the layout determines their places
-    boxes = ([each.get_window_extent().shrunk(1, 0.8) for each in some] for some in several)
-    if any(one.overlaps(other) for some in boxes for one, other in combinations(some, 2)):
-        for some in annotations:
-            for each in some:
-                each.remove()
+    if any(map(_has_overlap, crowded)):
+        for text in chain.from_iterable(annotations):
+            text.remove()
+
+
+def _list_annotations(ax: Axes) -> list[Text]:
+    return [text for text in ax.texts if text.get_label() == _ANNOTATION]
+
+
+def _has_overlap(texts: Iterable[Text]) -> bool:
+    boxes = [text.get_window_extent().shrunk(1, 0.8) for text in texts]
+    return any(box.overlaps(other) for box, other in combinations(boxes, 2))
 
 
 def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
@@ -133,8 +146,11 @@ def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
 
 def dots(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Any:
     """Draw the mean at each point of a sample. Ranges, lower bounds and missing means are marked as in `points`."""
-    x, mean = np.asarray(x, dtype=float), numbers["mean"].to_numpy()
-    is_bound, lacks = numbers["is_bound"].to_numpy(), np.isnan(mean)
+    x = np.asarray(x, dtype=float)
+    mean = numbers["mean"].to_numpy()
+    is_bound = numbers["is_bound"].to_numpy()
+    lacks = np.isnan(mean)
+
     look: dict[str, Any] = {"s": 10, "marker": marker_of(group.place), "linewidths": 0.6, "alpha": 0.75}
     drawn = ax.scatter(x[~is_bound], mean[~is_bound], color=group.colour, **look)
     mark_range(ax, x, numbers, "mean", group.colour, linewidth=2)

@@ -13,11 +13,11 @@ from matplotlib.ticker import MaxNLocator
 
 from ...core.errors import InputError, quote_value
 from ...experiments.result import Result
-from ..labels import heading, number
+from ..labels import heading
 from ..styles.fitting import NARROWEST, fit, panels_across
 from ..styles.lettering import keep_as_text
 from ..styles.style import COLUMN, PAGE, colour_map, font_size, palette
-from .factor_labels import factor_labels
+from .factor_labels import factor_labels, find_level_label
 
 __all__ = ["GRID_OPTIONS", "RESULT", "Factor", "Panels", "colours"]
 
@@ -51,16 +51,13 @@ class Factor(NamedTuple):
         is_numeric = has_numbers and bool(np.isfinite(levels.to_numpy(dtype=float, na_value=np.nan)).all())
         known = factor_labels(result, name) if name in result.factors else {}
         by_label = {label: level for level, label in known.items()}
-        shown = levels.tolist() if order is None else [by_label.get(each, each) for each in order]
-        labels = [
-            known.get(None, "none") if pd.isna(level) else known.get(level) or number(level)
-            for level in shown
-        ]
+        shown = levels.tolist() if order is None else [by_label.get(level, level) for level in order]
+        labels = [find_level_label(level, known) for level in shown]
         return cls(name, shown, labels, is_numeric and order is None)
 
     def places(self, frame: pd.DataFrame) -> Any:
         """Return the place of each row's level; -1 if the level is not shown."""
-        names = pd.Index(["" if pd.isna(each) else each for each in self.levels], dtype=object)
+        names = pd.Index(["" if pd.isna(level) else level for level in self.levels], dtype=object)
         column = frame[self.name].astype(object)
         return names.get_indexer(pd.Index(column.where(column.notna(), ""), dtype=object))
 
@@ -71,9 +68,10 @@ class Factor(NamedTuple):
     @property
     def needed(self) -> float:
         """The width in inches that a horizontal axis needs for the names of the levels."""
-        return (
-            0 if self.is_numeric else len(self.labels) * font_size(0.06) * min(max(map(len, self.labels)), 10)
-        )
+        if self.is_numeric:
+            return 0
+        longest = max(map(len, self.labels))
+        return len(self.labels) * font_size(0.06) * min(longest, 10)
 
     def label_axis(self, ax: Axes) -> None:
         """Give a horizontal axis the scale and the ticks of the levels."""
@@ -87,27 +85,30 @@ class Factor(NamedTuple):
             ax.set_xticks(self.levels, self.labels)
             ax.set_xticks([], minor=True)
         elif ax.get_xscale() == "linear":
-            whole = all(isinstance(each, int) for each in self.levels)
+            whole = all(isinstance(level, int) for level in self.levels)
             ax.xaxis.set_major_locator(MaxNLocator("auto", integer=whole, steps=[1, 2, 5, 10]))
 
 
 def colours(hue: Factor | None, options: Mapping[str, Any]) -> list[Any]:
     """Return a different colour for each level: from the options, from the palette, or else from the colour map."""
-    given, own = options.get("palette"), palette()
+    user_palette = options.get("palette")
+    usual = palette()
     if hue is None:
-        return [options.get("color") or own[0]]
+        return [options.get("color") or usual[0]]
     count = len(hue.levels)
-    if isinstance(given, Mapping):
+    if isinstance(user_palette, Mapping):
         pairs = zip(hue.levels, hue.labels, strict=True)
-        found = [given.get(level, given.get(label)) for level, label in pairs]
-        if any(each is None for each in found):
+        shades = [user_palette.get(level, user_palette.get(label)) for level, label in pairs]
+        if any(shade is None for shade in shades):
             raise InputError(
-                f"palette={quote_value(given)} needs a colour for each of {', '.join(hue.labels)}"
+                f"palette={quote_value(user_palette)} needs a colour for each of {', '.join(hue.labels)}"
             )
-        return found
-    if given is not None:
-        return list(sns.color_palette(given, count))
-    return own[:count] if count <= len(own) else list(colormaps[colour_map()](np.linspace(0, 0.9, count)))
+        return shades
+    if user_palette is not None:
+        return list(sns.color_palette(user_palette, count))
+    if count <= len(usual):
+        return usual[:count]
+    return list(colormaps[colour_map()](np.linspace(0, 0.9, count)))
 
 
 class Panels(sns.FacetGrid):
@@ -130,31 +131,33 @@ class Panels(sns.FacetGrid):
     ) -> None:
         self._factors = list(factors)
         self._rows_first = rows_first
-        counts = [len(each.levels) for each in factors]
-        own = {name: options[name] for name in ("col_wrap", "sharex", "sharey") if name in options}
-        own |= options.get("facet_kws") or {}
+        counts = [len(factor.levels) for factor in factors]
+        layout = {name: options[name] for name in ("col_wrap", "sharex", "sharey") if name in options}
+        layout |= options.get("facet_kws") or {}
         if factors and factors[-1].name == RESULT:
-            own["sharey"] = False
+            layout["sharey"] = False
+
         roles = dict(zip(("row", "col") if rows_first else ("col", "row"), factors, strict=False))
-        orders: dict[str, Any] = {f"{role}_order": each.levels for role, each in roles.items()}
-        names: dict[str, Any] = {role: each.name for role, each in roles.items()}
-        is_narrow = (
-            bool(counts)
-            and not rows_first
-            and (counts[0] > 6 if width is None else width / counts[0] < max(NARROWEST, needed))
-        )
+        orders: dict[str, Any] = {f"{role}_order": factor.levels for role, factor in roles.items()}
+        names: dict[str, Any] = {role: factor.name for role, factor in roles.items()}
+
+        is_narrow = False
+        if counts and not rows_first:
+            is_narrow = counts[0] > 6 if width is None else width / counts[0] < max(NARROWEST, needed)
         if len(counts) > 2:
             is_narrow = True
-            own.setdefault("col_wrap", panels_across(counts[0], width or PAGE, needed))
+            layout.setdefault("col_wrap", panels_across(counts[0], width or PAGE, needed))
         if is_narrow and len(counts) > 1:  # one sequence of panels, each with all its levels in its title
             order = [levels[::-1] for levels in product(*(factor.levels for factor in reversed(factors)))]
-            given = zip(*(data[factor.name] for factor in factors), strict=True)
-            data = data.assign(panel=pd.Series(list(given), index=data.index))
-            names, orders = {"col": "panel"}, {"col_order": order}
+            panel_of_row = zip(*(data[factor.name] for factor in factors), strict=True)
+            data = data.assign(panel=pd.Series(list(panel_of_row), index=data.index))
+            names = {"col": "panel"}
+            orders = {"col_order": order}
         if is_narrow:
-            own.setdefault("col_wrap", panels_across(int(np.prod(counts)), width or PAGE, needed))
-        super().__init__(data, **names, **orders, **{"despine": False, **own})
-        across = own.get("col_wrap") or self.axes.shape[-1]
+            layout.setdefault("col_wrap", panels_across(int(np.prod(counts)), width or PAGE, needed))
+        super().__init__(data, **names, **orders, **{"despine": False, **layout})
+
+        across = layout.get("col_wrap") or self.axes.shape[-1]
         self._aspect = 1 / options.get("aspect", 1.3)
         if width is None and "height" in options:
             width = across * options["height"] / self._aspect
@@ -171,9 +174,9 @@ class Panels(sns.FacetGrid):
 
     def parts(self, frame: pd.DataFrame) -> Iterator[tuple[Axes, Any]]:
         """Yield each panel, with the marks of the rows that belong to it."""
-        places = [each.places(frame) for each in self._factors]
+        places = [factor.places(frame) for factor in self._factors]
         for ax, levels in self._levels():
-            marks = [own == level for own, level in zip(places, levels, strict=True)]
+            marks = [of_rows == level for of_rows, level in zip(places, levels, strict=True)]
             yield ax, np.all([np.ones(len(frame), dtype=bool), *marks], axis=0)
 
     def finish(self, x: str, y: str, note: str, key: Mapping[str, Any], title: str) -> None:
@@ -187,7 +190,8 @@ class Panels(sns.FacetGrid):
                 of_result.setdefault(levels[-1], []).append(ax)
         for place, axes in of_result.items():
             axes[0].set_ylabel(self._factors[-1].labels[place], visible=True)
-            limits = [ax.get_ylim() for ax in axes if ax.has_data()] or [(0, 1)]
+            filled = [ax for ax in axes if ax.has_data()]
+            limits = [ax.get_ylim() for ax in filled] or [(0, 1)]
             for ax in axes:
                 ax.set_ylim(np.min(limits), np.max(limits))
         if note:
@@ -200,7 +204,7 @@ class Panels(sns.FacetGrid):
         fit(self.figure, list(self.axes.flat), self._aspect)
 
     def _levels(self) -> Iterator[tuple[Axes, tuple[int, ...]]]:
-        shape = [len(each.levels) for each in reversed(self._factors)]
+        shape = [len(factor.levels) for factor in reversed(self._factors)]
         axes = self.axes.T if self._rows_first else self.axes
         for ax, place in zip(axes.flat, np.ndindex(*shape), strict=True):
             yield ax, place[::-1]

@@ -53,8 +53,8 @@ def draw(
     A report switches `shows_cautions` off, because it lists them above its figures.
     """
     check_place(ax, width)
-    given = [] if y is None else list_column_names([y])
-    names = [name for name in given if name]
+    requested = [] if y is None else list_column_names([y])
+    names = [name for name in requested if name]
     if len(names) > 1 and ax is not None:
         raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
     has_options = any((x, by, against, options))

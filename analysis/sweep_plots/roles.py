@@ -77,7 +77,7 @@ def rename_step_factor(result: Result, choice: Choice) -> tuple[Result, Choice]:
     if STEP not in list_varied_factors(result):
         return result, choice
     names = choose_unused_column_names([STEP], {*result.runs.columns}, "_level")
-    levels = {names.get(factor, factor): given for factor, given in result.design.levels.items()}
+    levels = {names.get(factor, factor): values for factor, values in result.design.levels.items()}
     renamed = copy(result)
     vars(renamed).update(
         runs=result.runs.rename(columns=names), _design=replace(result.design, levels=levels)
@@ -108,7 +108,8 @@ def list_shown_factors(result: Result, shown: pd.DataFrame, choice: Choice, pair
     """Return the factors that the user has chosen, and those that vary among the `shown` runs."""
     varied = list_varied_factors(result)
     # a selection of runs can have fewer levels than its sweep
-    factors = [name for name in varied if name in choice or shown[name].nunique(dropna=False) > 1]
+    constant = [name for name in varied if shown[name].nunique(dropna=False) <= 1]
+    factors = [name for name in varied if name in choice or name not in constant]
     off_axis = {choice.by, choice.col, choice.row}
     if pairs is not None and off_axis.issuperset(factors):  # the only other level is on the axis
         compared = [name for name in varied if name not in (*off_axis, *pairs.shared)]

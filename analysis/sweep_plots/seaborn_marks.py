@@ -25,9 +25,8 @@ _DODGE = 0.3  # distance between the first and the last group at one level, with
 
 def observations(runs: pd.DataFrame, y: str, estimates: Estimates) -> pd.DataFrame:
     """Return the mean of each replicate at each point. Runs of one replicate are one observation."""
-    keys = [
-        runs[each] for each in (*estimates.levels.columns.drop(STEP, errors="ignore"), "seed", "replicate")
-    ]
+    factors = estimates.levels.columns.drop(STEP, errors="ignore")
+    keys = [runs[name] for name in (*factors, "seed", "replicate")]
     means = estimates.values.groupby(keys, sort=False, dropna=False).mean()
     if STEP in estimates.levels.columns:
         return means.melt(var_name=STEP, value_name=y, ignore_index=False).reset_index().astype({STEP: float})
@@ -59,8 +58,10 @@ def _ring_means(
 
     dodge = _DODGE if kind == "point" and len(shades) > 1 else 0
     for place, offset in enumerate(np.linspace(-dodge / 2, dodge / 2, len(shades))):
-        own = points[points["group"] == place]
-        draw_rings(ax, own["x"].to_numpy(dtype=float) + offset, own, shades[place], is_curve=along is None)
+        members = points[points["group"] == place]
+        draw_rings(
+            ax, members["x"].to_numpy(dtype=float) + offset, members, shades[place], is_curve=along is None
+        )
 
 
 def _find_numbers(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
@@ -75,10 +76,10 @@ def _find_numbers(frame: pd.DataFrame, estimates: Estimates) -> pd.DataFrame:
 
 def _refuse_unknown_option(error: Exception, options: Mapping[str, Any], kind: str) -> None:
     """Raise InputError if an option caused an error. No signature lists them all, as seaborn passes them on."""
-    found = re.search(r"(?:unexpected keyword|multiple values for) argument '(\w+)'", str(error))
-    if found and found[1] in options:
+    match = re.search(r"(?:unexpected keyword|multiple values for) argument '(\w+)'", str(error))
+    if match and match[1] in options:
         raise InputError(
-            f"plot has no option {quote_value(found[1])}; use an option of seaborn.{kind}plot, or width for the size; "
+            f"plot has no option {quote_value(match[1])}; use an option of seaborn.{kind}plot, or width for the size; "
             "change the axes afterwards, as in result.plot(...).set(xscale='log', title='Prices')"
         ) from None
 
@@ -102,8 +103,8 @@ def seaborn_marks(
         mean = float(np.mean(values))  # it can exceed a bound by a rounding error
         return (min(float(low), mean), max(float(high), mean)) if np.isfinite(low) else (mean, mean)
 
-    given = dict(options)
-    kind = given.pop("kind", "line" if along is None or along.is_numeric else "point")
+    user_options = dict(options)
+    kind = user_options.pop("kind", "line" if along is None or along.is_numeric else "point")
     look: dict[str, Any] = {"x": STEP if along is None else along.name, "y": y}
     if kind in ("line", "point", "bar"):
         look["errorbar"] = interval
@@ -115,6 +116,7 @@ def seaborn_marks(
         look |= {"hue": hue.name, "hue_order": hue.labels, "palette": list(shades)}
     else:
         look["color"] = shades[0]
+
     has_names = along is not None and not (along.is_numeric and kind in ("line", "scatter"))
     labelled = frame
     for factor in filter(None, (hue, along if has_names else None)):
@@ -123,19 +125,22 @@ def seaborn_marks(
         )
     if frame.empty:
         return {}
-    is_log = "errorbar" in look and (bool(given.pop("log_scale", False)) or ax.get_yscale() == "log")
+
+    is_log = "errorbar" in look and (bool(user_options.pop("log_scale", False)) or ax.get_yscale() == "log")
     if is_log:  # on such an axis, seaborn would take the mean of the logarithms
         ax.set_yscale("linear")
     try:
-        getattr(sns, f"{kind}plot")(labelled, ax=ax, **(look | given))
+        getattr(sns, f"{kind}plot")(labelled, ax=ax, **(look | user_options))
     except (AttributeError, TypeError) as error:
-        _refuse_unknown_option(error, given, kind)
+        _refuse_unknown_option(error, user_options, kind)
         raise
     if can_draw_rings(options):
         _ring_means(ax, frame, numbers, along, hue, shades, kind)
     if is_log:
         ax.set_yscale("log")
-    if (legend := ax.get_legend()) is None:
+
+    legend = ax.get_legend()
+    if legend is None:
         return {}
     legend.remove()
     return {
