@@ -50,7 +50,7 @@ def draw_outcomes(result: Result, outcomes: Sequence[str], folder: Path) -> Iter
         if view is _OVER_TIME and outcome not in result.columns.get("steps", ()):
             continue
         # factors that the figure cannot show separately are fixed at their first level
-        selected, fixed_levels = without_pooling(result, view.x)
+        selected, fixed_levels = without_pooling(result, view.x, outcome)
         try:
             with watch_padding() as padding:
                 grid: Any = draw(selected, outcome, x=view.x, shows_cautions=False)

@@ -30,6 +30,7 @@ from .roles import (
     rename_step_factor,
     require_one_panel,
 )
+from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means
 
 __all__ = ["Picture", "list_step_columns", "name_setting", "plan_picture"]
 
@@ -40,6 +41,7 @@ class Picture(NamedTuple):
     result: Result  # without the runs of the baseline
     roles: Roles
     estimates: dict[str, Estimates]  # by the name of the result
+    worst_ends: dict[str, WorstEnd]  # of the results that show the worst attack
     baseline: str  # the setting to which differences refer; empty if the picture shows means
     note: str  # about headline results that the runs lack
 
@@ -79,10 +81,19 @@ def plan_picture(
     if has_one_panel:
         require_one_panel(shown.runs, roles)
     places = factors if roles.is_sample else list_separated_factors(roles)
-    estimates = {
-        name: _estimate_means(result, name, places, pairs, is_over_time=roles.x == STEP) for name in names
-    }
-    return Picture(shown, roles, estimates, baseline, note)
+    estimates = {}
+    worst_ends = {}
+    for name in names:
+        end = find_worst_end(result.runs, name) if roles.attacks else None
+        if end is None:
+            estimates[name] = _estimate_means(result, name, places, pairs, is_over_time=roles.x == STEP)
+            continue
+        by_attack = _estimate_means(
+            result, name, [*places, *roles.attacks], pairs, is_over_time=roles.x == STEP
+        )
+        estimates[name] = keep_worst_means(by_attack, shown.runs, roles.attacks, end)
+        worst_ends[name] = end
+    return Picture(shown, roles, estimates, worst_ends, baseline, note)
 
 
 def _choose_default_result(result: Result, x: str) -> tuple[str, str]:
@@ -137,7 +148,8 @@ def _has_final_value(result: Result, y: str) -> bool:
     recorded = list_step_columns(result)
     columns = add_needed_trade_names(result.runs, {y} - {*recorded}).columns
     is_stored = y in columns or y in issues([*columns])
-    is_final = is_stored or (y in quantities and y not in recorded)
+    is_derived = y in quantities and y not in recorded
+    is_final = is_stored or is_derived
     if is_final or y in recorded:
         return is_final
     combined = [name for name, quantity in quantities.items() if quantity.fits_columns(set(columns))]

@@ -20,6 +20,7 @@ from .estimates import STEP, Estimates
 from .panels import GRID_OPTIONS, RESULT, Factor, Panels, colours
 from .roles import FACTOR_OPTIONS, MAX_LEVELS, Roles
 from .seaborn_marks import KINDS, can_draw_rings, observations, seaborn_marks
+from .worst_attacks import WorstEnd
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -192,8 +193,12 @@ def _choose_entries(key: Mapping[str, Any], hue: Factor | None, options: Mapping
 
 def _describe_estimates(picture: Picture, look: _Look) -> Iterator[str]:
     """Yield the note on each result. If there are several results, it begins with the label."""
-    for estimates in picture.estimates.values():
-        sentences = [estimates.note, *_explain_marks(picture.roles, estimates, bool(look.seaborn_options))]
+    for name, estimates in picture.estimates.items():
+        sentences = [
+            estimates.note,
+            *_explain_marks(picture.roles, estimates, bool(look.seaborn_options)),
+            *_describe_combined_factors(picture.roles, picture.worst_ends.get(name)),
+        ]
         is_uncovered = estimates.numbers["is_uncovered"]
         if is_uncovered.any() and not can_draw_rings(look.seaborn_options):
             sentences.append(
@@ -204,7 +209,7 @@ def _describe_estimates(picture: Picture, look: _Look) -> Iterator[str]:
 
 
 def _explain_marks(roles: Roles, estimates: Estimates, by_seaborn: bool) -> list[str]:
-    """Return sentences that explain unusual marks, and name the factors that the picture does not separate."""
+    """Return sentences that explain unusual marks."""
     means = estimates.numbers["mean"]
     sentences = []
     if (estimates.numbers.get("mean_upper", means) > means).any():
@@ -220,11 +225,20 @@ def _explain_marks(roles: Roles, estimates: Estimates, by_seaborn: bool) -> list
         if len(run_counts) > 1:  # their labels may have no room
             fewest = min(run_counts, key=lambda text: int(text.split()[0]))
             sentences.append(f"One share rests on only {fewest}.")
-    if roles.combined and roles.is_sample:
-        sentences.append(f"The points of the sample also differ in {', '.join(roles.combined)}.")
-    elif roles.combined:
-        sentences.append(f"Means over all levels of {', '.join(roles.combined)}.")
     return sentences
+
+
+def _describe_combined_factors(roles: Roles, worst_end: WorstEnd | None) -> Iterator[str]:
+    """Yield sentences that name the factors that the picture does not separate."""
+    averaged = roles.combined
+    if worst_end:
+        averaged = [factor for factor in roles.combined if factor not in roles.attacks]
+        attacks = " and ".join(roles.attacks)
+        yield f"Each point shows the worst {attacks}: the {worst_end} of their means, with its interval."
+    if averaged and roles.is_sample:
+        yield f"The points of the sample also differ in {', '.join(averaged)}."
+    elif averaged:
+        yield f"Means over all levels of {', '.join(averaged)}."
 
 
 def _shows_runs(x: str, estimates: Estimates) -> bool:

@@ -26,6 +26,7 @@ from . import marks
 from .content import list_step_columns, name_setting, plan_picture
 from .drawing import draw_picture
 from .roles import Choice, assign_roles, choose_factors
+from .worst_attacks import find_worst_end
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -118,13 +119,17 @@ def _may_name_figure_or_factor(result: Result, names: Sequence[str]) -> bool:
     return names[0] not in stored - {*result.design.levels}
 
 
-def without_pooling(result: Result, x: str = "") -> tuple[Result, str]:
-    """Return the runs with the first level of each factor that a picture would combine, and these levels."""
+def without_pooling(result: Result, x: str = "", y: str = "") -> tuple[Result, str]:
+    """Return the runs with the first level of each factor that a picture of `y` would average, and these levels."""
     runs = result.runs
     factors = [name for name in list_varied_factors(result) if runs[name].nunique(dropna=False) > 1]
     roles = assign_roles(result, Choice(x), factors, has_one_panel=False)
-    separate = number_groups(runs, [name for name in factors if name not in roles.combined])
+    averaged = roles.combined
+    if y and find_worst_end(runs, y):
+        averaged = [name for name in roles.combined if name not in roles.attacks]
+
+    separate = number_groups(runs, [name for name in factors if name not in averaged])
     if has_sampled_design(result) or separate.equals(number_groups(runs, factors)):
         return result, ""
-    first = runs["run"][number_groups(runs, roles.combined) == 0]
-    return result.only(first), name_setting(result, roles.combined, 0)
+    first = runs["run"][number_groups(runs, averaged) == 0]
+    return result.only(first), name_setting(result, averaged, 0)

@@ -13,6 +13,7 @@ from ...models.records import choose_unused_column_names
 from ..statistics.by_factor import has_sampled_design
 from ..statistics.pairs import Pairs, list_varied_factors
 from .estimates import STEP
+from .worst_attacks import list_attack_factors
 
 __all__ = [
     "FACTOR_OPTIONS",
@@ -43,7 +44,10 @@ class Choice(NamedTuple):
 
 
 class Roles(NamedTuple):
-    """The factors on the horizontal axis, in colours and in panels, and those whose levels are combined."""
+    """The factors on the horizontal axis, in colours and in panels, and those whose levels are combined.
+
+    `attacks` are those of the combined factors that have the standard attacks or placements.
+    """
 
     x: str
     by: str
@@ -51,6 +55,7 @@ class Roles(NamedTuple):
     combined: list[str]
     is_sample: bool
     rows_first: bool
+    attacks: Sequence[str] = ()
 
 
 def choose_factors(x: str, by: str, options: Mapping[str, Any]) -> Choice:
@@ -108,8 +113,9 @@ def list_shown_factors(result: Result, shown: pd.DataFrame, choice: Choice, pair
     """Return the factors that the user has chosen, and those that vary among the `shown` runs."""
     varied = list_varied_factors(result)
     # a selection of runs can have fewer levels than its sweep
-    constant = [name for name in varied if shown[name].nunique(dropna=False) <= 1]
-    factors = [name for name in varied if name in choice or name not in constant]
+    constant = {name for name in varied if shown[name].nunique(dropna=False) <= 1}
+    hidden = constant - set(choice)
+    factors = [name for name in varied if name not in hidden]
     off_axis = {choice.by, choice.col, choice.row}
     if pairs is not None and off_axis.issuperset(factors):  # the only other level is on the axis
         compared = [name for name in varied if name not in (*off_axis, *pairs.shared)]
@@ -118,7 +124,24 @@ def list_shown_factors(result: Result, shown: pd.DataFrame, choice: Choice, pair
 
 
 def assign_roles(result: Result, choice: Choice, factors: Sequence[str], *, has_one_panel: bool) -> Roles:
-    """Give a role to each factor for which the user has chosen none."""
+    """Give a role to each factor for which the user has chosen none.
+
+    If the picture has no room for all factors, the standard attacks and placements are the first to be combined.
+    """
+    roles = _place_factors(result, choice, factors, has_one_panel=has_one_panel)
+    if not roles.combined or has_sampled_design(result):
+        return roles
+
+    attacks = list_attack_factors(result.runs, [factor for factor in factors if factor not in choice])
+    others = [factor for factor in factors if factor not in attacks]
+    without_attacks = _place_factors(result, choice, others, has_one_panel=has_one_panel)
+    if without_attacks.combined == roles.combined:  # these factors have too many levels for any role
+        return roles
+    return without_attacks._replace(combined=[*attacks, *without_attacks.combined], attacks=attacks)
+
+
+def _place_factors(result: Result, choice: Choice, factors: Sequence[str], *, has_one_panel: bool) -> Roles:
+    """Fill the axis, the colours and the panels in this order, and combine the remaining factors."""
     runs = result.runs
     is_sample = bool(factors) and has_sampled_design(result)
     unchosen = [factor for factor in factors if factor not in choice]

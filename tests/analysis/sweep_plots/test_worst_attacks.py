@@ -1,0 +1,75 @@
+"""A picture without room for all factors shows the worst of the standard attacks and placements."""
+
+import accord
+import pandas as pd
+import pytest
+from accord.analysis.sweep_plots.content import plan_picture
+from accord.analysis.sweep_plots.estimates import Estimates
+from accord.analysis.sweep_plots.picture import without_pooling
+from accord.analysis.sweep_plots.roles import Choice
+from accord.analysis.sweep_plots.worst_attacks import find_worst_end, keep_worst_means
+
+SHOWN = ["traitors", "network", "mechanism"]
+
+
+@pytest.fixture(scope="module")
+def attacked():
+    factors = {
+        "traitors": [1, 3],
+        "network": ["ring(n=9)", "complete(n=9)"],
+        "conduct": ["silent", "forging"],
+        "placement": ["random", "witnesses"],
+        "mechanism": ["quorum", "merkle"],
+    }
+    return accord.sweep("price-ledger", factors, replicates=3, seed=1, workers=1)
+
+
+def plan(result, name, **chosen):
+    return plan_picture(result, [name], Choice(**chosen), None, has_one_panel=False, wraps_columns=False)
+
+
+@pytest.mark.parametrize(("name", "choose"), [("true_share", "idxmin"), ("false_share", "idxmax")])
+def test_each_point_is_the_worst_row_of_the_summary(attacked, name, choose):
+    table = pd.DataFrame(attacked.summary(name))
+    worst = table.loc[table.groupby(SHOWN, sort=False)[name].agg(choose)]
+    estimates = plan(attacked, name).estimates[name]
+    assert estimates.levels.to_numpy().tolist() == worst[SHOWN].to_numpy().tolist()
+    expected = worst[[name, f"{name}_low", f"{name}_high"]].to_numpy()
+    assert estimates.numbers[["mean", "low", "high"]].to_numpy() == pytest.approx(expected)
+    assert len(worst.drop_duplicates(["conduct", "placement"])) > 1
+
+
+def test_the_figure_names_the_worst_attack_and_seaborn_draws_its_runs(attacked):
+    grid = attacked.plot(kind="line")
+    assert "worst conduct and placement: the lowest" in grid.figure.get_suptitle()
+    assert [ax.get_title() for ax in grid.axes.flat] == ["mechanism = quorum", "mechanism = merkle"]
+    means = attacked.runs.groupby([*SHOWN, "conduct", "placement"])["true_share"].mean()
+    worst = means.groupby(SHOWN).min()[:, "ring(n=9)", "quorum"]
+    assert grid.axes[0, 0].lines[0].get_ydata() == pytest.approx(worst.to_numpy())
+
+
+def test_a_result_without_a_direction_is_averaged(attacked):
+    picture = plan(attacked, "messages")
+    means = attacked.runs.groupby(SHOWN, sort=False)["messages"].mean()
+    assert picture.estimates["messages"].numbers["mean"].tolist() == pytest.approx(means.tolist())
+    assert not picture.worst_ends
+    assert find_worst_end(pd.DataFrame({"model": ["mine.py:Town"], "efficiency": 1.0}), "efficiency") is None
+
+
+def test_attacks_stay_apart_if_they_are_chosen_or_have_room(attacked):
+    assert plan(attacked, "true_share", by="conduct").roles.combined == ["placement"]
+    assert plan(attacked.select(mechanism="quorum"), "true_share").roles.combined == []
+
+
+def test_a_report_fixes_the_attack_only_if_it_cannot_show_the_worst(attacked):
+    assert without_pooling(attacked, y="true_share") == (attacked, "")
+    assert without_pooling(attacked, y="messages")[1] == "conduct = silent, placement = random"
+
+
+def test_each_step_of_a_curve_has_its_own_worst_attack():
+    runs = pd.DataFrame({"model": "averaging", "conduct": ["silent", "extreme"]})
+    levels = runs.loc[[0, 0, 1, 1]].assign(step=[0, 5, 0, 5]).reset_index(drop=True)
+    values = pd.DataFrame({0: [3.0, 2.0], 5: [1.0, 4.0]})
+    curves = Estimates(levels, pd.DataFrame({"mean": [3.0, 1.0, 2.0, 4.0]}), values, "", "")
+    worst = keep_worst_means(curves, runs, ["conduct"], "highest")
+    assert worst.numbers["mean"].tolist() == worst.values.mean().tolist() == [3, 4]
