@@ -13,6 +13,7 @@ from ..models.records import choose_unused_column_names, has_traitors
 from .runs.headlines import find_frame_headlines
 from .runs.level_names import name_levels
 from .runs.nodes import build_nodes_frame, has_nodes_table
+from .runs.traitor_effects import list_effect_columns
 from .statistics.carried_steps import carry_steps
 from .sweep_plots.factor_labels import factor_labels
 
@@ -102,6 +103,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     factors = factors.rename(columns=renamed)
     first = _list_headline_columns(whole)
     is_nodes = _means_computed_nodes(result, table)
+    last = list_effect_columns(runs) if table in ("runs", "steps") else []
 
     if table == "runs":
         runs = add_trade_names(runs)
@@ -114,7 +116,8 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
         factors = factors.assign(replicate=runs["replicate"]).iloc[places].set_axis(rows.index)
         first = [] if is_nodes else ["run", "step", *first]
 
-    order = dict.fromkeys(name for name in (*first, *rows.columns) if name in rows.columns)
+    names = dict.fromkeys(name for name in (*first, *rows.columns) if name in rows.columns)
+    order = sorted(names, key=lambda name: name in last and name not in first)
     simplify = _simplify_type_except_flags if is_nodes else _simplify_type
     rows = pd.DataFrame({name: simplify(rows[name]) for name in order}, copy=False)
     if table == "deals" and "outcome" in rows and not pd.api.types.is_numeric_dtype(rows["outcome"]):

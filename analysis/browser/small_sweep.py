@@ -3,7 +3,7 @@
 They are the same runs as those of the command ``accord sweep``, which the page shows.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from typing import Any, NamedTuple
 
@@ -24,11 +24,14 @@ from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares
+from ...experiments.frames.gain_changes import add_gain_changes, find_baselines
+from ...experiments.frames.honest_means import append_honest_means
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts
 from ...experiments.user_code.stored_files import renamed
+from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
 from ...models.verdict import Status
@@ -56,7 +59,7 @@ from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
 from .sweep_charts import draw_curve, draw_heat_map
-from .sweep_results import NUMBER_TYPES, list_final_results, results_of
+from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
 from .switch_values import name_networks
 
 __all__ = ["SmallSweep", "Watched", "results_of"]
@@ -147,6 +150,7 @@ class SmallSweep:
         self._runs: dict[tuple[int, ...], list[Watched]] = {}
         self._finished = 0
         self._rows: list[tuple[tuple[int, ...], dict[str, Any]]] = []  # the cell and the results of each run
+        self._hidden: list[Mapping[str, Any]] = []  # the hidden values of each run, in the order of `_rows`
         self._columns = playback.kind.outcomes
         self._types = {
             name: NUMBER_TYPES.get(column.dtype, "object") for name, column in playback.kind.outcomes.items()
@@ -194,7 +198,13 @@ class SmallSweep:
         """The results that the map can show, the most important one first. The order is final after the last run."""
         runs = self._build_frame_with_settings()
         if len(runs) == self.total:
-            return list_final_results(self._plan.model, runs, self.levels)
+            results = list_final_results(self._plan.model, runs, self.levels)
+        else:
+            results = self._list_early_results(runs)
+        return prefer_traitor_effects(results, runs, self.levels)
+
+    def _list_early_results(self, runs: pd.DataFrame) -> list[str]:
+        """Return the model's results while some runs are missing."""
         results = results_of(self._plan.model, runs)
         if not issubclass(self._plan.model, MesaModel):
             return results
@@ -259,6 +269,7 @@ class SmallSweep:
             row = {**record.run, "max_steps": model.scenario.max_steps}
             if "final_error" in model.headlines and hasattr(model.scenario, "tolerance"):
                 row["tolerance"] = model.scenario.tolerance
+            self._hidden.append(record.hidden)
             self._rows.append((cell, row))
             self._cautions[run] = record.cautions
             self._finished += 1
@@ -376,5 +387,18 @@ class SmallSweep:
             runs = convert_truth_columns(pd.DataFrame([row for _, row in finished]))
             runs = runs.astype(self._types)
             declare_shares(runs, self._columns)
-            self._latest = runs, places
+            self._latest = self._append_traitor_effects(runs, [cell for cell, _ in finished]), places
         return self._latest
+
+    def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[tuple[int, ...]]) -> pd.DataFrame:
+        """Return the runs with the changes of their gains and their honest means, as a stored sweep has them."""
+        hidden = self._hidden[: len(runs)]
+        texts = [values.get(GAINS_COLUMN) for values in hidden]
+        if any(texts):
+            settings = pd.DataFrame(cells, columns=[*self.levels]).assign(
+                seed=self._seed,
+                replicate=np.arange(len(runs)) // len(self._plan.design),
+                traitor_nodes=runs["traitor_nodes"],
+            )
+            runs = add_gain_changes(runs, texts, find_baselines(settings, texts, self.levels))
+        return append_honest_means(runs, pd.DataFrame(hidden))

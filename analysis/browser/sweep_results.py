@@ -9,8 +9,9 @@ from ...models.mesa_model.class_gains import list_class_gains, list_leading_clas
 from ...models.mesa_model.model import MesaModel
 from ..runs.headlines import find_declared_lead, find_varying_reporter
 from ..runs.quantities import quantities
+from ..runs.traitor_effects import add_honest_means, list_effect_columns, replace_gains_by_changes
 
-__all__ = ["NUMBER_TYPES", "list_final_results", "results_of"]
+__all__ = ["NUMBER_TYPES", "list_final_results", "prefer_traitor_effects", "results_of"]
 
 NUMBER_TYPES = {"bool": "boolean", "int64": "float64", "float64": "float64"}
 """For each type of a column with numbers, a type that allows missing values."""
@@ -56,10 +57,16 @@ def list_final_results(kind: type[AgreementModel], runs: pd.DataFrame, factors: 
     return sorted(results, key=lambda name: (name not in candidates, name != lead))
 
 
+def prefer_traitor_effects(results: list[str], runs: pd.DataFrame, factors: Collection[str]) -> list[str]:
+    """Return the results with the changes and honest means of a summary. The replaced gains move to the end."""
+    preferred = add_honest_means(replace_gains_by_changes(results, runs, factors), runs)
+    return list(dict.fromkeys([*preferred, *results]))
+
+
 def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:
     """Return the declared `numbers` of a Mesa model with its reporters. Gains come first unless they are all 0."""
     reported = map(str, runs.select_dtypes(["number", "bool"]) if len(runs) else ())
-    excluded = {*numbers, *_NO_RESULTS, *list_class_gains(runs)}
+    excluded = {*numbers, *_NO_RESULTS, *list_class_gains(runs), *list_effect_columns(runs)}
     reporters = [name for name in reported if name not in excluded]
     class_gains = list_leading_class_gains(runs)
     gains = [name for name in numbers if name in _GAINS]

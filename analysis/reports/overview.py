@@ -17,7 +17,7 @@ from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_means
 from ..statistics import by_factor
 from ..statistics.directions import choose_baseline
-from ..statistics.misleading_means import describe_misleading_mean
+from ..statistics.misleading_means import describe_misleading_means
 from .answer import describe_comparison
 from .baseline_advice import describe_compared_factors
 from .comparison import Comparison
@@ -78,7 +78,7 @@ def build_overview(
     if select_finished_runs(result.runs).empty:
         return Overview(FirstScreen(question="", answer=["No run has finished."]))
 
-    headlines = Headlines(tuple(columns)) if columns else _choose_headlines(result)
+    headlines = Headlines(tuple(columns)) if columns else _choose_headlines(result, against)
     # a reporter is a user's function of an agent; to compare it, the runs need a column with its mean
     result = add_reporter_means(result, headlines.names)
     outcomes = list(headlines.names[:_MAX_OUTCOMES])
@@ -129,9 +129,9 @@ def _needs_baseline(result: Result, against: Mapping[str, Any] | None) -> bool:
     return True
 
 
-def _choose_headlines(result: Result) -> Headlines:
+def _choose_headlines(result: Result, against: Mapping[str, Any] | None) -> Headlines:
     """Return the model's headline outcomes, followed by those that the user's agent reporters have recorded."""
-    headlines = find_headlines(result)
+    headlines = find_headlines(result, against)
     distinct_names = dict.fromkeys([*headlines.names, *find_reporters(result)])
     return headlines._replace(names=tuple(distinct_names))
 
@@ -139,7 +139,7 @@ def _choose_headlines(result: Result) -> Headlines:
 def _list_notes(result: Result, headlines: Headlines) -> list[str]:
     """Return what a reader must know about the runs, for example that each setting has only one."""
     notes = [headlines.note, describe_single_replicate(result), describe_equal_replicates(result)]
-    notes += [describe_misleading_mean(result.runs, name) for name in headlines.names]
+    notes += describe_misleading_means(result.runs, headlines.names)
     if len(headlines.names) > _MAX_OUTCOMES:
         notes.append(f"The report shows {_MAX_OUTCOMES} of the {len(headlines.names)} results.")
     return [note for note in notes if note]

@@ -8,14 +8,16 @@ from collections.abc import Sequence
 
 import pandas as pd
 
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
 from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.replicates import describe_single_replicate
+from ..runs.traitor_effects import explain_changes, list_main_changes
 from ..statistics.cells import format_cells
 from ..statistics.excerpts import describe_excerpt
-from ..statistics.misleading_means import describe_misleading_mean
+from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.of_result import summarise_result
 from .first_screen import describe_symbols
 from .summary_labels import label_summary
@@ -28,8 +30,7 @@ _MAX_RESULTS = 4
 def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
     """Return the table with its cells as strings, and the notes to print below it."""
     headlines = find_headlines(result)
-    chosen = _choose_results(find_frame_headlines(result).names)
-    names = list(dict.fromkeys([headlines.names[0], *chosen]))
+    names = list(dict.fromkeys([headlines.names[0], *_list_shown_results(result)]))
     table = label_summary(result, summarise_result(result, names), names)
 
     cells_by_column = format_cells(table, equal_decimals=True)  # also chooses the rows of a long table
@@ -43,10 +44,20 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         table.attrs.get("padding"),  # a sentence about intervals that were widened
         describe_excerpt(table, noun="settings"),
         *describe_symbols(table, equal_decimals=True),
-        *(describe_misleading_mean(result.runs, name) for name in names),
+        explain_changes(result.runs, names),
+        *describe_misleading_means(result.runs, names),
         headlines.note,
     ]
     return texts, " ".join(filter(None, notes))
+
+
+def _list_shown_results(result: Result) -> list[str]:
+    """Return the headlines that get a column. The changes that replace gains always do, and those of roles never."""
+    main_changes = list_main_changes(result.runs)
+    role_changes = set(list_changes(result.runs)).difference(main_changes)
+    names = tuple(name for name in find_frame_headlines(result).names if name not in role_changes)
+    chosen = {*_choose_results(names), *main_changes}
+    return [name for name in names if name in chosen]
 
 
 def _choose_results(names: tuple[str, ...]) -> Sequence[str]:

@@ -1,9 +1,9 @@
 """The layout of a printed summary: one line for each setting, and one column for each result.
 
 The cells are those of the command line, but the titles are the names that a user can type. If the table is too wide,
-only the first result keeps its interval, and then the last results are only named. Results that the user asked for
-keep their intervals, and continue in further blocks. So do differences, whose sign means little without an interval.
-Levels are never shortened.
+only the first result and the changes of the gains keep their intervals, and then the last of the others are only named.
+Results that the user asked for keep their intervals, and continue in further blocks. So do differences, whose sign
+means little without an interval. Levels are never shortened.
 """
 
 from collections.abc import Sequence
@@ -27,12 +27,19 @@ Block = dict[str, list[str]]
 
 @dataclass(frozen=True)
 class SummaryLayout:
-    """The columns of a summary's factors and results, in the printed order, and whether the user named the results."""
+    """The columns of a summary's factors and results, in the printed order, and whether the user named the results.
+
+    Like the first result, the `essential` ones never give way. The `unprinted` results are only in the DataFrame.
+    `definition` is a sentence that explains some of the results.
+    """
 
     factors: Sequence[str]
     results: Sequence[str]
     is_requested: bool
     has_differences: bool = False
+    essential: Sequence[str] = ()
+    unprinted: Sequence[str] = ()
+    definition: str = ""
 
     def build_blocks(self, rows: pd.DataFrame, width: float) -> tuple[list[Block], list[str]]:
         """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""
@@ -40,19 +47,20 @@ class SummaryLayout:
         counts = self._format_counts(rows)
         cells = _format_results(rows, self.results)
         may_shorten = not (self.is_requested or self.has_differences)
-        if may_shorten and _measure_width(settings | counts | cells) > width:
-            cells |= _format_results(rows, self.results[1:], intervals=False)
-
         lead, *others = self.results
-        blocks = [settings | counts | {lead: cells[lead]}]
+        if may_shorten and _measure_width(settings | counts | cells) > width:
+            minor = [name for name in others if name not in self.essential]
+            cells |= _format_results(rows, minor, intervals=False)
         if not self.is_requested:
             others = [name for name in others if set(cells[name]) != {_NO_VALUE}]
+
+        blocks = [settings | counts | {lead: cells[lead]}]
+        if may_shorten:
+            others = self._select_fitting_results(blocks[0], {name: cells[name] for name in others}, width)
         for name in others:
             if _measure_width(blocks[-1] | {name: cells[name]}) > width:
                 blocks.append(dict(settings))
             blocks[-1][name] = cells[name]
-        if may_shorten:
-            blocks = blocks[:1]
 
         titles = {title for block in blocks for title in block}
         shown = [name for name in self.results if name in titles]
@@ -63,11 +71,21 @@ class SummaryLayout:
             for name in ("cut", "cut_runs")
             if name in counts
         ]
-        return blocks, [_describe_means(rows, shown), *limits, *symbols, _name_hidden_results(rows, hidden)]
+        means = _describe_means(rows, shown)
+        return blocks, [means, self.definition, *limits, *symbols, _name_hidden_results(rows, hidden)]
+
+    def _select_fitting_results(self, start: Block, cells: Block, width: float) -> list[str]:
+        """Return the essential results, and as many of the first others as fit beside them and the `start`."""
+        block = start | {name: texts for name, texts in cells.items() if name in self.essential}
+        for name, texts in cells.items():
+            if _measure_width(block | {name: texts}) > width:
+                break
+            block[name] = texts
+        return [name for name in cells if name in block]
 
     def _format_counts(self, rows: pd.DataFrame) -> Block:
         """Return the columns from `runs` to the first result, such as `cut`. Leave out those that say nothing."""
-        results = _select_results(rows, [*self.results, "honest_gain"])  # the gains of classes can hide it
+        results = _select_results(rows, [*self.results, *self.unprinted])
         counts = rows.loc[:, "runs":].drop(columns=results.columns, errors="ignore")
         if not counts["failed"].any():
             del counts["failed"]

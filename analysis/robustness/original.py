@@ -123,6 +123,10 @@ class Original:
             control_point=int(self._design.find_control_points([point])[0]) if self._design.control else None,
         )
 
+    def get_levels_of_run(self, run: int) -> Mapping[str, Any]:
+        """Return the levels of any run of the sweep, even if a selection lacks it."""
+        return self._design.point(run // self.result.replicates)
+
     def list_comparisons(self) -> list[tuple[int, int]]:
         """Return the positions of each two settings that differ in one factor, or of which the first is the control."""
         points = [setting.point for setting in self.settings]

@@ -18,7 +18,9 @@ from ...experiments.user_code.origins import list_names_without_full_checksum
 from ..runs.headlines import find_headlines
 from ..runs.renamed_columns import find_meant_column
 from ..runs.reporters import add_reporter_means
+from ..runs.traitor_effects import find_pooled_gain
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
+from .baselines import plan_with_baselines
 from .changes import Variant
 from .original import Original
 from .remarks import describe_unusual_endings, list_new_cautions
@@ -60,10 +62,7 @@ def try_alternatives(
     column = _choose_column(result, column)
     counts = _count_replicates(original, replicates)
     variants = build_variants(original, own)
-    plans = [
-        original.build_plan([*variant.levels.values()], [counts[position] for position in variant.levels])
-        for variant in variants
-    ]
+    plans = [plan_with_baselines(original, column, variant.levels, counts) for variant in variants]
 
     run = partial(run_plan_quietly, workers=workers, progress=progress)
     before = _repeat_original(original, column, counts, run)
@@ -125,12 +124,12 @@ def _repeat_original(
     stored = _read_values(result, column, [setting.point for setting in settings], size)
     is_stored = np.array([np.isin(range(size), setting.runs["replicate"]) for setting in settings])
 
-    points = [setting.levels for setting in settings]
-    plan = original.build_plan(points, [1] * len(points))
+    points = {position: setting.levels for position, setting in enumerate(settings)}
+    plan = plan_with_baselines(original, column, points, [1] * len(points))
     warn_of_changed_builders(result.manifest, plan.points.builders.values())
     can_reuse_runs = is_stored.sum() == sum(counts) and _has_same_code(result, plan)
     if not can_reuse_runs:
-        plan = original.build_plan(points, counts)
+        plan = plan_with_baselines(original, column, points, counts)
     repetition = run(plan)
     repeated = _read_values(repetition, column, range(len(points)), size)
 
@@ -198,7 +197,10 @@ def _judge_variant(
 
     parameter = variant.parameter
     declared = original.model.reported_assumptions.alternatives
-    if any(alternative.parameter == parameter and column in alternative.sums for alternative in declared):
+    summed = find_pooled_gain(
+        original.result.runs, column
+    )  # a change grows with the periods, as its gain does
+    if any(alternative.parameter == parameter and summed in alternative.sums for alternative in declared):
         for position, levels in variant.levels.items():
             former = getattr(original.settings[position].scenario, parameter)
             after[position] *= former / float(levels[parameter])
@@ -263,7 +265,10 @@ def _join_values(before: _Values, after: _Values) -> Outcome:
     is_inconclusive = least < greatest
 
     joined = before.outcome._replace(
-        values=least.mask(is_inconclusive), gaps={"inconclusive": is_inconclusive}, possible=(least, greatest)
+        values=least.mask(is_inconclusive),
+        gaps={"inconclusive": is_inconclusive},
+        possible=(least, greatest),
+        unchanged=None,
     )
 
     if case := before.outcome.special_case:

@@ -7,22 +7,27 @@ from several columns. If the runs lack it, the next headline takes its place.
 
 The *lead* is the headline that answers the question of a particular sweep, such as the revenue of an auction. Readers
 see it first, but it keeps its place among the columns of a DataFrame.
+
+In a sweep with traitors, `traitor_effects` has further results that readers see in place of a headline or before it.
 """
 
-from collections.abc import Iterable
-from typing import NamedTuple
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...experiments.frames.gain_changes import find_change, list_changes
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.class_gains import list_class_gains, list_leading_class_gains
+from ...models.records import has_traitors
 from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
 from .reporter_names import is_user_column
+from .traitor_effects import add_honest_means, list_effect_columns, replace_gains_by_changes
 
 __all__ = [
     "Headlines",
@@ -30,6 +35,7 @@ __all__ = [
     "find_frame_headlines",
     "find_headlines",
     "find_varying_reporter",
+    "list_summary_columns",
 ]
 
 
@@ -48,16 +54,24 @@ class Headlines(NamedTuple):
     note: str = ""
 
 
-def find_headlines(result: Result) -> Headlines:
-    """Return the headline outcomes of a sweep, beginning with the lead.
+def find_headlines(result: Result, against: Mapping[str, Any] | None = None) -> Headlines:
+    """Return the headline outcomes of a sweep, beginning with the lead. `against` is the baseline of a comparison.
 
     >>> from accord import sweep
     >>> find_headlines(sweep("market", {"periods": 1})).names
     ('efficiency', 'honest_gain', 'price')
     """
-    names, note = find_frame_headlines(result)
+    names, note = _find_model_headlines(result)
     lead = _find_lead(result, names)
-    return Headlines(tuple(sorted(names, key=lambda name: name != lead)), note)
+    lead_first = sorted(names, key=lambda name: name != lead)
+    return Headlines(_show_traitor_effects(result, lead_first, against), note)
+
+
+def _show_traitor_effects(
+    result: Result, names: Sequence[str], against: Mapping[str, Any] | None
+) -> tuple[str, ...]:
+    with_changes = replace_gains_by_changes(names, result.runs, result.factors, against)
+    return tuple(add_honest_means(with_changes, result.runs))
 
 
 def _find_lead(result: Result, names: tuple[str, ...]) -> str | None:
@@ -89,14 +103,41 @@ def _has_replaced_headlines(model_class: type[AgreementModel]) -> bool:
     return model_class.headlines != getattr(owner, "headlines", model_class.headlines)
 
 
-def find_frame_headlines(result: Result, *, keeps_honest_gain: bool = False) -> Headlines:
-    """Return the headline outcomes in the order of a frame's columns.
+def find_frame_headlines(
+    result: Result, against: Mapping[str, Any] | None = None, *, keeps_honest_gain: bool = False
+) -> Headlines:
+    """Return the outcomes of `find_headlines` in the order of a frame's columns.
+
+    With `keeps_honest_gain`, nothing replaces the gains, and no honest mean is inserted. A DataFrame therefore begins
+    with the same columns for any number of traitors and of classes.
+    """
+    names, note = _find_model_headlines(result, keeps_honest_gain=keeps_honest_gain)
+    if keeps_honest_gain:
+        return Headlines(names, note)
+    return Headlines(_show_traitor_effects(result, names, against), note)
+
+
+def list_summary_columns(result: Result) -> list[str]:
+    """Return the results in the DataFrame of a default summary. The effects of traitors come last."""
+    runs = result.runs
+    names = find_frame_headlines(result, keeps_honest_gain=True).names
+    if not has_traitors(runs):
+        return list(names)
+
+    wanted = {*find_frame_headlines(result).names}
+    wanted.update(filter(None, (find_change(runs, name) for name in names)))
+    effects = [name for name in list_effect_columns(runs) if name in wanted]
+    return [*names, *(name for name in effects if name not in names and runs[name].count())]
+
+
+def _find_model_headlines(result: Result, *, keeps_honest_gain: bool = False) -> Headlines:
+    """Return the headline outcomes in the order in which the model declares them.
 
     Without a declaration, these are the model's columns with numbers. An outcome is left out if no run has a value,
     such as the gain of traitors in a sweep without any.
 
     In a society with several classes, the gains of the classes replace `honest_gain`. With `keeps_honest_gain`, they
-    come last instead, so that a DataFrame begins with the same columns for any number of classes.
+    come last instead.
     """
     declared = _list_declared_names(result)
     lacking = [name for name in declared if not _is_available(result, name)]
@@ -151,7 +192,8 @@ def _is_available(result: Result, name: str) -> bool:
 def _choose_default_names(result: Result) -> list[str]:
     """Return the outcomes with numbers, then the properties (such as agreement), and then the number of steps."""
     stored = result.columns["runs"]
-    numeric = list_numeric_outcomes(result)
+    effects = list_effect_columns(result.runs)
+    numeric = [name for name in list_numeric_outcomes(result) if name not in effects]
     is_society = "model_seed" in stored and "traitor_nodes" in stored  # a Mesa model with traitors
     if is_society:
         numeric = _order_society_results(result, numeric)
@@ -182,9 +224,9 @@ def _is_taken_by_reporter(result: Result, name: str) -> bool:
 
 
 def _order_society_results(result: Result, names: list[str]) -> list[str]:
-    """Put the gains first, or drop them if they are all zero. Drop `nodes` and `edges`, which describe the network."""
+    """Put the gains first, or drop them if they and their changes are all zero. Drop `nodes` and `edges`."""
     gains = ["honest_gain", "traitor_gain"]
     excluded = {*gains, *list_class_gains(result.runs), "nodes", "edges"}
     others = [name for name in names if name not in excluded]
-    has_gains = result.runs.filter(gains).fillna(0).to_numpy().any()
+    has_gains = result.runs.filter([*gains, *list_changes(result.runs)]).fillna(0).to_numpy().any()
     return [*gains, *others] if has_gains else others

@@ -31,6 +31,7 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import is_of_accord
 from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share, mark_bounded_runs
 from ...experiments.frames.column_owners import is_column_of_accord
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
     decide_properties,
@@ -115,6 +116,9 @@ class Outcome(NamedTuple):
         0 and 1 for a fraction such as the efficiency, and -1 and 1 for a difference of shares.
     special_case
         The kind of interval of some rows, if the result has two kinds. Add it with `add_special_case`.
+    unchanged
+        For a change of gains, the runs without traitors. As a baseline they count as 0, although `traitor_change` has
+        no value there.
     """
 
     values: "pd.Series[float]"
@@ -124,6 +128,7 @@ class Outcome(NamedTuple):
     possible: "tuple[pd.Series[float] | float, pd.Series[float] | float] | None" = None
     padding: Padding | None = None
     special_case: SpecialCase | None = None
+    unchanged: Marks | None = None
 
     def add_special_case(self, case: SpecialCase) -> "Outcome":
         """Return the outcome with a special case. If this covers all runs, it also decides labels and axes."""
@@ -266,6 +271,8 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
         return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
 
     gaps = {"missing": values.isna() & is_ok(runs)}
+    if name in list_changes(runs):
+        return Outcome(values, gaps=gaps, unchanged=marks(runs["traitor_nodes"] == "") & is_ok(runs))
     if _is_yes_or_no(runs, name, values):
         return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 

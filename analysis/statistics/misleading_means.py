@@ -1,38 +1,47 @@
 """Notes on means that are correct, but invite a false conclusion."""
 
+from collections.abc import Iterable
+
 import pandas as pd
 
-from ...models.mesa_model.class_gains import list_class_gains, list_leading_class_gains
+from ...experiments.frames.gain_changes import find_change
+from ...experiments.frames.outcomes import marks
+from ...models.mesa_model.class_gains import list_class_gains
 from ...models.shares import SHARE
 from .ending_notes import describe_misleading_times
 
-__all__ = ["describe_misleading_mean"]
+__all__ = ["describe_misleading_mean", "describe_misleading_means"]
 
-_SELECTIVE_PLACEMENTS = "highest-degree|worst|attribute"
-"""The placements whose traitors would typically gain more or less than others, even without lying."""
+
+def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:
+    """Return what a reader must know about the means of some results. No sentence is repeated."""
+    sentences = [describe_misleading_mean(runs, name) for name in names]
+    return [sentence for sentence in dict.fromkeys(sentences) if sentence]
 
 
 def describe_misleading_mean(runs: pd.DataFrame, name: str) -> str:
     """Return what a reader must know about the means of a result; usually empty."""
     if name == "honest_gain" or name in list_class_gains(runs):
-        return _describe_composition_effect(runs, name)
+        return _describe_composition_effect(runs)
     return describe_misleading_times(runs, name)
 
 
-def _describe_composition_effect(runs: pd.DataFrame, name: str) -> str:
+def _describe_composition_effect(runs: pd.DataFrame) -> str:
     """Return a sentence if further traitors change an honest gain merely by leaving the mean."""
-    varies_traitors = (runs.filter(["traitors", SHARE]).nunique() > 1).any()
-    if not varies_traitors or _has_level(runs, "conduct", "^honest$"):
+    counts = runs.filter(["traitors", SHARE])
+    if not (counts.nunique() > 1).any() or "placement" not in runs:
+        return ""
+    is_baseline = marks(counts.iloc[:, 0] == 0)
+    placements = runs.loc[~is_baseline, "placement"].dropna().astype(str)
+    if placements.eq("random").all():
         return ""
 
-    if name == "honest_gain" and list_leading_class_gains(runs):
-        return ""  # the gains of the classes are shown in its place
-    if name == "honest_gain" and list_class_gains(runs):
-        return "`honest_gain` pools the classes, so it rises when agents without gains turn traitor."
-    if _has_level(runs, "placement", _SELECTIVE_PLACEMENTS):
-        return f"The placement decides who counts in `{name}`, which can therefore change even with `conduct=honest`."
-    return ""
-
-
-def _has_level(runs: pd.DataFrame, factor: str, pattern: str) -> bool:
-    return factor in runs and bool(runs[factor].drop_duplicates().astype(str).str.contains(pattern).any())
+    finding = "The placement decides who counts in the honest gain"
+    change = find_change(runs, "honest_gain")
+    if change is None:  # the model has no changes
+        return f"{finding}, which can therefore change even with `conduct=honest`."
+    if runs.loc[~is_baseline, change].notna().any():
+        return f"{finding}; `honest_change` compares the same parties with and without traitors."
+    if not is_baseline.any():
+        return f"{finding}; add `traitors=0` to get `honest_change`, which compares the same parties."
+    return f"{finding}; `honest_change` would compare the same parties, but needs comparable runs with `traitors=0`."

@@ -22,12 +22,12 @@ from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
 from ..runs.frames import as_floats, number_groups, require_rows_and_columns
-from ..runs.headlines import find_frame_headlines
+from ..runs.headlines import Headlines, find_frame_headlines, list_summary_columns
 from ..runs.replicates import describe_single_replicate
 from ..runs.reporters import add_reporter_advice, add_reporter_means
 from ..runs.setting_columns import find_model_class
 from .endings import Outcome, mark_ends_without_agreement, read_outcome
-from .misleading_means import describe_misleading_mean
+from .misleading_means import describe_misleading_means
 from .pairs import Pairs, list_varied_factors, pair_with_baseline
 from .summary import summarise
 
@@ -72,7 +72,7 @@ def summarise_result(
     """Return the summary of the results in `columns`, or of the model's main results if there are none.
 
     The table's `attrs` can have a `note` for readers, and the levels of the baselines `against` and `versus`.
-    `find_frame_headlines` explains `keeps_honest_gain`.
+    With `keeps_honest_gain`, the default table also has the gains in whose place readers see other results.
     """
     require_rows_and_columns(result.runs, (), "a summary")
     if versus is not None and against is None:
@@ -82,12 +82,8 @@ def summarise_result(
 
     requested = list_column_names(columns)
     runs = add_reporter_means(result, requested).runs  # results of single agents become means for each run
-    names: Sequence[str]
-    if requested:
-        names = requested
-        headline_note = ""
-    else:
-        names, headline_note = find_frame_headlines(result, keeps_honest_gain=keeps_honest_gain)
+    shown, headline_note = Headlines(tuple(requested)) if requested else find_frame_headlines(result, against)
+    names = list_summary_columns(result) if keeps_honest_gain and not requested else list(shown)
     outcomes = _read_outcomes(result, runs, names)
 
     # if an interval is widened ("padded") to allow for rare extreme runs, `padding.note` says so
@@ -101,7 +97,7 @@ def summarise_result(
 
     table = summary.table
     notes = [headline_note, *summary.notes]
-    notes += [describe_misleading_mean(runs, name) for name in names]
+    notes += describe_misleading_means(runs, shown)
     notes += [describe_single_replicate(result), padding.note]
     if padding.note:
         table.attrs["padding"] = padding.note

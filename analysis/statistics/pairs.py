@@ -77,6 +77,11 @@ class Pairs(NamedTuple):
         >>> pairs.subtract_partners(prices).values.to_dict()
         {2: 1.0, 3: 5.0}
         """
+        if outcome.unchanged is not None:  # a change against the runs without traitors is this change itself
+            is_zero = outcome.unchanged & self.is_baseline
+            gaps = {reason: mask & ~is_zero for reason, mask in outcome.gaps.items()}
+            outcome = outcome._replace(values=outcome.values.mask(is_zero, 0.0), gaps=gaps)
+
         least_value, greatest_value = outcome.compute_range()
         least_change = self._subtract(least_value, greatest_value)
         greatest_change = self._subtract(greatest_value, least_value)

@@ -5,16 +5,20 @@ from copy import copy
 from typing import Any, NamedTuple
 
 from ...core.errors import InputError, UnknownNameError
+from ...experiments.frames.gain_changes import list_changes, list_group_changes
+from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.outcomes import issues
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...experiments.result import Result
-from ...models.mesa_model.class_gains import list_leading_class_gains
+from ...models.mesa_model.class_gains import list_class_gains
+from ...models.records import has_traitors
 from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_advice, add_reporter_means
+from ..runs.traitor_effects import order_reporter_means
 from ..statistics.endings import read_outcome
 from ..statistics.pairs import Pairs, pair_with_baseline
 from ..statistics.result_titles import find_result_title
@@ -67,12 +71,11 @@ def plan_picture(
     if pairs is not None:
         vars(shown).update(runs=result.runs.iloc[pairs.treated])
     factors = list_shown_factors(result, shown.runs, choice, pairs)
-    first, note = (given_names[0], "") if given_names else _choose_default_result(result, choice.x)
-    names = [first, *given_names[1:]]
-    if not (given_names or has_one_panel or wraps_columns):
-        class_gains = list_leading_class_gains(result.runs)
-        if first in class_gains:  # one class can profit from the loss of another
-            names = class_gains
+    names, note = (
+        (list(given_names), "") if given_names else _choose_default_results(result, choice.x, against)
+    )
+    if not given_names and (has_one_panel or wraps_columns):
+        names = names[:1]
     if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
         _require_steps(result, names)
         choice = choice._replace(x=STEP)
@@ -96,14 +99,35 @@ def plan_picture(
     return Picture(shown, roles, estimates, worst_ends, baseline, note)
 
 
-def _choose_default_result(result: Result, x: str) -> tuple[str, str]:
-    """Return the first headline result that suits the horizontal axis, and the note about missing ones."""
-    names, note = find_headlines(result)
+def _choose_default_results(
+    result: Result, x: str, against: Mapping[str, Any] | None
+) -> tuple[list[str], str]:
+    """Return the first headline result that suits the horizontal axis, and the note about missing ones.
+
+    If it belongs to one class of agents, the other classes follow, because one can profit from the loss of another.
+    """
+    names, note = find_headlines(result, against)
+    note = note.replace("`", "")
     if x == STEP:
-        recorded = list_step_columns(result)
-        declared = find_frame_headlines(result).names  # the lead is chosen by the ends of the runs
-        names = (*(name for name in declared if name in recorded), *recorded, *declared)
-    return names[0], note.replace("`", "")
+        return [_choose_default_curve(result)], note
+
+    of_classes = [*list_class_gains(result.runs), *list_group_changes(result.runs, "honest_change")]
+    if names[0] in of_classes:
+        return [name for name in names if name in of_classes], note
+    return [names[0]], note
+
+
+def _choose_default_curve(result: Result) -> str:
+    """Return the first headline result that was recorded over time. The lead only describes the ends of the runs."""
+    runs = result.runs
+    headlines = find_frame_headlines(result, keeps_honest_gain=True).names
+    declared = [order_reporter_means(runs, name)[0] for name in headlines]
+    recorded = list_step_columns(result)
+    for name in declared:
+        if name in recorded:
+            return name
+    others = [name for name in recorded if name not in list_honest_means(runs)]
+    return [*others, *declared][0]
 
 
 def _estimate_means(
@@ -118,10 +142,11 @@ def _estimate_means(
         change = pairs.subtract_partners(read_outcome(result.runs, name))
         estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
     title = find_result_title(name, result.runs)
+    is_change = name in list_changes(result.runs) and not has_traitors(result.runs[pairs.is_baseline])
     # a difference of lower bounds is no lower bound
     note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
     note = note.replace("are lower bounds", "are uncertain in both directions")
-    label = f"Change: {title[:1].lower()}{title[1:]}"
+    label = title if is_change else f"Change: {title[:1].lower()}{title[1:]}"
     return estimates._replace(
         numbers=estimates.numbers.assign(is_bound=False), label=label, note=note, span=(0,)
     )

@@ -11,6 +11,7 @@ import pandas as pd
 
 from ...core.errors import InputError, quote_value
 from ..labels import heading, plural
+from ..runs.traitor_effects import explain_changes
 from ..styles.fitting import add_cautions
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import GREY, font_size
@@ -53,7 +54,8 @@ def draw_picture(
     """Draw a picture on the user's Axes, or else on a new grid of panels."""
     look = _choose_look(picture, options)
     frames = {y: _tabulate_points(picture, y, look) for y in picture.estimates}
-    note = " ".join(filter(None, [picture.note, *_describe_estimates(picture, look)]))
+    definition = explain_changes(picture.result.runs, picture.estimates)
+    note = " ".join(filter(None, [picture.note, definition, *_describe_estimates(picture, look)]))
     first = next(iter(frames))
     x_label = heading(picture.roles.x)
     y_label = picture.estimates[first].label if len(frames) == 1 else ""
@@ -191,8 +193,9 @@ def _choose_entries(key: Mapping[str, Any], hue: Factor | None, options: Mapping
     return {label: key[label] for label in hue.labels[::stride] + others if label in key}
 
 
-def _describe_estimates(picture: Picture, look: _Look) -> Iterator[str]:
-    """Yield the note on each result. If there are several results, it begins with the label."""
+def _describe_estimates(picture: Picture, look: _Look) -> list[str]:
+    """Return the notes on the results. If they differ, each begins with the label of its result."""
+    notes = []
     for name, estimates in picture.estimates.items():
         sentences = [
             estimates.note,
@@ -204,8 +207,12 @@ def _describe_estimates(picture: Picture, look: _Look) -> Iterator[str]:
             sentences.append(
                 f"Outside the proven bounds: {is_uncovered.sum():,} of {plural(len(is_uncovered), 'point')}."
             )
-        note = " ".join(filter(None, sentences))
-        yield f"{estimates.label}: {note}" if note and len(picture.estimates) > 1 else note
+        notes.append(" ".join(filter(None, sentences)))
+
+    if len(set(notes)) == 1:
+        return notes[:1]
+    labels = [estimates.label for estimates in picture.estimates.values()]
+    return [f"{label}: {note}" for label, note in zip(labels, notes, strict=True) if note]
 
 
 def _explain_marks(roles: Roles, estimates: Estimates, by_seaborn: bool) -> list[str]:

@@ -15,6 +15,7 @@ from ...experiments.frames.column_owners import is_column_of_accord
 from ...experiments.frames.outcomes import find_model_of_runs, find_quantity, is_property
 from ...models.mesa_model.class_gains import list_class_gains
 from ..runs.frames import number_groups
+from ..runs.traitor_effects import find_pooled_gain
 from .estimates import STEP, Estimates
 
 __all__ = ["WorstEnd", "find_worst_end", "keep_worst_means", "list_attack_factors"]
@@ -57,6 +58,7 @@ def find_worst_end(runs: pd.DataFrame, name: str) -> WorstEnd | None:
     """Return which mean of a result is the worst for the honest parties; None if this is not known."""
     if is_property(runs, name.removesuffix("_held")) or name in list_class_gains(runs):
         return "lowest"
+    name = find_pooled_gain(runs, name)
     is_built_in = name not in runs or is_column_of_accord(runs, name) or find_quantity(runs, name) is not None
     if not is_built_in:  # a user's column can have one of these names and another meaning
         return None

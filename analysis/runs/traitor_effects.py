@@ -1,0 +1,146 @@
+"""The results that show what traitors do to the others, and when they take the place of a model's headlines.
+
+Two kinds of headline mislead in a sweep with traitors:
+
+- `honest_gain` is a mean over whoever is honest, so it falls if a rich party merely counts as a traitor. Its *change*,
+  `honest_change`, compares each party with itself in the run without traitors. The changes replace the gains.
+- The mean of an agents' reporter, such as `intact`, includes the traitors. Its *honest mean*, `honest_intact`, goes
+  before it.
+
+Summaries, plots, reports and the browser all follow these rules.
+"""
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from ...experiments.frames.gain_changes import (
+    find_change,
+    list_changes,
+    list_group_changes,
+    list_traitor_factors,
+)
+from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
+from ...models.mesa_model.class_gains import list_class_gains
+from ...models.records import has_traitors
+from ...models.shares import SHARE
+from .frames import number_groups
+
+__all__ = [
+    "add_honest_means",
+    "explain_changes",
+    "find_pooled_gain",
+    "list_effect_columns",
+    "list_main_changes",
+    "order_reporter_means",
+    "replace_gains_by_changes",
+]
+
+_GAINS = ("honest_gain", "traitor_gain")
+
+
+def list_effect_columns(runs: pd.DataFrame) -> list[str]:
+    """Return all changes and honest means that accord has appended to the runs. They can be empty."""
+    return [*list_changes(runs), *list_honest_means(runs)]
+
+
+def list_main_changes(runs: pd.DataFrame) -> list[str]:
+    """Return the changes that can replace a gain. Those of the roles only add details."""
+    changes = [find_change(runs, gain) for gain in (*_GAINS, *list_class_gains(runs))]
+    return [change for change in changes if change]
+
+
+def find_pooled_gain(runs: pd.DataFrame, name: str) -> str:
+    """Return `honest_gain` or `traitor_gain` for any change of such gains, and otherwise the name itself."""
+    if name not in list_changes(runs):
+        return name
+    return "honest_gain" if name.startswith("honest") else "traitor_gain"
+
+
+def explain_changes(runs: pd.DataFrame, names: Collection[str]) -> str:
+    """Return a sentence that defines the changes, if they are among some results."""
+    if set(names).isdisjoint(list_changes(runs)):
+        return ""
+    return "A change is a party's gain minus what it gains in the same run without traitors."
+
+
+def replace_gains_by_changes(
+    names: Sequence[str],
+    runs: pd.DataFrame,
+    factors: Collection[str],
+    against: Mapping[str, Any] | None = None,
+) -> list[str]:
+    """Return some results with the changes in place of the gains, followed by those of the honest classes or roles.
+
+    The gains stay if there are no traitors, or if a whole setting lacks the changes. They also stay in a comparison
+    `against` anything but the runs without traitors, since the changes would hide what another factor does by itself.
+    """
+    has_gains = any(find_change(runs, name) for name in names)
+    if not has_gains or not _has_changes_at_all_settings(runs, factors):
+        return list(names)
+    if against and not _names_runs_without_traitors(against):
+        return list(names)
+
+    replaced = [find_change(runs, name) or name for name in names]
+    groups = list_group_changes(runs, "honest_change")
+    affected_groups = [name for name in groups if runs[name].fillna(0).any()]
+    return list(dict.fromkeys([*replaced, *affected_groups]))
+
+
+def _has_changes_at_all_settings(runs: pd.DataFrame, factors: Collection[str]) -> bool:
+    """Return whether the runs have traitors, and each setting with a gain also has its change in some run."""
+    if not has_traitors(runs):
+        return False
+    settings = number_groups(runs, list(factors))
+    for gain in _GAINS:
+        change = find_change(runs, gain)
+        if change is None:  # the user has taken its name
+            return False
+        has_values = runs[[gain, change]].notna().groupby(settings).any()
+        if (has_values[gain] & ~has_values[change]).any():
+            return False
+    return True
+
+
+def _names_runs_without_traitors(against: object) -> bool:
+    if not isinstance(against, Mapping):
+        return False
+    factors = [str(factor) for factor in against]
+    count = against.get("traitors", against.get(SHARE))
+    return str(count) in ("0", "0.0") and list_traitor_factors(factors) == factors
+
+
+def add_honest_means(names: Sequence[str], runs: pd.DataFrame) -> list[str]:
+    """Return some results with the honest mean beside each reporter of agents."""
+    columns = [column for name in names for column in order_reporter_means(runs, name)]
+    return list(dict.fromkeys(columns))
+
+
+def order_reporter_means(runs: pd.DataFrame, name: str) -> list[str]:
+    """Return a result and its honest mean, in the order in which readers see them.
+
+    The honest mean is left out if there are no traitors, or if some run lacks it, as those of earlier versions do.
+    """
+    honest_name = find_honest_mean(runs, name)
+    if honest_name is None or name not in runs or not has_traitors(runs):
+        return [name]
+    measured = runs.dropna(subset=[name, "honest_gain"])  # a run without honest agents has no honest gain
+    if measured.empty or measured[honest_name].hasnans:
+        return [name]
+    if _is_changed_only_by_traitors(measured[name], measured[honest_name]):
+        return [name, honest_name]
+    return [honest_name, name]
+
+
+def _is_changed_only_by_traitors(means: "pd.Series[float]", honest_means: "pd.Series[float]") -> bool:
+    """Return whether a reporter, such as the loot, would look constant without the traitors."""
+    value = honest_means.iloc[0]
+    if not np.allclose(honest_means, value, rtol=1e-12, atol=0):
+        return False
+    if value == 1:  # a flag such as `intact` holds for all honest agents, which the other mean would hide
+        return False
+    if value == 0:  # this shows even in a single run
+        return bool(means.any())
+    return not np.allclose(means, means.iloc[0], rtol=1e-12, atol=0)
