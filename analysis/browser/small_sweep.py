@@ -112,7 +112,7 @@ class SmallSweep:
         held = list_held_settings(playback, varied)
         typed = {name: list(read_levels(text, name)) for name, text in varied.items()}
         levels = expand_attacks(playback.kind.Scenario, typed)
-        runs = int(np.prod([len(each) for each in levels.values()])) * replicates
+        runs = int(np.prod([len(values) for values in levels.values()])) * replicates
         if not 0 < runs <= _MOST:
             raise InputError(
                 f"{runs:,} runs: a page computes 1 to {_MOST:,} runs; use fewer levels, or the command accord sweep"
@@ -123,12 +123,12 @@ class SmallSweep:
         self.command = format_shell_command(
             "accord", "sweep", model, *settings, "--replicates", replicates, "--seed", address.seed
         )
-        self.levels = {name: [written(each) for each in given] for name, given in levels.items()}
-        self._labels = {name: [*map(_label_level, given)] for name, given in levels.items()}
+        self.levels = {name: [*map(written, values)] for name, values in levels.items()}
+        self._labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
         if "network" in varied and not varies_parameter_of("network", varied):
             self._labels["network"] = name_networks(playback.scenario, self._labels["network"])
         self.total = runs
-        self.properties = [each.name for each in playback.kind.properties]
+        self.properties = [declared.name for declared in playback.kind.properties]
         factors: dict[str, Any] = {
             **{name: [*read_levels(text, name)] for name, text in held.items()},
             **levels,
@@ -226,7 +226,7 @@ class SmallSweep:
                 runs_by_caution.setdefault(Caution.of(sentence, CautionKind.RUN), set()).add(run)
 
         finished = np.array([*cautions], dtype=np.int64)
-        found = [
+        warnings = [
             *self._plan_warnings,
             *merge_run_cautions(
                 runs_by_caution, finished, plan.design, plan.replicates, plan.model.Scenario.standard_attacks
@@ -235,15 +235,15 @@ class SmallSweep:
         if cautions:
             explained = find_explained_cuts(runs_by_caution)
             runs = self._build_frame_with_settings().head(len(finished)).assign(run=finished)
-            found += list_frame_cautions(plan.model, runs, found, explained)
+            warnings += list_frame_cautions(plan.model, runs, warnings, explained)
 
         shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
         if shared_seeds:
             fix = "remove the fixed seed from your code"
             if "model_seed" in plan.design.levels:
                 fix = "set model_seed to None"
-            found.append(f"{shared_seeds}; {fix}")
-        return [*dict.fromkeys(map(str, found))]
+            warnings.append(f"{shared_seeds}; {fix}")
+        return [*dict.fromkeys(map(str, warnings))]
 
     def compute(self) -> Iterator[int]:
         """Compute one run of each combination, then a second one, and so on. Yield the number of finished runs.
@@ -281,16 +281,15 @@ class SmallSweep:
 
     def where(self, cell: tuple[int, ...]) -> str:
         """Return the levels of a cell in words, such as "traitors 2, rule w-msr"."""
-        return ", ".join(
-            f"{name} {each[at]}" for (name, each), at in zip(self._labels.items(), cell, strict=True)
-        )
+        axes = zip(self._labels.items(), cell, strict=True)
+        return ", ".join(f"{name} {labels[place]}" for (name, labels), place in axes)
 
     def title(self, shown: str) -> str:
         """Return the title of the map of a result."""
         outcomes = self._plan.model.outcomes
         if shown in self.properties:
             return f"Share of runs in which {heading(shown).lower()} held"
-        types = {str(name): str(each) for name, each in self._frame()[0].dtypes.items()}
+        types = {str(name): str(dtype) for name, dtype in self._frame()[0].dtypes.items()}
         types |= {name: column.dtype for name, column in outcomes.items()}
         title = find_result_title(shown, self._frame()[0] if shown in UNRESERVED else list(types))
         if shown in types:
@@ -340,24 +339,30 @@ class SmallSweep:
         """Return the cells of the map, which also provide the points of a curve."""
         runs, places = self._frame()
         outcome = read_outcome(runs, shown)
-        marks, (lower, upper), items = marks_of(runs, outcome), outcome.compute_range(), []
-        for cell, own in sorted(places.items()):
-            known, counts = lower.loc[own].dropna(), tally_of(marks.loc[own])
-            mean = float(known.mean()) if len(known) else 0.0
-            ends = mean, float(upper.loc[own].mean()) if len(known) else 0.0
-            text = span(
-                *(share(end).replace(" ", "") if is_share(runs, shown) else number(end) for end in ends)
-            )
-            whole = f"{AT_LEAST * bool(counts['unfinished'])}{text} of {plural(len(known), 'run')}"
+        marks = marks_of(runs, outcome)
+        lower, upper = outcome.compute_range()
+
+        items = []
+        for cell, rows in sorted(places.items()):
+            known = lower.loc[rows].dropna()
+            counts = tally_of(marks.loc[rows])
+            ends = (float(known.mean()), float(upper.loc[rows].mean())) if len(known) else (0.0, 0.0)
+            if is_share(runs, shown):
+                text = span(*(share(end).replace(" ", "") for end in ends))
+            else:
+                text = span(*map(number, ends))
+            prefix = AT_LEAST if counts["unfinished"] else ""
+            whole = f"{prefix}{text} of {plural(len(known), 'run')}"
             if len(cell) > 1 and not is_share(runs, shown):  # the tooltip of a map keeps more digits
                 text = span(*map(format_mean, ends))
+
             lines = [
                 f"{self.where(cell)}: {whole if len(known) else 'no result'}",
                 *filter(None, [describe_tally_of_cells(counts, advice=False)]),
             ]
             item = {
                 "name": ". ".join(lines) if has_gaps(counts) else lines[0],  # for the table of the map
-                "value": [cell[0], cell[1] if len(cell) > 1 else 0, mean],
+                "value": [cell[0], cell[1] if len(cell) > 1 else 0, ends[0]],
                 "go": [*cell],
                 "label": {"formatter": cell_label(text, len(known), counts)},
                 "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},

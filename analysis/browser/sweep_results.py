@@ -29,7 +29,7 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     ['tolerated', 'steps', 'final_error']
     """
     runs = pd.DataFrame() if runs is None else runs
-    properties = [each.name for each in kind.properties]
+    properties = [declared.name for declared in kind.properties]
     numbers = [name for name, column in kind.outcomes.items() if column.dtype in NUMBER_TYPES]
     if issubclass(kind, MesaModel):
         numbers = _order_mesa_results(numbers, runs)
