@@ -63,7 +63,7 @@ def explain_changes(runs: pd.DataFrame, names: Collection[str]) -> str:
     """Return a sentence that defines the changes, if they are among some results."""
     if set(names).isdisjoint(list_changes(runs)):
         return ""
-    return "A change is a party's gain minus what it gains in the same run without traitors."
+    return "A change is a party's gain minus its gain in the run without traitors."
 
 
 def replace_gains_by_changes(
