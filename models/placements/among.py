@@ -4,8 +4,8 @@
 any model, ``among(north, attribute=region)`` draws from the nodes with this value in the table of parties or the graph.
 A further traitor does not move the others. There cannot be more traitors than such nodes, and `traitor_share` remains
 a share of all nodes. ``worst(of=among(Server))`` searches within the group.
-**Limit.** `honest_gain` is a mean over all groups, so it also changes because members of one group leave this mean.
-A society therefore reports the gain of each class. Compare other groups in ``result.to_pandas("nodes")``.
+**Limit.** The results have `honest_change` for each class or role. Compare other groups by the column `change` of
+``result.to_pandas("nodes")``.
 **Names.** Placement by class, placement by group, insiders.
 
 Examples
