@@ -77,9 +77,11 @@ class MeansSection(NamedTuple):
                 yield f"- {inconclusive:,} of {self.run_count:,} runs were inconclusive about {format_code(name)}."
 
 
-def write_means_csv(result: Result, outcomes: Sequence[str], folder: Path) -> None:
-    """Write ``tables/means.csv``, with the outcomes, the properties and the number of steps."""
-    columns = [*outcomes, *list_properties(result), "steps"]
+def write_means_csv(
+    result: Result, outcomes: Sequence[str], folder: Path, appended: Sequence[str] = ()
+) -> None:
+    """Write ``tables/means.csv``, with the outcomes, the properties, the number of steps and any further results."""
+    columns = list(dict.fromkeys([*outcomes, *list_properties(result), "steps", *appended]))
     means = apply_level_names(result, summarise_result(result, columns), columns)
     write_csv(means, folder / "tables" / "means.csv")
 

@@ -12,7 +12,7 @@ from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..runs.frames import select_finished_runs
-from ..runs.headlines import find_headlines
+from ..runs.headlines import find_headlines, find_model_headlines
 from ..runs.replicates import describe_single_replicate
 from ..statistics.result_titles import find_result_title
 from ..sweep_plots.picture import draw, without_pooling
@@ -39,7 +39,8 @@ def draw_headline_figure(result: Result, folder: Path, cited: Sequence[str] = ()
     """Draw and save one of the model's main outcomes, preferably one that is `cited` in the report's answer."""
     if select_finished_runs(result.runs).empty:
         return None
-    cited_first = sorted(find_headlines(result).names, key=lambda name: name not in cited)
+    names = dict.fromkeys([*find_headlines(result).names, *find_model_headlines(result).names])
+    cited_first = sorted(names, key=lambda name: name not in cited)
     return next(draw_outcomes(result, cited_first, folder), None)  # the generator draws only the first figure
 
 

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from ...experiments.result import Result
 from ..runs.frames import select_finished_runs
-from ..runs.headlines import Headlines, find_headlines
+from ..runs.headlines import Headlines, find_headlines, find_model_headlines
 from ..runs.replicates import describe_equal_replicates, describe_single_replicate
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_means
@@ -113,7 +113,9 @@ def build_overview(
     elif baseline is not None:
         sections.append(build_interaction_section(result, outcomes, baseline, folder))
 
-    write_means_csv(result, headlines.names, folder)
+    # programs read this file, so it keeps the model's own headlines in their places
+    first = columns or [*find_model_headlines(result).names, *find_reporters(result)]
+    write_means_csv(result, first, folder, appended=headlines.names)
     sections.append(build_means_section(result, outcomes, folder))
     return Overview(first_screen, [section for section in sections if section is not None], figures)
 

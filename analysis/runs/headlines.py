@@ -34,6 +34,7 @@ __all__ = [
     "find_declared_lead",
     "find_frame_headlines",
     "find_headlines",
+    "find_model_headlines",
     "find_varying_reporter",
     "list_summary_columns",
 ]
@@ -61,10 +62,15 @@ def find_headlines(result: Result, against: Mapping[str, Any] | None = None) -> 
     >>> find_headlines(sweep("market", {"periods": 1})).names
     ('efficiency', 'honest_gain', 'price')
     """
-    names, note = _find_model_headlines(result)
+    names, note = find_model_headlines(result)
+    return Headlines(_show_traitor_effects(result, names, against), note)
+
+
+def find_model_headlines(result: Result) -> Headlines:
+    """Return the model's own headlines, beginning with the lead. They have neither changes nor honest means."""
+    names, note = _find_unsorted_headlines(result)
     lead = _find_lead(result, names)
-    lead_first = sorted(names, key=lambda name: name != lead)
-    return Headlines(_show_traitor_effects(result, lead_first, against), note)
+    return Headlines(tuple(sorted(names, key=lambda name: name != lead)), note)
 
 
 def _show_traitor_effects(
@@ -111,7 +117,7 @@ def find_frame_headlines(
     With `keeps_honest_gain`, nothing replaces the gains, and no honest mean is inserted. A DataFrame therefore begins
     with the same columns for any number of traitors and of classes.
     """
-    names, note = _find_model_headlines(result, keeps_honest_gain=keeps_honest_gain)
+    names, note = _find_unsorted_headlines(result, keeps_honest_gain=keeps_honest_gain)
     if keeps_honest_gain:
         return Headlines(names, note)
     return Headlines(_show_traitor_effects(result, names, against), note)
@@ -130,7 +136,7 @@ def list_summary_columns(result: Result) -> list[str]:
     return [*names, *(name for name in effects if name not in names and runs[name].count())]
 
 
-def _find_model_headlines(result: Result, *, keeps_honest_gain: bool = False) -> Headlines:
+def _find_unsorted_headlines(result: Result, *, keeps_honest_gain: bool = False) -> Headlines:
     """Return the headline outcomes in the order in which the model declares them.
 
     Without a declaration, these are the model's columns with numbers. An outcome is left out if no run has a value,

@@ -166,6 +166,20 @@ def test_the_map_has_the_headlines_that_fit_its_runs() -> None:
     assert sweep.results[:2] == ["honest_gain", "stolen"]
 
 
+def test_the_map_has_the_changes_of_a_stored_sweep_in_place_of_the_gains() -> None:
+    settings = {"network": "ring(n=5)", "conduct": "bluff(share=0.4)"}
+    playback = Playback(models["negotiation"], Address("negotiation", settings, seed=3))
+    sweep = SmallSweep(playback, {"traitors": "2,0", "deadline": "5,20"}, 2)
+    list(sweep.compute())
+    assert sweep.results.index("traitor_change") < sweep.results.index("honest_gain")
+
+    runs = accord.sweep("negotiation", settings, traitors=[2, 0], deadline=[5, 20], replicates=2, seed=3).runs
+    means = runs.groupby(["traitors", "deadline"], sort=False)["honest_change"].mean()
+    shown = [item["value"][2] for item in sweep._items("honest_change")]
+    assert shown == pytest.approx(means.tolist())
+    assert shown[0] != 0
+
+
 def test_a_society_offers_the_gains_of_both_sides() -> None:
     kind = load_model(f"{Path(__file__).parents[1] / 'own_models/firms.py'}:Firms")
     assert results_of(kind) == ["honest_gain", "traitor_gain", "edges", "steps"]

@@ -30,10 +30,19 @@ def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
     report = result.report(tmp_path).read_text()
     assert "## Answer\n\n![Efficiency]" in report
     assert "\n\n- Efficiency with `traitors = 8`, compared with `traitors = 0`: lower" in report
-    assert re.findall(r"!\[(.+?)\]", report) == ["Efficiency", "Honest gain", "Price", "Traitor gain"]
+    assert re.findall(r"!\[(.+?)\]", report) == [
+        "Efficiency",
+        "Honest change",
+        "Price",
+        "Traitor change",
+        "Honest change buyer",
+        "Honest change seller",
+    ]
     assert "- **Price (money)**: mean price of the deals" in report
     assert (tmp_path / "tables" / "means.tex").read_text() == result.latex() + "\n"
-    assert "agreement_inconclusive" in (tmp_path / "tables" / "means.csv").read_text()
+    means = (tmp_path / "tables" / "means.csv").read_text()
+    assert "agreement_inconclusive" in means
+    assert means.index("honest_gain") < means.index("price") < means.index("honest_change")
 
 
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")

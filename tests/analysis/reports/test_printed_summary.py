@@ -28,14 +28,14 @@ def read_words(model, **factors):
     return " ".join(str(accord.sweep(model, factors, seed=1, workers=1).summary()).split())
 
 
-def test_a_wide_summary_keeps_one_interval_and_names_the_last_results(bluffs):
+def test_a_wide_summary_keeps_the_intervals_of_the_lead_and_the_changes(bluffs):
     lines = str(bluffs.summary()).splitlines()
     assert lines[:3] == [
-        "network        traitors  realised_efficiency     total_gain  deal_share  honest_gain  traitor_gain",
-        "complete(n=6)  0         0.889 (0.859 to 0.919)  23.92       1.00        3.99",
-        "complete(n=6)  2         0.899 (0.862 to 0.936)  24.17       1.00        3.97         4.15",
+        "network        traitors  realised_efficiency     honest_change             traitor_change",
+        "complete(n=6)  0         0.889 (0.859 to 0.919)  0.000",
+        "complete(n=6)  2         0.899 (0.862 to 0.936)  0.027 (-0.065 to 0.118)   0.07 (-0.07 to 0.22)",
     ]
-    assert "Not shown: first_party_gain, other_parties_gain" in lines[5]
+    assert "Not shown: total_gain, deal_share, first_party_gain, other_parties_gain" in lines[6]
     assert len(lines[5:]) <= 7
     assert max(map(len, lines)) <= 100
 

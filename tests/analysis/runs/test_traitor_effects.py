@@ -1,0 +1,127 @@
+"""Readers see the changes in place of the gains, and the honest mean of a reporter before the mean of all agents."""
+
+import accord
+import mesa
+import pandas as pd
+import pytest
+from accord.analysis.reports.short_summary import build_short_summary
+from accord.analysis.runs.headlines import find_headlines
+
+STAR = {
+    "network": "star(n=5)",
+    "domain": "trade(value=80, cost=30)",
+    "placement": "first",
+    "conduct": "bluff(share=0.4)",
+}
+LIES = {"placement": "first", "conduct": "stubborn(value=55)", "max_steps": 2}
+NO_TRAITORS = {"traitors": 0}
+
+
+class Toll(accord.Society):
+    """In each step, the agents pay node 0 the toll that they hear from it. Two of them also adopt this toll."""
+
+    lies_in_talk = True
+
+    def __init__(self, pays=True, reporter="", network="complete(n=6)", **settings):
+        super().__init__(mesa.Agent, network=network, **settings)
+        self.pays = pays
+        for name, value in {"toll": 50.0, "loot": 0, "purse": 100, "clean": True}.items():
+            self.agents.set(name, value)
+        self.datacollector = mesa.DataCollector(agent_reporters={reporter: reporter} if reporter else {})
+
+    def step(self):
+        keeper, *others = self.at
+        for agent in others:
+            toll = self.hear(agent, keeper, "toll")
+            if self.pays:
+                agent.gain -= toll
+                keeper.gain += toll
+            if agent in others[:2]:
+                agent.toll = toll
+        if keeper.is_traitor:
+            keeper.loot += 3
+            keeper.purse += 3
+            keeper.clean = False
+        self.datacollector.collect(self)
+
+
+@pytest.fixture(scope="module")
+def star():
+    return accord.sweep("negotiation", STAR, traitors=[0, 1], deadline=[100, 101], seed=1, workers=1)
+
+
+@pytest.fixture(scope="module")
+def tolls():
+    return accord.sweep(Toll, LIES, traitors=[0, 1], replicates=2)
+
+
+def read_titles(summary):
+    return str(summary).splitlines()[0].split()
+
+
+def test_the_changes_are_printed_in_place_of_the_gains_and_appended_to_the_frame(star):
+    summary = star.summary()
+    assert read_titles(summary)[-2:] == ["honest_change", "traitor_change"]
+    assert "honest_gain" not in str(summary)
+    results = [name for name in summary.columns if name.endswith(("_gain", "_change"))]
+    assert results[1:3] == ["honest_gain", "traitor_gain"]
+    assert results[-2:] == ["honest_change", "traitor_change"]
+    assert list(star.to_pandas().columns[-2:]) == ["honest_change", "traitor_change"]
+    assert {"Honest change", "Traitor change"} <= {*build_short_summary(star)[0].columns}
+
+
+def test_against_no_traitors_the_changes_appear_as_themselves(star):
+    row = star.select(deadline=100).summary(against=NO_TRAITORS).iloc[0]
+    assert row[["honest_change", "traitor_change", "honest_gain"]].tolist() == pytest.approx([-12, 48, -30])
+    assert pd.isna(row["traitor_gain"])
+    assert "Traitor change" in star.latex(against=NO_TRAITORS)
+
+
+def test_the_gains_stay_in_other_comparisons_and_without_traitors(star):
+    assert "honest_gain" in read_titles(star.summary(against={"deadline": 100}))
+    assert "Honest gain" in star.latex(against={"deadline": 100})
+    assert "honest_change" not in star.select(traitors=0).summary().columns
+    assert "honest_change" in find_headlines(star.select(traitors=1)).names
+
+
+def test_the_gains_lead_if_a_whole_setting_lacks_the_changes():
+    factors = {"traitors": [0, 1], "network": ["star(n=6)", "star(n=7)"]}
+    result = accord.sweep(Toll, LIES | factors, where="traitors == 1 or network == 'star(n=6)'")
+    assert result.runs["honest_change"].count() == 2
+    assert find_headlines(result).names == ("honest_gain", "traitor_gain")
+
+
+def test_the_plot_of_a_society_has_the_change(tolls):
+    ax = tolls.plot().ax
+    assert ax.get_ylabel() == "Honest change"
+    assert ax.lines[0].get_ydata().tolist() == [0, -10]
+    assert tolls.plot("traitor_change", against=NO_TRAITORS).ax.lines[0].get_ydata().tolist() == [50]
+
+
+def test_robustness_repeats_the_runs_without_traitors_that_a_selection_lacks(tolls):
+    table = tolls.select(traitors=1).robustness(max_steps=[3], replicates=6)
+    assert table[["before", "after"]].to_numpy().tolist() == [[-10, -15]]
+
+
+@pytest.mark.parametrize(
+    ("reporter", "names"),
+    [
+        ("toll", ("honest_toll", "toll")),
+        ("clean", ("honest_clean", "clean")),
+        ("loot", ("loot", "honest_loot")),
+        ("purse", ("purse", "honest_purse")),
+    ],
+)
+def test_the_honest_mean_comes_first_unless_only_traitors_change_the_reporter(reporter, names):
+    result = accord.sweep(Toll, LIES, pays=False, reporter=reporter, traitors=[0, 1])
+    assert find_headlines(result).names == names
+    assert find_headlines(result.select(traitors=0)).names == (reporter,)
+    assert [name for name in result.summary().columns if name in names] == [reporter, f"honest_{reporter}"]
+
+
+@pytest.mark.parametrize(("reporter", "label", "last"), [("toll", "Honest toll", 52), ("loot", "Loot", 1)])
+def test_a_curve_follows_the_same_order(reporter, label, last):
+    recorded = ["steps", "trajectories"]
+    result = accord.sweep(Toll, LIES, pays=False, reporter=reporter, traitors=1, record=recorded)
+    ax = result.plot(x="step").ax
+    assert (ax.get_ylabel(), ax.lines[0].get_ydata()[-1]) == (label, last)
