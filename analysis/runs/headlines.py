@@ -132,8 +132,8 @@ def list_summary_columns(result: Result) -> list[str]:
 
     wanted = {*find_frame_headlines(result).names}
     wanted.update(filter(None, (find_change(runs, name) for name in names)))
-    effects = [name for name in list_effect_columns(runs) if name in wanted]
-    return [*names, *(name for name in effects if name not in names and runs[name].count())]
+    effects = [name for name in list_effect_columns(runs) if name in wanted and runs[name].count()]
+    return list(dict.fromkeys([*names, *effects]))
 
 
 def _find_unsorted_headlines(result: Result, *, keeps_honest_gain: bool = False) -> Headlines:

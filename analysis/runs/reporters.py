@@ -14,10 +14,17 @@ import pandas as pd
 
 from ...core.errors import InputError
 from ...experiments.folders.manifest import has_means
+from ...experiments.frames.honest_means import find_honest_mean
 from ...experiments.result import Result
 from .reporter_names import find_reporters, is_user_column
 
-__all__ = ["add_reporter_advice", "add_reporter_means", "average_reporters"]
+__all__ = [
+    "add_reporter_advice",
+    "add_reporter_means",
+    "average_honest_reporters",
+    "average_reporters",
+    "find_honest_reporters",
+]
 
 
 def average_reporters(result: Result) -> pd.DataFrame:
@@ -36,6 +43,22 @@ def average_reporters(result: Result) -> pd.DataFrame:
             values = values.where(is_honest)  # the traitors' values become NaN, which the mean skips
         means[name] = values.groupby([parties["run"], parties["step"]]).mean()
     return pd.DataFrame(means).reset_index()
+
+
+def find_honest_reporters(result: Result) -> dict[str, str]:
+    """Map each honest mean of a society, such as `honest_wealth`, to its reporter's column in the frame of parties."""
+    columns = {find_honest_mean(result.runs, name): column for name, column in find_reporters(result).items()}
+    return {name: column for name, column in columns.items() if name is not None}
+
+
+def average_honest_reporters(result: Result) -> pd.DataFrame:
+    """Return the honest means of a society by run and step, from its trajectories. Recorded steps have them too."""
+    honest = result.parties[~result.parties["traitor"]]
+    columns = find_honest_reporters(result)
+    values = pd.DataFrame(
+        {name: pd.to_numeric(honest[column], errors="coerce") for name, column in columns.items()}
+    )
+    return values.astype(float).groupby([honest["run"], honest["step"]]).mean().reset_index()
 
 
 def _mark_honest_parties(result: Result) -> "pd.Series[bool]":

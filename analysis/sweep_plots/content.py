@@ -17,7 +17,7 @@ from ..runs.headlines import find_frame_headlines, find_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
-from ..runs.reporters import add_reporter_advice, add_reporter_means
+from ..runs.reporters import add_reporter_advice, add_reporter_means, find_honest_reporters
 from ..runs.traitor_effects import order_reporter_means
 from ..statistics.endings import read_outcome
 from ..statistics.pairs import Pairs, pair_with_baseline
@@ -71,11 +71,12 @@ def plan_picture(
     if pairs is not None:
         vars(shown).update(runs=result.runs.iloc[pairs.treated])
     factors = list_shown_factors(result, shown.runs, choice, pairs)
-    names, note = (
-        (list(given_names), "") if given_names else _choose_default_results(result, choice.x, against)
-    )
-    if not given_names and (has_one_panel or wraps_columns):
-        names = names[:1]
+    names = list(given_names)
+    note = ""
+    if not names:
+        names, note = _choose_default_results(result, choice.x, against)
+        if has_one_panel or wraps_columns:
+            names = names[:1]
     if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
         _require_steps(result, names)
         choice = choice._replace(x=STEP)
@@ -84,16 +85,16 @@ def plan_picture(
     if has_one_panel:
         require_one_panel(shown.runs, roles)
     places = factors if roles.is_sample else list_separated_factors(roles)
+
+    is_over_time = roles.x == STEP
     estimates = {}
     worst_ends = {}
     for name in names:
         end = find_worst_end(result.runs, name) if roles.attacks else None
         if end is None:
-            estimates[name] = _estimate_means(result, name, places, pairs, is_over_time=roles.x == STEP)
+            estimates[name] = _estimate_means(result, name, places, pairs, is_over_time=is_over_time)
             continue
-        by_attack = _estimate_means(
-            result, name, [*places, *roles.attacks], pairs, is_over_time=roles.x == STEP
-        )
+        by_attack = _estimate_means(result, name, [*places, *roles.attacks], pairs, is_over_time=is_over_time)
         estimates[name] = keep_worst_means(by_attack, shown.runs, roles.attacks, end)
         worst_ends[name] = end
     return Picture(shown, roles, estimates, worst_ends, baseline, note)
@@ -165,7 +166,8 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
     if is_final and not x and list(factors) == [by]:
         raise InputError(f'{by} is the only factor with several levels; use x="{by}"')
     has_steps = "steps" in result.manifest["plan"]["record"]
-    return x == STEP or not is_final or (not factors and y in list_step_columns(result) and has_steps)
+    has_curve = has_steps and y in list_step_columns(result)
+    return x == STEP or not is_final or (has_curve and not factors)
 
 
 def _has_final_value(result: Result, y: str) -> bool:
@@ -208,5 +210,7 @@ def _require_steps(result: Result, names: Sequence[str]) -> None:
 
 def list_step_columns(result: Result) -> list[str]:
     """Return the columns of the frame of steps, and the reporters of agents, that can be drawn over time."""
-    reported = find_reporters(result) if "trajectories" in result.manifest["plan"]["record"] else {}
-    return [name for name in (*result.columns.get("steps", ()), *reported) if name not in ("run", STEP)]
+    names = [*result.columns.get("steps", ())]
+    if "trajectories" in result.manifest["plan"]["record"]:
+        names += [*find_reporters(result), *find_honest_reporters(result)]
+    return [name for name in dict.fromkeys(names) if name not in ("run", STEP)]

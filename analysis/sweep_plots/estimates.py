@@ -22,7 +22,7 @@ from ...models.records import Column
 from ..labels import heading
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
-from ..runs.reporters import average_reporters
+from ..runs.reporters import average_honest_reporters, average_reporters, find_honest_reporters
 from ..statistics.ending_notes import describe_endings
 from ..statistics.endings import (
     MAX_CONVERGED_ERROR,
@@ -132,7 +132,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     were not recorded, if the column has texts, or if no run has a value.
     """
     runs = result.runs
-    steps = average_reporters(result) if name in find_reporters(result) else result.steps_with([name])
+    steps = _read_steps(result, name)
     if not pd.api.types.is_numeric_dtype(steps[name]):
         kind = "lists" if has_lists(steps[name]) else "strings"
         raise InputError(f"{name} contains {kind}, which have no mean; draw a column with numbers")
@@ -188,6 +188,15 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
         label = _label_share(heading(name))
         return Estimates(levels, numbers, values, label, note, is_share=True, span=(0, 1))
     return Estimates(levels, numbers, values, heading(name), note)
+
+
+def _read_steps(result: Result, name: str) -> pd.DataFrame:
+    """Return a frame with a result at each run and step. The means of agents can come from their trajectories."""
+    if name in find_reporters(result):
+        return average_reporters(result)
+    if name not in result.columns.get("steps", ()) and name in find_honest_reporters(result):
+        return average_honest_reporters(result)
+    return result.steps_with([name])
 
 
 def _find_step_declaration(result: Result, name: str) -> Column | None:

@@ -119,9 +119,15 @@ def test_the_honest_mean_comes_first_unless_only_traitors_change_the_reporter(re
     assert [name for name in result.summary().columns if name in names] == [reporter, f"honest_{reporter}"]
 
 
-@pytest.mark.parametrize(("reporter", "label", "last"), [("toll", "Honest toll", 52), ("loot", "Loot", 1)])
-def test_a_curve_follows_the_same_order(reporter, label, last):
-    recorded = ["steps", "trajectories"]
+@pytest.mark.parametrize(
+    ("reporter", "recorded", "label", "last"),
+    [
+        ("toll", ["steps"], "Honest toll", 52),
+        ("toll", ["trajectories"], "Honest toll", 52),
+        ("loot", ["steps", "trajectories"], "Loot", 1),
+    ],
+)
+def test_a_curve_follows_the_same_order(reporter, recorded, label, last):
     result = accord.sweep(Toll, LIES, pays=False, reporter=reporter, traitors=1, record=recorded)
     ax = result.plot(x="step").ax
     assert (ax.get_ylabel(), ax.lines[0].get_ydata()[-1]) == (label, last)
