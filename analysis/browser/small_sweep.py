@@ -3,7 +3,7 @@
 They are the same runs as those of the command ``accord sweep``, which the page shows.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from typing import Any, NamedTuple
 
@@ -24,11 +24,14 @@ from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares
+from ...experiments.frames.gain_changes import add_gain_changes, find_baselines
+from ...experiments.frames.honest_means import append_honest_means
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts
 from ...experiments.user_code.stored_files import renamed
+from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
 from ...models.verdict import Status
@@ -56,7 +59,7 @@ from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
 from .sweep_charts import draw_curve, draw_heat_map
-from .sweep_results import NUMBER_TYPES, list_final_results, results_of
+from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
 from .switch_values import name_networks
 
 __all__ = ["SmallSweep", "Watched", "results_of"]
@@ -109,7 +112,7 @@ class SmallSweep:
         held = list_held_settings(playback, varied)
         typed = {name: list(read_levels(text, name)) for name, text in varied.items()}
         levels = expand_attacks(playback.kind.Scenario, typed)
-        runs = int(np.prod([len(each) for each in levels.values()])) * replicates
+        runs = int(np.prod([len(values) for values in levels.values()])) * replicates
         if not 0 < runs <= _MOST:
             raise InputError(
                 f"{runs:,} runs: a page computes 1 to {_MOST:,} runs; use fewer levels, or the command accord sweep"
@@ -120,12 +123,12 @@ class SmallSweep:
         self.command = format_shell_command(
             "accord", "sweep", model, *settings, "--replicates", replicates, "--seed", address.seed
         )
-        self.levels = {name: [written(each) for each in given] for name, given in levels.items()}
-        self._labels = {name: [*map(_label_level, given)] for name, given in levels.items()}
+        self.levels = {name: [*map(written, values)] for name, values in levels.items()}
+        self._labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
         if "network" in varied and not varies_parameter_of("network", varied):
             self._labels["network"] = name_networks(playback.scenario, self._labels["network"])
         self.total = runs
-        self.properties = [each.name for each in playback.kind.properties]
+        self.properties = [declared.name for declared in playback.kind.properties]
         factors: dict[str, Any] = {
             **{name: [*read_levels(text, name)] for name, text in held.items()},
             **levels,
@@ -147,6 +150,7 @@ class SmallSweep:
         self._runs: dict[tuple[int, ...], list[Watched]] = {}
         self._finished = 0
         self._rows: list[tuple[tuple[int, ...], dict[str, Any]]] = []  # the cell and the results of each run
+        self._hidden: list[Mapping[str, Any]] = []  # the hidden values of each run, in the order of `_rows`
         self._columns = playback.kind.outcomes
         self._types = {
             name: NUMBER_TYPES.get(column.dtype, "object") for name, column in playback.kind.outcomes.items()
@@ -194,7 +198,13 @@ class SmallSweep:
         """The results that the map can show, the most important one first. The order is final after the last run."""
         runs = self._build_frame_with_settings()
         if len(runs) == self.total:
-            return list_final_results(self._plan.model, runs, self.levels)
+            results = list_final_results(self._plan.model, runs, self.levels)
+        else:
+            results = self._list_early_results(runs)
+        return prefer_traitor_effects(results, runs, self.levels)
+
+    def _list_early_results(self, runs: pd.DataFrame) -> list[str]:
+        """Return the model's results while some runs are missing."""
         results = results_of(self._plan.model, runs)
         if not issubclass(self._plan.model, MesaModel):
             return results
@@ -216,7 +226,7 @@ class SmallSweep:
                 runs_by_caution.setdefault(Caution.of(sentence, CautionKind.RUN), set()).add(run)
 
         finished = np.array([*cautions], dtype=np.int64)
-        found = [
+        warnings = [
             *self._plan_warnings,
             *merge_run_cautions(
                 runs_by_caution, finished, plan.design, plan.replicates, plan.model.Scenario.standard_attacks
@@ -225,15 +235,15 @@ class SmallSweep:
         if cautions:
             explained = find_explained_cuts(runs_by_caution)
             runs = self._build_frame_with_settings().head(len(finished)).assign(run=finished)
-            found += list_frame_cautions(plan.model, runs, found, explained)
+            warnings += list_frame_cautions(plan.model, runs, warnings, explained)
 
         shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
         if shared_seeds:
             fix = "remove the fixed seed from your code"
             if "model_seed" in plan.design.levels:
                 fix = "set model_seed to None"
-            found.append(f"{shared_seeds}; {fix}")
-        return [*dict.fromkeys(map(str, found))]
+            warnings.append(f"{shared_seeds}; {fix}")
+        return [*dict.fromkeys(map(str, warnings))]
 
     def compute(self) -> Iterator[int]:
         """Compute one run of each combination, then a second one, and so on. Yield the number of finished runs.
@@ -259,6 +269,7 @@ class SmallSweep:
             row = {**record.run, "max_steps": model.scenario.max_steps}
             if "final_error" in model.headlines and hasattr(model.scenario, "tolerance"):
                 row["tolerance"] = model.scenario.tolerance
+            self._hidden.append(record.hidden)
             self._rows.append((cell, row))
             self._cautions[run] = record.cautions
             self._finished += 1
@@ -270,16 +281,15 @@ class SmallSweep:
 
     def where(self, cell: tuple[int, ...]) -> str:
         """Return the levels of a cell in words, such as "traitors 2, rule w-msr"."""
-        return ", ".join(
-            f"{name} {each[at]}" for (name, each), at in zip(self._labels.items(), cell, strict=True)
-        )
+        axes = zip(self._labels.items(), cell, strict=True)
+        return ", ".join(f"{name} {labels[place]}" for (name, labels), place in axes)
 
     def title(self, shown: str) -> str:
         """Return the title of the map of a result."""
         outcomes = self._plan.model.outcomes
         if shown in self.properties:
             return f"Share of runs in which {heading(shown).lower()} held"
-        types = {str(name): str(each) for name, each in self._frame()[0].dtypes.items()}
+        types = {str(name): str(dtype) for name, dtype in self._frame()[0].dtypes.items()}
         types |= {name: column.dtype for name, column in outcomes.items()}
         title = find_result_title(shown, self._frame()[0] if shown in UNRESERVED else list(types))
         if shown in types:
@@ -329,24 +339,30 @@ class SmallSweep:
         """Return the cells of the map, which also provide the points of a curve."""
         runs, places = self._frame()
         outcome = read_outcome(runs, shown)
-        marks, (lower, upper), items = marks_of(runs, outcome), outcome.compute_range(), []
-        for cell, own in sorted(places.items()):
-            known, counts = lower.loc[own].dropna(), tally_of(marks.loc[own])
-            mean = float(known.mean()) if len(known) else 0.0
-            ends = mean, float(upper.loc[own].mean()) if len(known) else 0.0
-            text = span(
-                *(share(end).replace(" ", "") if is_share(runs, shown) else number(end) for end in ends)
-            )
-            whole = f"{AT_LEAST * bool(counts['unfinished'])}{text} of {plural(len(known), 'run')}"
+        marks = marks_of(runs, outcome)
+        lower, upper = outcome.compute_range()
+
+        items = []
+        for cell, rows in sorted(places.items()):
+            known = lower.loc[rows].dropna()
+            counts = tally_of(marks.loc[rows])
+            ends = (float(known.mean()), float(upper.loc[rows].mean())) if len(known) else (0.0, 0.0)
+            if is_share(runs, shown):
+                text = span(*(share(end).replace(" ", "") for end in ends))
+            else:
+                text = span(*map(number, ends))
+            prefix = AT_LEAST if counts["unfinished"] else ""
+            whole = f"{prefix}{text} of {plural(len(known), 'run')}"
             if len(cell) > 1 and not is_share(runs, shown):  # the tooltip of a map keeps more digits
                 text = span(*map(format_mean, ends))
+
             lines = [
                 f"{self.where(cell)}: {whole if len(known) else 'no result'}",
                 *filter(None, [describe_tally_of_cells(counts, advice=False)]),
             ]
             item = {
                 "name": ". ".join(lines) if has_gaps(counts) else lines[0],  # for the table of the map
-                "value": [cell[0], cell[1] if len(cell) > 1 else 0, mean],
+                "value": [cell[0], cell[1] if len(cell) > 1 else 0, ends[0]],
                 "go": [*cell],
                 "label": {"formatter": cell_label(text, len(known), counts)},
                 "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
@@ -376,5 +392,18 @@ class SmallSweep:
             runs = convert_truth_columns(pd.DataFrame([row for _, row in finished]))
             runs = runs.astype(self._types)
             declare_shares(runs, self._columns)
-            self._latest = runs, places
+            self._latest = self._append_traitor_effects(runs, [cell for cell, _ in finished]), places
         return self._latest
+
+    def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[tuple[int, ...]]) -> pd.DataFrame:
+        """Return the runs with the changes of their gains and their honest means, as a stored sweep has them."""
+        hidden = self._hidden[: len(runs)]
+        texts = [values.get(GAINS_COLUMN) for values in hidden]
+        if any(texts):
+            settings = pd.DataFrame(cells, columns=[*self.levels]).assign(
+                seed=self._seed,
+                replicate=np.arange(len(runs)) // len(self._plan.design),
+                traitor_nodes=runs["traitor_nodes"],
+            )
+            runs = add_gain_changes(runs, texts, find_baselines(settings, texts, self.levels))
+        return append_honest_means(runs, pd.DataFrame(hidden))

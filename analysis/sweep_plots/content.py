@@ -1,0 +1,216 @@
+"""Content: the results that the picture of a sweep shows, and their estimates. Nothing is drawn yet."""
+
+from collections.abc import Mapping, Sequence
+from copy import copy
+from typing import Any, NamedTuple
+
+from ...core.errors import InputError, UnknownNameError
+from ...experiments.frames.gain_changes import list_changes, list_group_changes
+from ...experiments.frames.honest_means import list_honest_means
+from ...experiments.frames.outcomes import issues
+from ...experiments.frames.trade_names import add_needed_trade_names
+from ...experiments.result import Result
+from ...models.mesa_model.class_gains import list_class_gains
+from ...models.records import has_traitors
+from ..runs.frames import require_rows_and_columns, select_finished_runs
+from ..runs.headlines import find_frame_headlines, find_headlines
+from ..runs.outcomes import list_numeric_outcomes, list_properties
+from ..runs.quantities import quantities
+from ..runs.reporter_names import find_reporters
+from ..runs.reporters import add_reporter_advice, add_reporter_means, find_honest_reporters
+from ..runs.traitor_effects import order_reporter_means
+from ..statistics.endings import read_outcome
+from ..statistics.pairs import Pairs, pair_with_baseline
+from ..statistics.result_titles import find_result_title
+from .estimates import STEP, Estimates, by_setting, over_time
+from .factor_labels import run_labels, setting_name
+from .roles import (
+    Choice,
+    Roles,
+    assign_roles,
+    check_factors,
+    list_separated_factors,
+    list_shown_factors,
+    rename_step_factor,
+    require_one_panel,
+)
+from .worst_attacks import WorstEnd, find_worst_end, keep_worst_means
+
+__all__ = ["Picture", "list_step_columns", "name_setting", "plan_picture"]
+
+
+class Picture(NamedTuple):
+    """What a picture shows, before anything is drawn."""
+
+    result: Result  # without the runs of the baseline
+    roles: Roles
+    estimates: dict[str, Estimates]  # by the name of the result
+    worst_ends: dict[str, WorstEnd]  # of the results that show the worst attack
+    baseline: str  # the setting to which differences refer; empty if the picture shows means
+    note: str  # about headline results that the runs lack
+
+
+def plan_picture(
+    original: Result,
+    given_names: Sequence[str],
+    given_choice: Choice,
+    against: Mapping[str, Any] | None,
+    *,
+    has_one_panel: bool,
+    wraps_columns: bool,
+) -> Picture:
+    """Choose the results and the roles of the factors that the user has left open, and compute the estimates."""
+    pairs = None if against is None else pair_with_baseline(original, against).drop_unpaired()
+    result = add_reporter_means(original.without_absolute_paths(), given_names)
+    baseline = "" if pairs is None else name_setting(result, pairs.factors, int(pairs.partners[0]))
+    result, choice = rename_step_factor(result, given_choice)
+    check_factors(result, choice)
+    require_rows_and_columns(select_finished_runs(result.runs), (), "plot")
+
+    shown = copy(result)
+    if pairs is not None:
+        vars(shown).update(runs=result.runs.iloc[pairs.treated])
+    factors = list_shown_factors(result, shown.runs, choice, pairs)
+    names = list(given_names)
+    note = ""
+    if not names:
+        names, note = _choose_default_results(result, choice.x, against)
+        if has_one_panel or wraps_columns:
+            names = names[:1]
+    if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
+        _require_steps(result, names)
+        choice = choice._replace(x=STEP)
+
+    roles = assign_roles(shown, choice, factors, has_one_panel=has_one_panel)
+    if has_one_panel:
+        require_one_panel(shown.runs, roles)
+    places = factors if roles.is_sample else list_separated_factors(roles)
+
+    is_over_time = roles.x == STEP
+    estimates = {}
+    worst_ends = {}
+    for name in names:
+        end = find_worst_end(result.runs, name) if roles.attacks else None
+        if end is None:
+            estimates[name] = _estimate_means(result, name, places, pairs, is_over_time=is_over_time)
+            continue
+        by_attack = _estimate_means(result, name, [*places, *roles.attacks], pairs, is_over_time=is_over_time)
+        estimates[name] = keep_worst_means(by_attack, shown.runs, roles.attacks, end)
+        worst_ends[name] = end
+    return Picture(shown, roles, estimates, worst_ends, baseline, note)
+
+
+def _choose_default_results(
+    result: Result, x: str, against: Mapping[str, Any] | None
+) -> tuple[list[str], str]:
+    """Return the first headline result that suits the horizontal axis, and the note about missing ones.
+
+    If it belongs to one class of agents, the other classes follow, because one can profit from the loss of another.
+    """
+    names, note = find_headlines(result, against)
+    note = note.replace("`", "")
+    if x == STEP:
+        return [_choose_default_curve(result)], note
+
+    of_classes = [*list_class_gains(result.runs), *list_group_changes(result.runs, "honest_change")]
+    if names[0] in of_classes:
+        return [name for name in names if name in of_classes], note
+    return [names[0]], note
+
+
+def _choose_default_curve(result: Result) -> str:
+    """Return the first headline result that was recorded over time. The lead only describes the ends of the runs."""
+    runs = result.runs
+    headlines = find_frame_headlines(result, keeps_honest_gain=True).names
+    declared = [order_reporter_means(runs, name)[0] for name in headlines]
+    recorded = list_step_columns(result)
+    for name in declared:
+        if name in recorded:
+            return name
+    others = [name for name in recorded if name not in list_honest_means(runs)]
+    return [*others, *declared][0]
+
+
+def _estimate_means(
+    result: Result, name: str, places: Sequence[str], pairs: Pairs | None, *, is_over_time: bool
+) -> Estimates:
+    """Return the means of a result, or of its differences in some pairs."""
+    if pairs is None:
+        return over_time(result, name, places) if is_over_time else by_setting(result.runs, name, places)
+    if is_over_time:
+        estimates = over_time(result, name, places, pairs)
+    else:
+        change = pairs.subtract_partners(read_outcome(result.runs, name))
+        estimates = by_setting(result.runs.iloc[pairs.treated], name, places, change)
+    title = find_result_title(name, result.runs)
+    is_change = name in list_changes(result.runs) and not has_traitors(result.runs[pairs.is_baseline])
+    # a difference of lower bounds is no lower bound
+    note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
+    note = note.replace("are lower bounds", "are uncertain in both directions")
+    label = title if is_change else f"Change: {title[:1].lower()}{title[1:]}"
+    return estimates._replace(
+        numbers=estimates.numbers.assign(is_bound=False), label=label, note=note, span=(0,)
+    )
+
+
+def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
+    """Return the levels of some factors in the run at a place, as text."""
+    return setting_name(run_labels(result, factors, [place]).iloc[0].to_dict())
+
+
+def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:
+    """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
+    is_final = _has_final_value(result, y)
+    if not is_final and x not in ("", STEP):
+        raise InputError(f'{y} is recorded only over time; use x="step" and by="{x}"')
+    if is_final and not x and list(factors) == [by]:
+        raise InputError(f'{by} is the only factor with several levels; use x="{by}"')
+    has_steps = "steps" in result.manifest["plan"]["record"]
+    has_curve = has_steps and y in list_step_columns(result)
+    return x == STEP or not is_final or (has_curve and not factors)
+
+
+def _has_final_value(result: Result, y: str) -> bool:
+    """Return whether a result has one value for each run. Raise InputError if it has no values over time either."""
+    recorded = list_step_columns(result)
+    columns = add_needed_trade_names(result.runs, {y} - {*recorded}).columns
+    is_stored = y in columns or y in issues([*columns])
+    is_derived = y in quantities and y not in recorded
+    is_final = is_stored or is_derived
+    if is_final or y in recorded:
+        return is_final
+    combined = [name for name, quantity in quantities.items() if quantity.fits_columns(set(columns))]
+    known = [
+        *list_properties(result),
+        *list_numeric_outcomes(result),
+        *combined,
+        *recorded,
+        *find_reporters(result),
+    ]
+    raise add_reporter_advice(UnknownNameError("column of this result", y, known), result, y)
+
+
+def _require_steps(result: Result, names: Sequence[str]) -> None:
+    """Raise InputError unless all these results were recorded over time."""
+    recorded = list_step_columns(result)
+    only_final = [name for name in names if _has_final_value(result, name) and name not in recorded]
+    if not only_final:
+        return
+    y = only_final[0]
+    column = result.columns["runs"].get(y)
+    is_reporter = y in find_reporters(result) or (column is not None and column.meaning == y)
+    advice = ""
+    if is_reporter and "trajectories" not in result.manifest["plan"]["record"]:
+        advice = '; to draw a reporter of agents over time, repeat the sweep with record=["trajectories"]'
+    raise InputError(
+        f"{y} is one number for each run; draw it against a factor, or a column over time "
+        f"({', '.join(recorded) or 'none'}){advice}"
+    )
+
+
+def list_step_columns(result: Result) -> list[str]:
+    """Return the columns of the frame of steps, and the reporters of agents, that can be drawn over time."""
+    names = [*result.columns.get("steps", ())]
+    if "trajectories" in result.manifest["plan"]["record"]:
+        names += [*find_reporters(result), *find_honest_reporters(result)]
+    return [name for name in dict.fromkeys(names) if name not in ("run", STEP)]
