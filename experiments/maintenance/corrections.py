@@ -3,9 +3,8 @@
 A folder can contain runs from before a correction. accord still opens it, but adds no runs, because the results would
 be a mixture. The manifest of a folder lists the corrections that all its runs include.
 
-This file is the table. `affected_runs.py`, `stored_parts.py`, `truthful_traitors.py`, `late_faults.py` and
-`missed_stalls.py` have its longer conditions. `outdated.py` applies the table when a folder is opened, and
-`mixtures.py` when runs are added.
+This file is the table, and imports its longer conditions from the files beside it. `outdated.py` applies the table when
+a folder is opened, and `mixtures.py` when runs are added.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -32,7 +31,7 @@ from ...models.spreadsheets.column_types import TYPES_LEFT_OUT
 from ...models.spreadsheets.separators import COMMAS_IN_NAMES
 from ..designs.plan import Plan
 from ..folders.layout import Layout
-from . import affected_runs, late_faults, stored_parts, truthful_traitors
+from . import affected_runs, late_faults, stored_parts, truthful_traitors, worst_placements
 from .affected_runs import has_lost_control_seats
 from .missed_stalls import has_missed_stall
 
@@ -782,6 +781,19 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         "under quorum, the placement cut tries every node for a single traitor",
         looks_for_stalls,
         folder_symptom=partial(has_missed_stall, mechanism="quorum"),
+    ),
+    "worst-losses": Correction(
+        "negotiation",
+        "the placement worst maximises the loss of the same parties, and no longer prefers the best earners",
+        worst_placements.compares_placements,
+        other_models=("market",),
+        fits_levels=worst_placements.may_compare_placements,
+    ),
+    "worst-losses-in-societies": Correction(
+        SOCIETY,
+        "the placement worst maximises the loss of the same agents, and no longer prefers the best earners",
+        worst_placements.compares_placements,
+        symptom=worst_placements.has_gains,
     ),
 }
 """The corrections by name. Never rename or remove one: manifests and docs/upgrading.md contain these names."""
