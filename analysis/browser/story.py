@@ -36,19 +36,19 @@ __all__ = [
     "state_rule",
 ]
 
-Told = tuple[Scene, Side]
-_REST = 0.5  # seconds without a step, after which the run without lies is computed
-_CHANCE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
+Told = tuple[Scene, Side]  # a scene, and the run of it that is shown: the first run or its counterpart
+_IDLE_SECONDS = 0.5  # seconds without a step, after which the run without lies is computed
+_CHANCE_NOTE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
 
 
 def happened(model: AgreementModel, shown: list[Tile] | None = None) -> str:
     """Return the results of the deals so far, which are `shown` as tiles, and the most important event, if any."""
     shown = shown or build_tiles(model)
-    event = _event(model)
+    event = _describe_event(model)
     return f"{describe_tiles(model, shown)} {event}".strip() if shown else event
 
 
-def _event(model: AgreementModel) -> str:
+def _describe_event(model: AgreementModel) -> str:
     """Return the shares of a price ledger, a ban in a market, or else a violation or a missed or reached goal."""
     if isinstance(model, PriceLedger):
         shares = _describe_shares(model)
@@ -65,13 +65,19 @@ def _event(model: AgreementModel) -> str:
     if model.running or any(violation.step for violation in violations):
         return verdict.event
 
-    for goal, judgement in judged:
-        if verdict.deal_counts and goal.name == "agreement" and judgement.status is Status.INCONCLUSIVE:
+    # The run has ended, so name the first goal that it missed. Only a model with deals has `deal_counts`, and an
+    # inconclusive agreement is no missed goal for it.
+    for declared, judgement in judged:
+        is_agreement_open = declared.name == "agreement" and judgement.status is Status.INCONCLUSIVE
+        if verdict.deal_counts and is_agreement_open:
             if isinstance(model, Exchange) and not model.rule.priced:  # an exchange of money has no end
                 break
-        elif goal.kind is Kind.LIVENESS and judgement.status is not Status.HELD and goal.violation:
-            return f"At step {model.clock}, {goal.violation}."
-    return verdict.event or ("" if verdict.deal_counts else f"The run ended at step {model.clock}.")
+        elif declared.kind is Kind.LIVENESS and judgement.status is not Status.HELD and declared.violation:
+            return f"At step {model.clock}, {declared.violation}."
+
+    if verdict.event or verdict.deal_counts:
+        return verdict.event
+    return f"The run ended at step {model.clock}."
 
 
 def _describe_shares(model: PriceLedger) -> str:
@@ -90,18 +96,22 @@ def state_rule(model: AgreementModel) -> str:
     if not isinstance(model, PriceLedger):
         return ""
     mechanism: object = model.scenario.mechanism
-    kind = mechanism.agent_class if isinstance(mechanism, Agents) else type(mechanism)
-    summary = " ".join((kind.__doc__ or "").strip().partition("\n\n")[0].split())
+    rule_class = mechanism.agent_class if isinstance(mechanism, Agents) else type(mechanism)
+    first_paragraph, _, _ = (rule_class.__doc__ or "").strip().partition("\n\n")
+    summary = " ".join(first_paragraph.split())
     if not summary or isinstance(mechanism, Agents):
         return summary
-    values = ", ".join(f"{name} = {value}" for name, value in model.scenario.mechanism)
-    return f"{summary.rstrip('.')} ({values})." if values else summary
+    parameters = ", ".join(f"{name} = {value}" for name, value in model.scenario.mechanism)
+    return f"{summary.rstrip('.')} ({parameters})." if parameters else summary
 
 
 @solara.component
 def Rule(rule: str) -> None:
     """Show the rule that the honest servers follow."""
     solara.HTML(tag="p", unsafe_innerHTML=f"<b>Rule of the servers:</b> {escape(rule)}")
+
+
+# The next three components do not read `frame`. Solara draws a component again when one of its arguments changes.
 
 
 @solara.component
@@ -116,8 +126,8 @@ def Treachery(playback: Playback, frame: int) -> None:
 def Cost(playback: Playback, frame: int) -> None:
     """Show the tiles of a run that is not compared with a run without lies."""
     with playback.lock:
-        shown = list_cost_tiles(playback.model)
-    cells = (f"<div>{escape(title)} <b>{value}</b></div>" for title, value in shown)
+        tiles = list_cost_tiles(playback.model)
+    cells = (f"<div>{escape(title)} <b>{value}</b></div>" for title, value in tiles)
     solara.HTML(tag="div", classes=["accord-cost"], unsafe_innerHTML="".join(cells))
 
 
@@ -127,54 +137,65 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
 
     If the result `is_told` by the text of a scene, the sentence is only for screen readers.
     """
-    (moment, compared), set_compared = solara.use_state((None, {}))
+    # the results of the same run without lies, and the model and the step for which they were computed
+    (compared_at, honest_results), set_comparison = solara.use_state((None, {}))
     with playback.lock:
         model = playback.model
         step = playback.step
 
-        def compare() -> Callable[[], None]:  # no step waits for this, and only its result redraws the page
-            def later() -> None:
-                if left.wait(_REST):
-                    return
-                usual = repeat_without_lies(model, left)
-                if usual and not left.is_set():
-                    set_compared(((model, step), usual))
+        def start_comparison() -> Callable[[], None]:
+            # No step waits for the thread, and only its result redraws the page. Solara calls the returned function
+            # when the comparison is no longer wanted.
+            cancelled = Event()
 
-            left = Event()
+            def compare_when_idle() -> None:
+                if cancelled.wait(_IDLE_SECONDS):
+                    return
+                results = repeat_without_lies(model, cancelled)
+                if results and not cancelled.is_set():
+                    set_comparison(((model, step), results))
+
             if (
                 not is_playing
                 and find_honest_settings(model)
                 and not runs_user_code(playback.kind, playback.scenario)
             ):
-                Thread(target=later, daemon=True).start()
-            return left.set
+                Thread(target=compare_when_idle, daemon=True).start()
+            return cancelled.set
 
-        solara.use_effect(compare, [model, is_playing, is_playing or step])
-        shown = build_tiles(model, compared if moment == (model, step) and not is_playing else None)
-        story = _event(model)
-        spoken = "" if is_playing else f"Step {playback.step}. "
-        if is_told and story:
-            spoken += f"{story} "
-            story = ""
-        if shown:  # the tiles show these numbers, so their sentence is only for screen readers
-            spoken += describe_tiles(model, shown)
-            story = f"{story} {_above_tiles(model, shown)}".lstrip()
-    live = "off" if shown and is_playing else "polite"
+        # a new step starts a new comparison only while the run is paused
+        solara.use_effect(start_comparison, [model, is_playing, is_playing or step])
+        is_comparison_current = compared_at == (model, step) and not is_playing
+        tiles = build_tiles(model, honest_results if is_comparison_current else None)
+
+        visible_text = _describe_event(model)
+        spoken_text = "" if is_playing else f"Step {playback.step}. "
+        if is_told and visible_text:
+            spoken_text += f"{visible_text} "
+            visible_text = ""
+        if tiles:  # the tiles show these numbers, so their sentence is only for screen readers
+            spoken_text += describe_tiles(model, tiles)
+            visible_text = f"{visible_text} {_introduce_tiles(model, tiles)}".lstrip()
+
+    live = "off" if tiles and is_playing else "polite"
     with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):
-        solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=escape(spoken))
-        solara.HTML(tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(story)))
-    if shown:
+        solara.HTML(tag="span", classes=["accord-spoken"], unsafe_innerHTML=escape(spoken_text))
+        # no line break may separate a number from its percent sign
+        solara.HTML(
+            tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(visible_text))
+        )
+    if tiles:
         cells = (
-            f"<div>{escape(key)} <b>{value}</b> {was and f'{was} without lies'}</div>"
-            for key, value, was in shown
+            f"<div>{escape(title)} <b>{value}</b> {honest_value and f'{honest_value} without lies'}</div>"
+            for title, value, honest_value in tiles
         )
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(cells))
-    if any(was not in ("", value) for _, value, was in shown):
-        solara.HTML(tag="small", unsafe_innerHTML=_CHANCE)
+    if any(honest_value not in ("", value) for _, value, honest_value in tiles):
+        solara.HTML(tag="small", unsafe_innerHTML=_CHANCE_NOTE)
 
 
-def _above_tiles(model: AgreementModel, shown: list[Tile]) -> str:
-    if not shown[0][0].startswith("Deals"):  # the only deal of a dispatch is its final schedule
+def _introduce_tiles(model: AgreementModel, tiles: list[Tile]) -> str:
+    if not tiles[0].title.startswith("Deals"):  # the only deal of a dispatch is its final schedule
         return "If this schedule were delivered:"
     return "Results so far:" if model.running else "Final results:"
 
@@ -208,25 +229,25 @@ def Answer(told: Told, is_known: bool, is_changed: bool = False) -> None:
     scene, side = told
     is_counterpart = side is scene.counterpart
     notice = side.happens if is_counterpart else f"{side.happens} {scene.explains}"
-    others = [other for other in scenes_of(side.run.model) if other is not scene]
+    other_scenes = [other for other in scenes_of(side.run.model) if other is not scene]
     with solara.Div(classes=["accord-answer"]):
         if is_known and not is_changed:
             solara.HTML(tag="p", unsafe_innerHTML=escape(notice))
         with rv.Html(tag="ul").key("changes"):
             if is_counterpart or is_changed:
-                _try(scene.path, "Back to the first run")
+                _add_link(scene.path, "Back to the first run")
             else:
-                _try(scene.changed_path, f"Change one thing: {scene.change}")
+                _add_link(scene.changed_path, f"Change one thing: {scene.change}")
             for name, text in scene.see_also:
-                _try(named(name).path, text)
-        if others:
+                _add_link(named(name).path, text)
+        if other_scenes:
             with rv.Html(tag="details").key("scenes"):
                 rv.Html(tag="summary", children=["More scenes"])
                 with rv.Html(tag="ul"):
-                    for other in others:
-                        _try(other.path, other.title)
+                    for other in other_scenes:
+                        _add_link(other.path, other.title)
 
 
-def _try(path: str, text: str) -> None:
+def _add_link(path: str, text: str) -> None:
     with rv.Html(tag="li"), solara.Link(path):
         solara.HTML(tag="span", unsafe_innerHTML=escape(text))

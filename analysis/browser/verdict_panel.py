@@ -12,8 +12,8 @@ from .playback import Playback
 
 __all__ = ["VerdictPanel"]
 
-_MARKS = {"held": "✓", "violated": "✗", "inconclusive": "?", "untested": "–"}
-_NAMED = 5  # largest number of parties in the text
+_STATUS_SYMBOLS = {"held": "✓", "violated": "✗", "inconclusive": "?", "untested": "–"}
+_MAX_NAMED_PARTIES = 5  # largest number of parties in the text
 
 
 @solara.component
@@ -27,30 +27,37 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
             if _is_pending(judgement, playback):
                 texts.append("not known yet")
             else:
-                texts.append(verdict.describe_property(declared, max_parties=_NAMED))
+                texts.append(verdict.describe_property(declared, max_parties=_MAX_NAMED_PARTIES))
 
     tiles: list[solara.Element] = []
-    violated = []
+    violated_names = []
     for (declared, judgement), text in zip(judged, texts, strict=True):
         is_violated = judgement.status is Status.VIOLATED
         if is_violated:
-            violated.append(heading(declared.name).lower())
+            violated_names.append(heading(declared.name).lower())
+        # A judgement is vacuous if the run did not test the property. A model with deals (it has `deal_counts`) shows
+        # no tile for such a property.
         if is_violated or not (judgement.vacuous and verdict.deal_counts):
             tiles.append(Judged(declared, judgement, text, to).key(declared.name))
     if tiles:
-        summary = f"Verdict: {' and '.join(violated)} violated" if violated else "Verdict"
-        title = rv.Html(tag="summary", class_="violated" if violated else "", children=[summary])
+        summary = f"Verdict: {' and '.join(violated_names)} violated" if violated_names else "Verdict"
+        title = rv.Html(tag="summary", class_="violated" if violated_names else "", children=[summary])
         grid = solara.Div(classes=["accord-verdict"], children=tiles)
         rv.Html(tag="details", class_="accord-properties", children=[title, grid])
 
     # screen readers announce this text when it changes, so it has no numbers that change at every step
-    decided = []
+    announcements = []
     for declared, judgement in judged:
         is_hidden = judgement.vacuous and verdict.deal_counts
         if not _is_pending(judgement, playback) and not is_hidden:
             status = declared.in_words(judgement.status, vacuous=judgement.vacuous)
-            decided.append(f"{heading(declared.name)}: {status}.")
-    rv.Html(tag="p", class_="accord-spoken", attributes={"aria-live": "polite"}, children=[" ".join(decided)])
+            announcements.append(f"{heading(declared.name)}: {status}.")
+    rv.Html(
+        tag="p",
+        class_="accord-spoken",
+        attributes={"aria-live": "polite"},
+        children=[" ".join(announcements)],
+    )
     if verdict.safety_note:
         solara.HTML(tag="small", unsafe_innerHTML=escape(verdict.safety_note))
 
@@ -70,13 +77,15 @@ def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], 
         classes += " leads"
         hint += f" Click to go to step {step}."
 
-    box = rv.Html(
+    tile = rv.Html(
         tag="div" if step is None else "button",
         class_=classes,
         attributes={"title": hint, "data-property": each.name, "data-status": status},
         children=[
-            solara.HTML(tag="b", unsafe_innerHTML=f"<i>{_MARKS[status]}</i> {escape(heading(each.name))}"),
+            solara.HTML(
+                tag="b", unsafe_innerHTML=f"<i>{_STATUS_SYMBOLS[status]}</i> {escape(heading(each.name))}"
+            ),
             solara.HTML(tag="small", unsafe_innerHTML=escape(text)),
         ],
     )
-    rv.use_event(box, "click", lambda *_: None if step is None else to(step))
+    rv.use_event(tile, "click", lambda *_: None if step is None else to(step))

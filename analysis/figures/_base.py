@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 __all__ = ["Figure", "FigureOptions", "Overview", "figure"]
 
 
-_PANELS = 24  # largest number of rows of panels, and of panels in a row
+_MAX_PANELS = 24  # largest number of rows of panels, and of panels in a row
 
 
 class Overview(NamedTuple):
@@ -188,11 +188,12 @@ class Figure:
         result = convert_to_result(frame)
         if result is None:
             frame = cast("DataFrame", frame)
-            return self._adapt_to(frame)._of_frame(frame, ax, width, options)
+            return self._adapt_to(frame)._draw_frame(frame, ax, width, options)
         if ax is None:
             return self.page(result, width=width, **options)
         adapted = self._adapt_to(result.runs)
-        # where only `adapt` would add panels, the single one shows the first level and names it
+        # `adapt` may add columns of panels, but `ax` is only one panel. Without these columns, the panel shows the
+        # first of their levels, and its title names this level.
         adapted.columns = self.columns
         return adapted._draw_only_panel(result, ax, options)
 
@@ -209,24 +210,25 @@ class Figure:
         from ..styles.pages import panels_of, split
 
         portable = result.without_absolute_paths()
-        chosen, choice = self._chosen(portable)
-        panels = panels_of(chosen, self.rows, self.columns)
+        frame, selection_note = self._chosen(portable)
+        panels = panels_of(frame, self.rows, self.columns)
         if len(panels) > 1:
             factors = filter(None, (self.rows, self.columns))
-            name = next(factor for factor in factors if len(split(chosen, factor)) > 1)
-            part = f"the rows of figures[{self._name!r}].cases(result) that have one level of {name}"
-            if name in result.factors:
-                part = f"one level, as in result.select({name}={result.runs[name].tolist()[0]!r})"
+            varied = next(factor for factor in factors if len(split(frame, factor)) > 1)
+            advice = f"the rows of figures[{self._name!r}].cases(result) that have one level of {varied}"
+            if varied in result.factors:
+                first_level = result.runs[varied].tolist()[0]
+                advice = f"one level, as in result.select({varied}={first_level!r})"
             raise InputError(
-                f"ax is one panel, but figure {self._name} needs {len(panels)}, because {name} varies; leave out "
-                f"ax, or draw {part}"
+                f"ax is one panel, but figure {self._name} needs {len(panels)}, because {varied} varies; leave out "
+                f"ax, or draw {advice}"
             )
 
         with _show_names_of(portable):
-            self._panel(chosen, ax, choice, options)
+            self._draw_panel(frame, ax, selection_note, options)
         return ax
 
-    def _of_frame(
+    def _draw_frame(
         self, frame: "DataFrame", ax: "Axes | None", width: float | None, options: Mapping[str, Any]
     ) -> "Axes":
         from ..runs.frames import require_rows_and_columns
@@ -241,41 +243,53 @@ class Figure:
         if ax is None:
             ax = axes(width or (PAGE if self._wide else COLUMN), self.aspect)
 
-        # `cases` returns settings as categories, which have no smallest value
-        plain = {}
+        # `cases` can return settings as unordered categories, for which pandas refuses `min` and `max`
+        plain_dtypes = {}
         for name, column in frame.select_dtypes("category").items():
             if not column.cat.ordered and column.notna().all():
-                plain[name] = column.cat.categories.dtype
-        frame = frame.reset_index(drop=True).astype(plain)
+                plain_dtypes[name] = column.cat.categories.dtype
+        frame = frame.reset_index(drop=True).astype(plain_dtypes)
 
         with style(), explain_missing_columns(frame, f"figure {self._name}"):
             runs = spell_out_objects(merge_object_texts(frame))
-            runs, thinned = select_unmixed_runs(runs, self._places(runs), self.combines)
-            choice = describe_shown_levels(frame, frame.loc[runs.index], self.combines, thinned)
-            self._panel(runs, ax, choice, options)
+            # where runs with different settings would share a mark, keep only the first level of these settings
+            runs, reduced_settings = select_unmixed_runs(runs, self._compute_coordinates(runs), self.combines)
+            selection_note = describe_shown_levels(
+                frame, frame.loc[runs.index], self.combines, reduced_settings
+            )
+            self._draw_panel(runs, ax, selection_note, options)
             if width is not None:
                 fit(cast("Page", ax.figure), [ax], self.aspect)
         return ax
 
-    def _panel(self, frame: "DataFrame", ax: "Axes", choice: str, options: Mapping[str, Any]) -> None:
-        """Draw a single panel with its key. `choice` names the runs that are shown."""
+    def _draw_panel(
+        self, frame: "DataFrame", ax: "Axes", selection_note: str, options: Mapping[str, Any]
+    ) -> None:
+        """Draw a single panel with its legend. `selection_note` names the runs that are shown."""
         from ..styles.lettering import formulas_in, keep_as_text
         from ..styles.pages import SMALL, add_legend, wrap_text
         from ..styles.style import COLUMN, font_size, recolour, style
 
         page = cast("Page", ax.figure)
-        earlier = page.findobj()
+        earlier_artists = page.findobj()
         formulas = formulas_in(page)
         with style():
-            formulas |= self._painted(frame, ax, options)
-            if choice:
-                ax.set_title(wrap_text(choice, 0.7 * COLUMN), loc="left", fontsize=font_size(SMALL))
-            (self._key or add_legend)(page, [ax])
-            recolour(page, but=earlier)
+            formulas |= self._paint_and_find_formulas(frame, ax, options)
+            if selection_note:
+                ax.set_title(wrap_text(selection_note, 0.7 * COLUMN), loc="left", fontsize=font_size(SMALL))
+            add_key = self._key or add_legend
+            add_key(page, [ax])
+            recolour(page, but=earlier_artists)
             keep_as_text(page, but=formulas)
 
-    def _painted(self, frame: "DataFrame", ax: "Axes", options: Mapping[str, Any]) -> set[str]:
-        """Call the function that draws a panel. Return the formulas that it has written, if it is the user's."""
+    def _paint_and_find_formulas(
+        self, frame: "DataFrame", ax: "Axes", options: Mapping[str, Any]
+    ) -> set[str]:
+        """Call the function that draws a panel, and return the texts that matplotlib may typeset as formulas.
+
+        accord's own figures have no formulas. In a user's figure, a text is no formula if it contains a value of
+        the frame that has a dollar sign.
+        """
         from ..styles.lettering import formulas_in, keep_in_legend
 
         self._paint(frame, ax=ax, **options)
@@ -283,11 +297,12 @@ class Figure:
             keep_in_legend(ax)
             return set()
 
-        data = _find_texts_with_dollars(frame)
-        labels = {str(label) for label in ax.get_legend_handles_labels()[1]}
+        dollar_values = _find_texts_with_dollars(frame)
+        _, legend_labels = ax.get_legend_handles_labels()
+        labels = {str(label) for label in legend_labels}
         formulas = set()
         for text in formulas_in(ax.figure) | labels:
-            if not any(value in text.casefold() for value in data):
+            if not any(value in text.casefold() for value in dollar_values):
                 formulas.add(text)
         return formulas
 
@@ -299,20 +314,16 @@ class Figure:
         InputError
             If the result has no finished runs that the figure applies to, or lacks a column.
         """
-        return self._adapt_to(result.runs)._chosen(result)[0]
+        frame, _ = self._adapt_to(result.runs)._chosen(result)
+        return frame
 
     def _chosen(self, result: "Result") -> "tuple[DataFrame, str]":
         """Return the frame that a page shows, and sentences that name the runs that are shown."""
-        from pandas import DataFrame
-
         from ..runs.frames import require_model_declarations, require_rows_and_columns, select_finished_runs
         from ..runs.rebuilding import warn_of_changed_parts
         from ..runs.scenarios import described, join_run_settings
-        from ..runs.separation import describe_shown_levels, select_unmixed_runs
         from ..runs.setting_columns import explain_missing_columns
         from ..runs.spelling import spell_out_objects
-        from ..statistics.ending_notes import describe_endings
-        from ..statistics.endings import is_cut
 
         name = f"figure {self._name}"
         require_model_declarations(result, self.features, self.theory, name)
@@ -324,23 +335,46 @@ class Figure:
             runs = self._cases(result) if self._cases else described(finished)
             require_rows_and_columns(runs, (), name)
             runs = spell_out_objects(runs.reset_index(drop=True))
-            panels = [factor for factor in (self.rows, self.columns) if factor in runs.columns]
-            places = runs[panels].join(self._places(runs).drop(columns=panels, errors="ignore"))
-            runs, thinned = select_unmixed_runs(runs, places, self.combines)
-            for factor in panels:
-                if runs[factor].nunique() > _PANELS:
-                    runs = runs[runs[factor].isin(runs[factor].unique()[:_PANELS])]
-            frame = runs
+            runs, reduced_settings = self._select_runs_that_fit(runs)
+
             if self._record is not None:
                 frame = self._record(result, runs)
             elif self.frame != "runs":
                 frame = join_run_settings(result, self.frame, runs)
+            else:
+                frame = runs
         require_rows_and_columns(frame, self.needs, name)
+        return frame, self._describe_selection(result, finished, runs, reduced_settings)
 
-        numbers = [*runs["run"]]
+    def _select_runs_that_fit(self, runs: "DataFrame") -> "tuple[DataFrame, list[str]]":
+        """Return the runs for which a page has room, and the settings of which each mark keeps only one level."""
+        from ..runs.separation import select_unmixed_runs
+
+        panel_factors = [factor for factor in (self.rows, self.columns) if factor in runs.columns]
+        in_panel = self._compute_coordinates(runs).drop(columns=panel_factors, errors="ignore")
+        on_page = runs[panel_factors].join(in_panel)
+        runs, reduced_settings = select_unmixed_runs(runs, on_page, self.combines)
+
+        for factor in panel_factors:
+            if runs[factor].nunique() > _MAX_PANELS:
+                first_levels = runs[factor].unique()[:_MAX_PANELS]
+                runs = runs[runs[factor].isin(first_levels)]
+        return runs, reduced_settings
+
+    def _describe_selection(
+        self, result: "Result", finished: "DataFrame", runs: "DataFrame", reduced_settings: list[str]
+    ) -> str:
+        """Return sentences that say which of the `finished` runs a page shows, and how many failed or were cut."""
+        from pandas import DataFrame
+
+        from ..runs.separation import describe_shown_levels
+        from ..statistics.ending_notes import describe_endings
+        from ..statistics.endings import is_cut
+
+        run_numbers = [*runs["run"]]
         if self._compares and "control" in runs.columns:
-            numbers.extend(runs["control"])
-        shown = finished[finished["run"].isin(numbers)]
+            run_numbers.extend(runs["control"])
+        shown = finished[finished["run"].isin(run_numbers)]
         counts = {
             "runs": len(shown),
             "failed": len(result.runs) - len(finished),
@@ -348,11 +382,11 @@ class Figure:
         }
 
         with _show_names_of(result):
-            choice = describe_shown_levels(finished, shown, self.combines, thinned)
-        sentences = (choice, describe_endings(DataFrame([counts])))
-        return frame, " ".join(filter(None, sentences))
+            shown_levels = describe_shown_levels(finished, shown, self.combines, reduced_settings)
+        sentences = (shown_levels, describe_endings(DataFrame([counts])))
+        return " ".join(filter(None, sentences))
 
-    def _places(self, frame: "DataFrame") -> "DataFrame":
+    def _compute_coordinates(self, frame: "DataFrame") -> "DataFrame":
         """Return the place of each row in a panel, with a column for each coordinate."""
         from ..runs.setting_columns import find_model_class, list_settings
 
@@ -384,13 +418,13 @@ class Figure:
             return self._adapt_to(result.runs).page(result, width=width, **options)
         check_place(None, width)
         result = result.without_absolute_paths()
-        frame, choice = self._chosen(result)
+        frame, selection_note = self._chosen(result)
         with _show_names_of(result):
             return draw_page(
                 panels_of(frame, self.rows, self.columns, width),
-                lambda part, ax: self._painted(part, ax, options),
+                lambda panel_frame, ax: self._paint_and_find_formulas(panel_frame, ax, options),
                 self._key or add_legend,
-                choice=choice,
+                choice=selection_note,
                 width=width,
                 aspect=self.aspect,
                 wide=self._wide,
@@ -406,13 +440,14 @@ class Figure:
 
 
 def _find_texts_with_dollars(frame: "DataFrame") -> set[str]:
-    """Return the values of a frame that matplotlib could mistake for formulas, in small letters."""
+    """Return the values of a frame that matplotlib could mistake for formulas, in lower case."""
     texts = frame.select_dtypes(exclude="number")
     values = (str(value) for name in texts for value in texts[name].astype(str).unique())
     return {value.casefold() for value in values if "$" in value}
 
 
 def _show_names_of(result: "Result") -> AbstractContextManager[None]:
+    """Return a context in which labels use the names that the user gave to the levels of a result."""
     from ..labels import show_names
     from ..runs.level_names import find_level_names
 

@@ -18,9 +18,9 @@ from ..styles.undecided import UNDECIDED_LABEL, UNDECIDED_LOOK, note
 
 __all__ = ["add_tolerance_key", "draw_tolerance_cells", "note_undecided_runs", "tabulate_worst_attacks"]
 
-_ROOM = 120  # largest number of cells for which the map shows numbers
-_LETTERS = 30  # number of digits that fit below a panel; with more, some columns have no label
-_SHOWN = quantities["tolerated"]
+_MAX_NUMBERED_CELLS = 120  # largest number of cells for which the map shows numbers
+_MAX_TICK_DIGITS = 30  # number of digits that fit below a panel; with more, some columns have no label
+_TOLERATED = quantities["tolerated"]
 
 
 def tabulate_worst_attacks(
@@ -35,13 +35,14 @@ def tabulate_worst_attacks(
     outcomes = DataFrame({"lower": lower, "upper": upper, "untested": lower.isna()}, dtype=float)
     by_attack = outcomes.groupby([rows, traitors, attacks]).mean()
 
-    # the two ends of a range can come from different attacks
+    # Levels 0 and 1 of the index are the row and the number of traitors. The two ends of a range can come from
+    # different attacks.
     cells = by_attack.groupby(level=[0, 1]).agg({"lower": "min", "upper": "min", "untested": "max"})
     inconclusive = (cells["upper"] - cells["lower"]).fillna(0)  # as a share of the tested runs
     return cells.assign(undecided=cells["untested"] + inconclusive * (1 - cells["untested"]))
 
 
-def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _SHOWN.title) -> None:
+def add_tolerance_key(page: Page, drawn: Sequence[Axes], title: str = _TOLERATED.title) -> None:
     """Add a colour bar, and explain the colour of undecided runs if there are any."""
     mesh = drawn[0].collections[0]
     bar = page.colorbar(mesh, ax=list(drawn), shrink=0.8 if len(drawn) == 1 else 0.5, aspect=25, pad=0.02)
@@ -61,27 +62,29 @@ def draw_tolerance_cells(share: DataFrame, upper: DataFrame, undecided: DataFram
     """
     labels = level_labels(share.index)
     percent = 100 * np.array([share, upper], dtype=float)
+    # only shares of exactly 0 and 1 are written as 0 and 100
     percent = np.where((percent > 0) & (percent < 100), percent.clip(1, 99), percent).round()
+    lower_percent, upper_percent = percent
 
     ax.set_facecolor("#f0f0f0")
     heat_map(
         share.to_numpy(dtype=float),
         ax,
-        numbers=percent[0] if share.size <= _ROOM else None,
+        numbers=lower_percent if share.size <= _MAX_NUMBERED_CELLS else None,
         form=".0f",
         vmin=0,
         vmax=1,
         undecided=undecided.to_numpy(dtype=float),
-        upper=percent[1],
+        upper=upper_percent,
     )
     for row, column in np.argwhere(undecided.isna().to_numpy()):
         ax.fill_between(
             [column, column + 1], row, row + 1, hatch="////", facecolor="none", edgecolor=GREY, linewidth=0
         )
 
-    counts = [str(count) for count in share.columns]
-    stride = 1 + len("".join(counts)) // _LETTERS
-    ax.set_xticks(np.arange(len(counts))[::stride] + 0.5, counts[::stride])
+    tick_labels = [str(count) for count in share.columns]
+    stride = 1 + len("".join(tick_labels)) // _MAX_TICK_DIGITS
+    ax.set_xticks(np.arange(len(tick_labels))[::stride] + 0.5, tick_labels[::stride])
     ax.set_yticks(np.arange(len(labels)) + 0.5, list(labels.values()))
     ax.tick_params(axis="both", length=0)
     ax.set_xlabel("Traitors")

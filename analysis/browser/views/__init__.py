@@ -26,14 +26,16 @@ __all__ = ["HEIGHT", "Chart", "View", "fitting", "view", "views"]
 
 
 @cache
-def _view_of(diagram: Diagram) -> View:
+def _convert_to_view(diagram: Diagram) -> View:
     from ..plots import plots_to_chart
 
     def draw(playback: "Playback") -> Chart:
         plots = diagram.plots(playback.model)
+        # the other plots are left out if the first one needs the whole view
         return plots_to_chart(plots[:1] if plots[0].fills_view else plots)
 
-    for name in ("__module__", "__name__", "__doc__"):  # the signature differs
+    # `functools.wraps` would also report the signature of the diagram, but `draw` takes a playback
+    for name in ("__module__", "__name__", "__doc__"):
         setattr(draw, name, getattr(diagram, name))
     return View(draw, diagram.title, **diagram.options)
 
@@ -47,7 +49,7 @@ class _Views(Catalogue[View]):
 
     def __getitem__(self, name: str) -> View:
         entry: Any = super().__getitem__(name)
-        return _view_of(entry) if isinstance(entry, Diagram) else entry
+        return _convert_to_view(entry) if isinstance(entry, Diagram) else entry
 
 
 views: Catalogue[View] = _Views(__name__, "view")

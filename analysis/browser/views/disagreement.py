@@ -27,68 +27,77 @@ from . import HEIGHT, Chart, view
 
 __all__ = ["disagreement"]
 
-_DECADES = 1e-3  # a run with a tolerance up to this value gets a logarithmic axis
-_MOST = 5_000  # no prediction for more parties, because the computation of the spectrum would take too long
-_FAR = 200  # the axis is not extended to predicted events after this step
+_MAX_LOG_TOLERANCE = 1e-3  # a run with a tolerance up to this value gets a logarithmic axis
+_MAX_PARTIES = (
+    5_000  # no prediction for more parties, because the computation of the spectrum would take too long
+)
+_MAX_EVENT_STEP = 200  # the axis is not extended to predicted events after this step
 # settings with which each message takes one round
-_USUAL = {"channel": "constant", "scheduler": "earliest", "pace": "1.0"}
-_ONE_SHOT = (Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT)
+_ONE_ROUND_SETTINGS = {"channel": "constant", "scheduler": "earliest", "pace": "1.0"}
+_PROBLEMS_WITH_ONE_DECISION = (Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT)
 
 
-def _fits(model: AgreementModel) -> bool:
+def _has_disagreement(model: AgreementModel) -> bool:
     # people who exchange coins have no price about which they could disagree
     recorded = model.step_columns().get("disagreement")
     return recorded is not None and not (isinstance(model, Exchange) and np.isnan(recorded).all())
 
 
-@view("Disagreement", fits=_fits, place=4, over_time=True)
+@view("Disagreement", fits=_has_disagreement, place=4, over_time=True)
 def disagreement(playback: Playback) -> Chart:
     """Disagreement of honest parties, predictions (dashed) and expected events (dotted). Click to go to a step."""
     model = playback.model
-    apart = np.asarray(model.step_columns()["disagreement"], dtype=float)
+    measured = np.asarray(model.step_columns()["disagreement"], dtype=float)
     column = model.step_outcomes.get("disagreement", Column("float64", "1", "disagreement"))
     theory = _theory(playback)
-    marks = _marks(model)
-    last = upto(max([model.clock, *(step for step in marks.values() if step <= _FAR)]))
+    event_steps = _predict_events(model)
+    early_event_steps = [step for step in event_steps.values() if step <= _MAX_EVENT_STEP]
+    last_step = upto(max([model.clock, *early_event_steps]))  # rounded up to 10, 20, 50, 100, ...
 
-    tolerance = _tolerance(model)
-    if theory is not None or 0 < tolerance <= _DECADES:
-        highest = max([*apart[np.isfinite(apart)], theory.initial if theory else 0.0])
-        vertical = _decades(min(tolerance, _DECADES) or 1e-6, highest)
-        apart = np.where(apart == 0, vertical["min"] / 10, apart)  # log(0) would leave a gap in the curve
+    tolerance = _find_tolerance(model)
+    if theory is not None or 0 < tolerance <= _MAX_LOG_TOLERANCE:
+        highest = max([*measured[np.isfinite(measured)], theory.initial if theory else 0.0])
+        lowest = min(tolerance, _MAX_LOG_TOLERANCE) if tolerance else 1e-6
+        y_axis = _build_log_axis(lowest, highest)
+        measured = np.where(
+            measured == 0, y_axis["min"] / 10, measured
+        )  # log(0) would leave a gap in the curve
     else:
-        vertical = span(apart.tolist(), whole=column.dtype.lower().startswith("int"))
+        y_axis = span(measured.tolist(), whole=column.dtype.lower().startswith("int"))
 
-    series = [curve("Measured", apart.tolist(), BLUE)]
+    series = [curve("Measured", measured.tolist(), BLUE)]
     if theory is not None:
         name = f"{'Bound' if theory.is_bound else 'Rate'} {theory.initial:.3g} · {theory.rate:.4g}^k"
-        series.append(curve(name, theory.at(np.arange(last + 1)).tolist(), GREY, dashed=True))
-    series += [mark(f"{text}: step {step:g}", step, vertical) for text, step in marks.items()]
-    return chart([Panel(_axis_name(model, column), vertical, series)], last, HEIGHT)
+        series.append(curve(name, theory.at(np.arange(last_step + 1)).tolist(), GREY, dashed=True))
+    series += [mark(f"{event}: step {step:g}", step, y_axis) for event, step in event_steps.items()]
+    return chart([Panel(_name_axis(model, column), y_axis, series)], last_step, HEIGHT)
 
 
-def _axis_name(model: AgreementModel, column: Column) -> str:
+def _name_axis(model: AgreementModel, column: Column) -> str:
     """Return the part of a column's description that applies to the run. Some descriptions cover several settings."""
     text = column.meaning.partition(":")[0]
     if isinstance(model, Matching):
-        place = 0 if isinstance(model.scenario.matching, Replacement) else 1
-        text = text.split("; ")[place].partition(", ")[2]
+        # the description has the form "if parties are replaced ..., A; otherwise, B; ...", and the axis shows A or B
+        with_replacement, otherwise, *_ = text.split("; ")
+        clause = with_replacement if isinstance(model.scenario.matching, Replacement) else otherwise
+        _, _, text = clause.partition(", ")
     return meaning(replace(column, meaning=text))
 
 
-def _decades(least: float, highest: float) -> dict[str, Any]:
+def _build_log_axis(least: float, highest: float) -> dict[str, Any]:
     """Return a logarithmic axis that contains `highest`.
 
     It begins at a tenth of `least`, rounded down to a power of ten.
     """
-    bottom = 10.0 ** (floor(log10(least) + 1e-9) - 1)
+    exponent = floor(log10(least) + 1e-9)  # 1e-9 absorbs rounding errors if `least` is a power of ten
+    bottom = 10.0 ** (exponent - 1)
     top = bottom * 10
     while top < highest:
         top *= 10
     return {"type": "log", "min": rounded(bottom), "max": rounded(top)}
 
 
-def _tolerance(model: AgreementModel) -> float:
+def _find_tolerance(model: AgreementModel) -> float:
     """Return the tolerance for agreement in the scenario or in one of its parts. Return 0 if there is none."""
     scenario = model.scenario
     parts = [getattr(scenario, field) for field in type(scenario).model_fields]
@@ -102,7 +111,8 @@ def _tolerance(model: AgreementModel) -> float:
 # Predictions ------------------------------------------------------------------------------------
 
 
-_PREDICTIONS: WeakKeyDictionary[Any, Decay | None] = WeakKeyDictionary()  # a run is drawn at every step
+# The prediction for each model is computed only once, although its run is drawn at every step.
+_PREDICTIONS: WeakKeyDictionary[Any, Decay | None] = WeakKeyDictionary()
 
 
 def _theory(playback: Playback) -> Decay | None:
@@ -111,38 +121,39 @@ def _theory(playback: Playback) -> Decay | None:
     Return None if the theory does not apply, or if the network is too large.
     """
     model = playback.model
-    if not has_spectrum(model) or model.network.n > _MOST:
+    if not has_spectrum(model) or model.network.n > _MAX_PARTIES:
         return None
     if model not in _PREDICTIONS:
-        kind = playback.kind
+        model_class = playback.kind
         # a prediction needs the model before its first step
         try:
-            with guard_repeat(kind, model.scenario):
-                _PREDICTIONS[model] = decay(kind(model.scenario, rng=model.seed))
+            with guard_repeat(model_class, model.scenario):
+                _PREDICTIONS[model] = decay(model_class(model.scenario, rng=model.seed))
         except SideEffectError:
             _PREDICTIONS[model] = None
     return _PREDICTIONS[model]
 
 
-def _marks(model: AgreementModel) -> dict[str, float]:
+def _predict_events(model: AgreementModel) -> dict[str, float]:
     """Return the names of expected events, each with its step. The events follow from theory or from the scenario."""
     settings = {field: getattr(model.scenario, field) for field in type(model.scenario).model_fields}
-    marks: dict[str, float] = {}
+    event_steps: dict[str, float] = {}
     if has_protocol_theory(model):
-        since = find_stability(settings["channel"]).since
-        if isfinite(since) and since > 0:
-            marks["Start of bounded message delays"] = since
-    decided = _predict_decision_step(model, settings)
-    if decided is not None:
-        marks["Decision if inputs are equal and no party fails"] = decided
+        stable_from = find_stability(settings["channel"]).since
+        if isfinite(stable_from) and stable_from > 0:
+            event_steps["Start of bounded message delays"] = stable_from
+    decision_step = _predict_decision_step(model, settings)
+    if decision_step is not None:
+        event_steps["Decision if inputs are equal and no party fails"] = decision_step
     if has_coalition_theory(model):
-        known = read_signature(proposer_share).parameters.keys() & settings.keys()
-        arguments = {field: settings[field] for field in known}
+        # the formula of the proposer's share returns NaN if the equilibrium does not apply to the settings
+        formula_fields = read_signature(proposer_share).parameters.keys() & settings.keys()
+        arguments = {field: settings[field] for field in formula_fields}
         if isfinite(proposer_share(**arguments, nodes=model.network.n, needed=model.quota)):
-            marks["Equilibrium: the first proposal passes"] = 1
+            event_steps["Equilibrium: the first proposal passes"] = 1
     if isinstance(settings.get("deadline"), int):
-        marks["Deadline"] = settings["deadline"]
-    return marks
+        event_steps["Deadline"] = settings["deadline"]
+    return event_steps
 
 
 def _predict_decision_step(model: AgreementModel, settings: dict[str, Any]) -> float | None:
@@ -154,12 +165,15 @@ def _predict_decision_step(model: AgreementModel, settings: dict[str, Any]) -> f
     if not has_protocol_theory(model):
         return None
     protocol = settings["protocol"]
-    usual = all(str(settings.get(field)) == value for field, value in _USUAL.items())
-    if protocol is None or not usual or settings.get("relay") or protocol.problem not in _ONE_SHOT:
+    takes_one_round = all(str(settings.get(field)) == value for field, value in _ONE_ROUND_SETTINGS.items())
+    if protocol is None or not takes_one_round or settings.get("relay"):
+        return None
+    if protocol.problem not in _PROBLEMS_WITH_ONE_DECISION:
         return None
     inputs = getattr(model, "inputs", ())
     if len(model.traitors) or (protocol.problem is not Problem.BROADCAST and len(set(inputs)) > 1):
         return None
     n = model.network.n
     f = model.party_setup.f
+    # `protocol.least(f)` is the smallest number of parties with which the protocol tolerates f traitors
     return delays(str(protocol), n, f) if n >= protocol.least(f) else None

@@ -39,13 +39,13 @@ if TYPE_CHECKING:
 
 __all__ = ["network"]
 
-_NAMED = 40  # with more parties, the chart shows no names
-_DESCRIBED = 16  # with more parties, the names have no second line
-_BEYOND = "outside the initial range"
-_RING = 1.6  # diameter of a traitor's ring, as a multiple of its node
+_MAX_NAMED_PARTIES = 40  # with more parties, the chart shows no names
+_MAX_DESCRIBED_PARTIES = 16  # with more parties, the names have no second line
+_OUTSIDE_LABEL = "outside the initial range"
+_RING_SCALE = 1.6  # diameter of a traitor's ring, as a multiple of its node
 
 
-def _fits(model: AgreementModel) -> bool:
+def _has_informative_network(model: AgreementModel) -> bool:
     """Return whether the network can be drawn and tells something. Two dots and a line do not.
 
     Nor does a network in which everybody can deal with everybody. `price-ledger` has its own diagram of the network.
@@ -59,64 +59,71 @@ def _fits(model: AgreementModel) -> bool:
         return False
     assert has_network(model)
 
-    has = features(model)
+    model_features = features(model)
     n = model.network.n
-    is_open = getattr(model.scenario, "network", "") is None or 2 * model.network.m == n * (n - 1)
-    return not (is_open and Feature.DEALS in has and Feature.MESSAGES not in has)
+    has_no_network_setting = getattr(model.scenario, "network", "") is None
+    are_all_linked = has_no_network_setting or 2 * model.network.m == n * (n - 1)  # m is the number of links
+    has_only_deals = Feature.DEALS in model_features and Feature.MESSAGES not in model_features
+    return not (are_all_linked and has_only_deals)
 
 
 def _write_heading(model: AgreementModel) -> str:
     ledger = get_ledger(model)
-    return (
-        "Network" if ledger is None else f"Network: the latest ledger, whose true price is {ledger.price:.6g}"
-    )
+    if ledger is None:
+        return "Network"
+    return f"Network: the latest ledger, whose true price is {ledger.price:.6g}"
 
 
-@view("Network", fits=_fits, place=1, heading=_write_heading, colours=explain_colours)
+@view("Network", fits=_has_informative_network, place=1, heading=_write_heading, colours=explain_colours)
 def network(playback: Playback) -> Chart:
     """Red rings mark traitors."""
     model = playback.model
     assert has_network(model)
     net = model.network
-    everybody = parties(model)
-    where = places(model, len(everybody))
-    holdings, scale = colour_holdings(playback, len(everybody))
-    names, states = _states(model, len(everybody))
+    all_parties = parties(model)
+    positions = places(model, len(all_parties))
+    holdings, scale = colour_holdings(playback, len(all_parties))
+    tooltip_columns, tooltip_rows = _tabulate_tooltips(model, len(all_parties))
 
-    by_role: dict[str, list[Any]] = {}
-    for party, place, holding, state in zip(everybody, where.tolist(), holdings, states, strict=True):
-        row: list[Any] = [*place, party.label, holding, *state]
-        by_role.setdefault(party.role, []).append(_build_party_item(row, scale))
+    items_by_role: dict[str, list[Any]] = {}
+    for party, position, holding, tooltip_row in zip(
+        all_parties, positions.tolist(), holdings, tooltip_rows, strict=True
+    ):
+        row: list[Any] = [*position, party.label, holding, *tooltip_row]
+        items_by_role.setdefault(party.role, []).append(_build_party_item(row, scale))
 
-    marks = symbols(by_role)
-    edges = links(net, where)
-    has_crowd = is_crowd(len(everybody)) and "min" in scale and "large" in edges
-    series = [edges]
-    for role, symbol in marks.items():
-        of_role = _draw_role(role, symbol, by_role[role], names, scale, len(everybody))
-        if has_crowd and symbol == "circle" and "traitor" not in role:
-            of_role["crowd"] = True
-        series.append(of_role)
+    shapes = symbols(items_by_role)
+    link_series = links(net, positions)
+    # The page paints a crowd of plain dots itself, instead of ECharts (see chart.vue). This needs a continuous colour
+    # scale, which has a "min", and links without arrowheads, whose series is "large".
+    has_crowd = is_crowd(len(all_parties)) and "min" in scale and "large" in link_series
+    series = [link_series]
+    for role, shape in shapes.items():
+        role_series = _draw_role(role, shape, items_by_role[role], tooltip_columns, scale, len(all_parties))
+        if has_crowd and shape == "circle" and "traitor" not in role:
+            role_series["crowd"] = True
+        series.append(role_series)
 
-    key = _list_shapes(marks)
+    legend_names = _list_legend_roles(shapes)
     traitors = traitors_of(model)
     if len(traitors):
-        rings = _draw_rings(where[traitors], len(everybody))
+        rings = _draw_rings(positions[traitors], len(all_parties))
         series.append(rings)
-        key.append(rings["name"])
-    if _ever_beyond(playback, scale):
+        legend_names.append(rings["name"])
+    if _has_left_scale(playback, scale):
         look = {"color": PURPLE, "opacity": 1}
-        series.append({"type": "scatter", "name": _BEYOND, "itemStyle": look, "data": []})
-        key.append(_BEYOND)
+        # a series without data only adds an entry to the legend
+        series.append({"type": "scatter", "name": _OUTSIDE_LABEL, "itemStyle": look, "data": []})
+        legend_names.append(_OUTSIDE_LABEL)
 
     chart = {
         **plane(right=110),
-        "nodes": where[: model.network.n].tolist(),
+        "nodes": positions[: model.network.n].tolist(),
         "tooltip": {"confine": True},
-        "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": key},
+        "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": legend_names},
         "visualMap": scale,
         "title": [
-            foot("" if edges["data"] or not net.m else f"{net.m} links, too many to draw"),
+            foot("" if link_series["data"] or not net.m else f"{net.m} links, too many to draw"),
             *name_scale(model, scale),
         ],
         "series": series,
@@ -124,28 +131,32 @@ def network(playback: Playback) -> Chart:
 
     if is_model(model, "averaging"):
         chart = add_honest_mean(chart, playback)
-    if len(everybody) > _NAMED:
+    if len(all_parties) > _MAX_NAMED_PARTIES:
         return chart
 
-    radii = np.full(len(everybody), size(len(everybody)) / 2 + 1)
-    radii[traitors] *= _RING
-    texts = [party.label for party in everybody]
+    radii = np.full(len(all_parties), size(len(all_parties)) / 2 + 1)
+    radii[traitors] *= _RING_SCALE
+    texts = [party.label for party in all_parties]
     if has_simulation(model):
         texts = _label_protocol_parties(model, texts)
-    labels = list(map(Label, where.tolist(), texts, radii.tolist()))
-    return add_labels(chart, labels, where[np.column_stack(net.edge_list[:2])])
+    labels = list(map(Label, positions.tolist(), texts, radii.tolist()))
+    link_ends = positions[np.column_stack(net.edge_list[:2])]
+    return add_labels(chart, labels, link_ends)
 
 
 def _draw_role(
-    role: str, symbol: str, items: list[Any], columns: list[str], scale: dict[str, Any], number: int
+    role: str, shape: str, items: list[Any], columns: list[str], scale: dict[str, Any], party_count: int
 ) -> dict[str, Any]:
-    """Return the series of the parties with one role among a number of parties. Tooltips show the `columns`."""
+    """Return the series of the parties with one role.
+
+    Each item has x, y, the party's name, the value that gives its colour, and then the `columns` of its tooltip.
+    """
     return {
         "type": "scatter",
         "name": role,
         "z": 3,
-        "symbol": symbol,
-        "symbolSize": size(number),
+        "symbol": shape,
+        "symbolSize": size(party_count),
         "dimensions": [
             {"name": "x"},
             {"name": "y"},
@@ -155,29 +166,29 @@ def _draw_role(
             *({"name": name, "type": "ordinal"} for name in columns),
         ],
         "encode": {"itemName": 2, "tooltip": list(range(4, 4 + len(columns)))},
-        "itemStyle": mark(number, is_traitor=False),
+        "itemStyle": mark(party_count, is_traitor=False),
         "data": items,
     }
 
 
-def _draw_rings(points: Any, number: int) -> dict[str, Any]:
-    """Return the series of rings around the traitors among a number of parties."""
+def _draw_rings(points: Any, party_count: int) -> dict[str, Any]:
+    """Return the series of rings around the traitors. Their size depends on the number of all parties."""
     return {
         "type": "scatter",
         "name": "Traitor",
         "silent": True,
         "z": 4,
-        "symbolSize": _RING * size(number),
-        "itemStyle": mark(number, is_traitor=True),
+        "symbolSize": _RING_SCALE * size(party_count),
+        "itemStyle": mark(party_count, is_traitor=True),
         "data": [{"value": point, "visualMap": False} for point in points.tolist()],
     }
 
 
-def _list_shapes(marks: dict[str, str]) -> list[str]:
-    """Return the roles for the key. A role of traitors is listed only if no honest party has its shape."""
-    honest_shapes = {shape for role, shape in marks.items() if not role.endswith("traitor")}
+def _list_legend_roles(shapes: dict[str, str]) -> list[str]:
+    """Return the roles for the legend. A role of traitors is listed only if no honest party has its shape."""
+    honest_shapes = {shape for role, shape in shapes.items() if not role.endswith("traitor")}
     roles = []
-    for role, shape in marks.items():
+    for role, shape in shapes.items():
         if not role.endswith("traitor") or shape not in honest_shapes:
             roles.append(role)
     return roles
@@ -185,6 +196,7 @@ def _list_shapes(marks: dict[str, str]) -> list[str]:
 
 def _label_protocol_parties(model: "MessageModel", names: list[str]) -> list[str]:
     """Return the names with the sender or the newest leader, the crashes, and the ledgers or decisions."""
+    # `led` has the time, the node and the term of each new leader
     notes = {leader: "★ leader" for _, leader, _ in model.simulation.led[-1:]}
     if model.scenario.protocol.problem is Problem.BROADCAST:
         notes[0] = "★ sender"
@@ -193,8 +205,9 @@ def _label_protocol_parties(model: "MessageModel", names: list[str]) -> list[str
     labels = []
     for node, name in enumerate(names):
         label = f"{name}: {notes[node]}" if node in notes else name
-        if len(names) <= _DESCRIBED:
+        if len(names) <= _MAX_DESCRIBED_PARTIES:
             if Feature.STORE in features(model):
+                # the holding is a text that begins with a number, followed by a noun
                 count, _, noun = model.holding(node).partition(" ")
                 label += f"\n{noun}: {count}"
             elif model.simulation.decisions[node]:
@@ -205,7 +218,7 @@ def _label_protocol_parties(model: "MessageModel", names: list[str]) -> list[str
 
 def _build_party_item(row: list[Any], scale: dict[str, Any]) -> Any:
     """Return the data of a party. A party whose value is outside the colour scale gets a separate colour."""
-    holding = row[HELD]
+    holding = row[HELD]  # the value that gives the party its colour
     if holding is None:
         return {"value": row, "visualMap": False}
     if "min" in scale and not scale["min"] <= holding <= scale["max"]:
@@ -213,53 +226,62 @@ def _build_party_item(row: list[Any], scale: dict[str, Any]) -> Any:
     return row
 
 
-def _ever_beyond(playback: Playback, scale: dict[str, Any]) -> bool:
+def _has_left_scale(playback: Playback, scale: dict[str, Any]) -> bool:
     """Return whether any values have been outside the colour scale so far. The legend then explains their colour."""
-    hull = None if is_society(playback.model) else playback.trail.hull  # its scale has all present values
-    return "min" in scale and hull is not None and (hull[0] < scale["min"] or hull[1] > scale["max"])
+    if is_society(playback.model):  # its scale has all present values
+        return False
+    hull = playback.trail.hull
+    if "min" not in scale or hull is None:
+        return False
+    smallest, largest = hull  # of all values so far
+    return bool(smallest < scale["min"] or largest > scale["max"])
 
 
 # Tooltips ------------------------------------------------------------------------------------------
 
 
-def _states(model: AgreementModel, number: int) -> tuple[list[str], list[tuple[str, ...]]]:
-    """Return the names of the recorded columns, and the values of each party as text."""
+def _tabulate_tooltips(model: AgreementModel, party_count: int) -> tuple[list[str], list[tuple[str, ...]]]:
+    """Return the names of the columns of the tooltips, and a row of texts for each party."""
     if is_society(model):
-        agents = model.mesa_model.at
+        agents = model.mesa_model.at  # the agent at each node
         reported = {trait_name(model.mesa_model, agents): traits(model.mesa_model, agents)}
         shown = {"neighbours": [len(agent.neighbours) for agent in agents], "gain": model.gains().tolist()}
         shown |= {"conduct": [agent.conduct for agent in agents]} | reported
         ledger = get_ledger(model)
         if ledger:
             shown["recorded price"] = ledger.entries
-        return [*shown], list(zip(*(map(_text, values) for values in shown.values()), strict=True))
+        column_texts = [map(_format_value, values) for values in shown.values()]
+        return list(shown), list(zip(*column_texts, strict=True))
 
-    known = {"neighbours": [str(len(model.neighbours(node))) for node in range(number)]}
-    values = held(model)
-    if hasattr(model, "quotes") and values is not None:
-        known["sends"] = [_text(value) for value in shown_opinions(model, values).tolist()]
+    computed = {"neighbours": [str(len(model.neighbours(node))) for node in range(party_count)]}
+    holdings = held(model)
+    if hasattr(model, "quotes") and holdings is not None:
+        computed["sends"] = [_format_value(value) for value in shown_opinions(model, holdings).tolist()]
 
-    columns = dict(model.party_columns())
-    if not columns:
-        return [*known], list(zip(*known.values(), strict=True))
-    now = columns.pop("step") == model.clock
-    nodes = columns.pop("party")[now].tolist()
-    columns.pop("label", None)
-    texts = [_by_party(nodes, values[now].tolist(), number) for values in columns.values()]
-    return [*known, *columns], list(zip(*known.values(), *texts, strict=True))
+    recorded = dict(model.party_columns())
+    if not recorded:
+        return list(computed), list(zip(*computed.values(), strict=True))
+    is_now = recorded.pop("step") == model.clock
+    nodes = recorded.pop("party")[is_now].tolist()
+    recorded.pop("label", None)
+    texts = [
+        _join_values_by_party(nodes, values[is_now].tolist(), party_count) for values in recorded.values()
+    ]
+    return [*computed, *recorded], list(zip(*computed.values(), *texts, strict=True))
 
 
-def _by_party(nodes: list[int], values: list[Any], number: int) -> list[str]:
+def _join_values_by_party(nodes: list[int], values: list[Any], party_count: int) -> list[str]:
     """Return the values of each party as one text. A party in several sessions has several values."""
-    if nodes == list(range(number)):
-        return [_text(value) for value in values]
-    texts: list[dict[str, None]] = [{} for _ in range(number)]
+    if nodes == list(range(party_count)):
+        return [_format_value(value) for value in values]
+    # the keys of each dictionary are the distinct texts of one party, in their order
+    texts: list[dict[str, None]] = [{} for _ in range(party_count)]
     for node, value in zip(nodes, values, strict=True):
-        texts[node][_text(value)] = None
+        texts[node][_format_value(value)] = None
     return ["; ".join(of_party) for of_party in texts]
 
 
-def _text(value: Any) -> str:
+def _format_value(value: Any) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, float):

@@ -24,19 +24,25 @@ from . import Chart, view
 
 __all__ = ["opinions"]
 
-_NAMED = 12  # with more parties, the chart shows no names
-_HONEST, _TRAITOR, _QUOTING = "Honest party", "Traitor", "Traitor: mean of what it sends"
-_TIME = {"name": "Step", "nameLocation": "middle", "nameGap": 26}
+_MAX_NAMED_PARTIES = 12  # with more parties, the chart shows no names
+_HONEST = "Honest party"
+_TRAITOR = "Traitor"
+_QUOTING_TRAITOR = "Traitor: mean of what it sends"
+_STEP_AXIS = {"name": "Step", "nameLocation": "middle", "nameGap": 26}
 
 
-def _fits(model: AgreementModel) -> bool:
+def _has_values_over_time(model: AgreementModel) -> bool:
     if is_society(model):  # many societies have no gains
         return bool(model.gains().any())
     # the parties of a message protocol have no opinions that change over time; they decide once
-    return held(model) is not None and Feature.MESSAGES not in features(model) and bool(quantity(model)[0])
+    if held(model) is None or Feature.MESSAGES in features(model):
+        return False
+    noun, _ = quantity(model)
+    return bool(noun)
 
 
-def _noun(model: AgreementModel) -> str:
+def _name_quantity(model: AgreementModel) -> str:
+    """Return the noun for the values that the parties hold, such as "Prices"."""
     noun, _ = quantity(model)
     return noun[:1].upper() + noun[1:]
 
@@ -44,12 +50,12 @@ def _noun(model: AgreementModel) -> str:
 def _write_heading(model: AgreementModel) -> str:
     if is_model(model, "price-ledger"):
         return "Prices of the first deal over time"
-    return f"{_noun(model)} over time"
+    return f"{_name_quantity(model)} over time"
 
 
 @view(
     "Opinions over time",
-    fits=_fits,
+    fits=_has_values_over_time,
     place=3,
     over_time=True,
     heading=_write_heading,
@@ -57,51 +63,58 @@ def _write_heading(model: AgreementModel) -> str:
 def opinions(playback: Playback) -> Chart:
     """Each line is one party. With more than 50 parties, colours show how many of them have each value."""
     trail = playback.trail
+    # the trail keeps the value of each party if there are few parties, and otherwise only histograms
+    draw = _draw_lines if trail.values else _draw_heat_map
     return {
         "animation": False,
         "grid": {"left": 56, "right": 76, "top": 34, "bottom": 40},
-        **(_lines if trail.values else _density)(playback.model, trail),
+        **draw(playback.model, trail),
     }
 
 
-def _lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
+def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     traitors = set(traitors_of(model).tolist())
     parties = range(len(trail.values[0]))
-    rows = [[_short(value) for value in row] for row in np.array(trail.values).T.tolist()]
-    few = len(parties) <= _NAMED
+    rows = [[_round_value(value) for value in row] for row in np.array(trail.values).T.tolist()]
+    are_few = len(parties) <= _MAX_NAMED_PARTIES
     has_points = [any(value is not None for value in row) for row in rows]
 
     looks = {_HONEST: {"color": BLUE, "lineStyle": {"width": 1, "opacity": 0.5}, "z": 2}}
-    speaks = (hasattr(model, "quotes") or hasattr(model, "mean_quotes")) and quantity(model)[0] != "wealth"
-    traitor = _QUOTING if speaks else _TRAITOR
+    noun, _ = quantity(model)
+    shows_quotes = (hasattr(model, "quotes") or hasattr(model, "mean_quotes")) and noun != "wealth"
+    traitor_name = _QUOTING_TRAITOR if shows_quotes else _TRAITOR
     if traitors:
-        looks[traitor] = {
+        looks[traitor_name] = {
             "color": VERMILION,
             "lineStyle": {"width": 2, "opacity": 0.9, "type": "dashed"},
             "z": 3,
         }
-    kinds = [traitor if node in traitors else _HONEST for node in parties]
-    if isinstance(model, Negotiation) and len(model.tables) == 1:  # the colours of the offers
+    look_names = [traitor_name if node in traitors else _HONEST for node in parties]
+
+    # in a single session of all parties, each party has the colour that it has in the diagram of the offers
+    if isinstance(model, Negotiation) and len(model.tables) == 1:
         table = model.tables[0]
         colours = colours_of(model, table)
-        of_parties = {
-            model.label(node): {**looks[kinds[node]], "color": colours[seat]}
+        party_looks = {
+            model.label(node): {**looks[look_names[node]], "color": colours[seat]}
             for seat, node in enumerate(table.nodes)
         }
-        if len(of_parties) == len(parties):
-            looks = of_parties
-            kinds = [model.label(node) for node in parties]
+        if len(party_looks) == len(parties):
+            looks = party_looks
+            look_names = [model.label(node) for node in parties]
 
     series = []
     for node in parties:
-        is_named = few and has_points[node]  # ECharts raises an error for the label of a line without points
+        is_named = (
+            are_few and has_points[node]
+        )  # ECharts raises an error for the label of a line without points
         line = {
             "type": "line",
             "name": model.label(node),
             "seriesLayoutBy": "row",
-            "encode": {"x": 0, "y": 1 + node},
+            "encode": {"x": 0, "y": 1 + node},  # row 0 of the dataset has the steps
             "symbol": "none",
-            **looks[kinds[node]],
+            **looks[look_names[node]],
             "endLabel": {"show": is_named, "formatter": "{a}", "fontSize": 10, "lineHeight": 11},
             "labelLayout": {"moveOverlap": "shiftY"},
             "emphasis": {"focus": "series"},
@@ -109,7 +122,7 @@ def _lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
         series.append(line)
     # the legend explains these two empty lines instead of every party
     for name, look in looks.items():
-        if name in (_HONEST, traitor):
+        if name in (_HONEST, traitor_name):
             series.append({"type": "line", "name": name, "symbol": "none", "data": [], **look})
 
     return {
@@ -120,48 +133,53 @@ def _lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
             "itemStyle": {"opacity": 0},  # lines without dots
             "data": list(looks),
         },
-        "tooltip": {"trigger": "axis", "show": few, "confine": True},
-        "xAxis": {**_TIME, "type": "value", "min": 0, "max": upto(trail.steps[-1])},
-        "yAxis": {**_held(model), "type": "value", "scale": True},
+        "tooltip": {"trigger": "axis", "show": are_few, "confine": True},
+        "xAxis": {**_STEP_AXIS, "type": "value", "min": 0, "max": upto(trail.steps[-1])},
+        "yAxis": {**_build_value_axis(model), "type": "value", "scale": True},
         "dataset": {"source": [trail.steps, *rows], "sourceHeader": False},
         "series": series,
     }
 
 
-def _held(model: AgreementModel) -> dict[str, Any]:
-    return {"name": axis_label(_noun(model), quantity(model)[1]), "nameLocation": "middle", "nameGap": 44}
+def _build_value_axis(model: AgreementModel) -> dict[str, Any]:
+    _, unit = quantity(model)
+    return {"name": axis_label(_name_quantity(model), unit), "nameLocation": "middle", "nameGap": 44}
 
 
-def _density(model: AgreementModel, trail: Trail) -> dict[str, Any]:
-    number = int(max(counts.sum() for counts in trail.counts))
-    digits = max(0, int(np.ceil(-np.log10(trail.width or 1.0))))
-    levels = [f"{trail.low + (place + 0.5) * trail.width:.{digits}f}" for place in range(trail.BINS)]
-    columns = min(upto(len(trail.steps)), trail.MOST)
-    times = [str(step) for step in trail.steps]
-    times += [str(trail.every * place) for place in range(len(times), columns)]
+def _draw_heat_map(model: AgreementModel, trail: Trail) -> dict[str, Any]:
+    """Return a heat map with a column for each recorded step, and a row for each bin of the trail's histograms."""
+    noun, _ = quantity(model)
+    party_count = int(max(counts.sum() for counts in trail.counts))
+    digits = max(0, int(np.ceil(-np.log10(trail.width or 1.0))))  # enough to tell the bins apart
+    bin_centres = [f"{trail.low + (row + 0.5) * trail.width:.{digits}f}" for row in range(trail.BINS)]
 
+    # empty columns for later steps fill the axis up to 10, 20, 50, ... columns
+    column_count = min(upto(len(trail.steps)), trail.MOST)
+    steps = [str(step) for step in trail.steps]
+    steps += [str(trail.every * column) for column in range(len(steps), column_count)]
+
+    # the last entry of a cell is the logarithm of its count, and gives its colour
     cells = [
-        [time, levels[place], int(counts[place]), round(float(np.log10(counts[place])), 2)]
-        for time, counts in zip(times, trail.counts, strict=False)
-        for place in np.flatnonzero(counts).tolist()
+        [step, bin_centres[row], int(counts[row]), round(float(np.log10(counts[row])), 2)]
+        for step, counts in zip(steps, trail.counts, strict=False)
+        for row in np.flatnonzero(counts).tolist()
     ]
+    greatest_log = round(float(np.log10(max(party_count, 2))), 2)
     return {
         "tooltip": {"confine": True},
-        "xAxis": {**_TIME, "type": "category", "data": times},
+        "xAxis": {**_STEP_AXIS, "type": "category", "data": steps},
         "yAxis": {
-            **_held(model),
+            **_build_value_axis(model),
             "type": "category",
-            "data": levels,
+            "data": bin_centres,
             "axisLabel": {"interval": trail.BINS // 8 - 1},
             "axisTick": {"show": False},
         },
-        "visualMap": gradient(
-            0, round(float(np.log10(max(number, 2))), 2), dimension=3, ends=("1 party", f"{number} parties")
-        ),
+        "visualMap": gradient(0, greatest_log, dimension=3, ends=("1 party", f"{party_count} parties")),
         "series": [
             {
                 "type": "heatmap",
-                "dimensions": ["step", quantity(model)[0], "parties", "log"],
+                "dimensions": ["step", noun, "parties", "log"],
                 "encode": {"x": 0, "y": 1, "value": 2, "tooltip": [0, 1, 2]},
                 "progressive": 0,
                 "data": cells,
@@ -170,5 +188,6 @@ def _density(model: AgreementModel, trail: Trail) -> dict[str, Any]:
     }
 
 
-def _short(value: float) -> float | None:
+def _round_value(value: float) -> float | None:
+    """Return a value with five significant digits; None for NaN."""
     return float(f"{value:.5g}") if value == value else None

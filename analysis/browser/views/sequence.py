@@ -19,9 +19,12 @@ from . import Chart, view
 
 __all__ = ["sequence"]
 
-_LINES, _LANES = 32, 9  # largest number of rows and of lifelines
-_WIDE, _BESIDE = 66, 14  # letters that fit across all lifelines, and to the right of the last one
-_NAMED = 6  # largest number of parties in a tooltip
+# A `Line` is one event, and has one row of the chart. A lane is the column of one party, along its lifeline.
+_MAX_ROWS = 32
+_MAX_LANES = 9
+_CHART_LETTERS = 66  # letters that fit across all lifelines
+_MARGIN_LETTERS = 14  # letters that fit to the right of the last lifeline
+_MAX_NAMED_PARTIES = 6  # largest number of parties in a tooltip
 _SHAPES = {
     "start": "circle",
     "timer": "roundRect",
@@ -33,7 +36,7 @@ _SHAPES = {
     "lost disk": "path://M0,0 H20 L10,20 Z",
     "restart": "path://M7,0 H13 V7 H20 V13 H13 V20 H7 V13 H0 V7 H7 Z",  # a plus
 }
-_BARE: Any = {
+_BARE_AXIS: Any = {
     "type": "category",
     "axisLine": {"show": False},
     "axisTick": {"show": False},
@@ -42,12 +45,12 @@ _BARE: Any = {
 }
 
 
-def _fits(model: AgreementModel) -> bool:
+def _has_trace(model: AgreementModel) -> bool:
     assert has_simulation(model)
     return model.simulation.trace is not None
 
 
-@view("Message sequence", features=("messages",), fits=_fits, place=9, height=620)
+@view("Message sequence", features=("messages",), fits=_has_trace, place=9, height=620)
 def sequence(playback: Playback) -> Chart:
     """Latest messages, each at its time of arrival, and the events that they caused. Time runs downwards.
 
@@ -55,21 +58,23 @@ def sequence(playback: Playback) -> Chart:
     """
     model = playback.model
     assert has_simulation(model)
-    chart = SequenceChart.latest(model, _LINES)
-    everybody = len(model.simulation.machines)
-    lanes = {party: lane for lane, party in enumerate(_choose_lifelines(chart.lines, everybody))}
-    chart = replace(chart, lines=tuple(line for line in chart.lines if _is_between(line, lanes)))
+    chart = SequenceChart.latest(model, _MAX_ROWS)
+    party_count = len(model.simulation.machines)
+    lanes = {party: lane for lane, party in enumerate(_choose_lifelines(chart.lines, party_count))}
+    chart = replace(chart, lines=tuple(line for line in chart.lines if _can_be_drawn(line, lanes)))
     traitors = set(chart.traitors)
-    more = everybody - len(lanes)
-    lifelines = [_lifeline(lane, lies=party in traitors) for party, lane in lanes.items()]
-    borders = [_border(row, len(lanes)) for row, line in enumerate(chart.lines) if line.kind == "partition"]
+    omitted_count = party_count - len(lanes)
+    lifelines = [_draw_lifeline(lane, lies=party in traitors) for party, lane in lanes.items()]
+    partitions = [
+        _draw_partition(row, len(lanes)) for row, line in enumerate(chart.lines) if line.kind == "partition"
+    ]
 
     arrows = []
     symbols = []
     for row, line in enumerate(chart.lines):
-        colour = _colour(line, traitors)
-        tooltip = _tooltip(line, model)
-        for lane, look in _marks(line, lanes, colour):
+        colour = _choose_colour(line, traitors)
+        tooltip = _build_tooltip(line, model)
+        for lane, look in _generate_marks(line, lanes, colour):
             symbols.append({"value": [lane, row], **tooltip, **look})
         for party in line.parties:
             if line.sender is not None and party in lanes:
@@ -81,21 +86,23 @@ def sequence(playback: Playback) -> Chart:
         "tooltip": WIDE_TOOLTIP,
         "grid": {"left": 52, "right": 70, "top": 48, "bottom": 6},
         "xAxis": {
-            **_BARE,
+            **_BARE_AXIS,
             "position": "top",
-            "data": [_heading(model, party, len(lanes), lies=party in traitors) for party in lanes],
-            "name": f"and {more:,}\nothers" if more else "",
+            "data": [
+                _build_lane_heading(model, party, len(lanes), lies=party in traitors) for party in lanes
+            ],
+            "name": f"and {omitted_count:,}\nothers" if omitted_count else "",
         },
         "yAxis": {
-            **_BARE,
+            **_BARE_AXIS,
             "inverse": True,
-            "data": chart.times + [""] * (_LINES - len(chart.lines)),
+            "data": chart.times + [""] * (_MAX_ROWS - len(chart.lines)),
             "name": "time\n(rounds)",
             "nameLocation": "start",
             "nameTextStyle": {"lineHeight": 14, "align": "right", "padding": [0, 8, 0, 0]},
         },
         "series": [
-            segments([*lifelines, *borders]),
+            segments([*lifelines, *partitions]),
             {
                 "type": "lines",
                 "coordinateSystem": "cartesian2d",
@@ -111,24 +118,25 @@ def sequence(playback: Playback) -> Chart:
 # Lifelines ------------------------------------------------------------------------------------------
 
 
-def _choose_lifelines(lines: Sequence[Line], everybody: int) -> Sequence[int]:
+def _choose_lifelines(lines: Sequence[Line], party_count: int) -> Sequence[int]:
     """Return the parties that have a lifeline: all parties if they fit, and otherwise the most active parties.
 
     The activity of a party is the number of messages that it sent, plus its share of each event. An event at k parties
     adds 1/k to each of them.
     """
-    if everybody <= _LANES:
-        return range(everybody)
-    part: defaultdict[int, float] = defaultdict(float)
+    if party_count <= _MAX_LANES:
+        return range(party_count)
+    activity: defaultdict[int, float] = defaultdict(float)
     for line in lines:
         for party in line.parties:
-            part[party] += 1 / len(line.parties)
+            activity[party] += 1 / len(line.parties)
         if line.sender is not None:
-            part[line.sender] += 1
-    return sorted(sorted(part, key=lambda party: (-part[party], party))[:_LANES])
+            activity[line.sender] += 1
+    most_active_first = sorted(activity, key=lambda party: (-activity[party], party))
+    return sorted(most_active_first[:_MAX_LANES])
 
 
-def _is_between(line: Line, lanes: Mapping[int, int]) -> bool:
+def _can_be_drawn(line: Line, lanes: Mapping[int, int]) -> bool:
     """Return whether a line can be drawn: its sender, if any, and at least one of its parties need a lifeline.
 
     A partition concerns all parties.
@@ -143,82 +151,95 @@ def _is_between(line: Line, lanes: Mapping[int, int]) -> bool:
 # Marks on the lifelines -------------------------------------------------------------------------------
 
 
-def _lifeline(lane: int, *, lies: bool) -> dict[str, Any]:
+def _draw_lifeline(lane: int, *, lies: bool) -> dict[str, Any]:
     look = {"color": VERMILION, "type": "dashed"} if lies else {"color": GREY}
-    return {"coords": [[lane, 0], [lane, _LINES - 1]], "lineStyle": {**look, "width": 1, "opacity": 0.5}}
+    return {"coords": [[lane, 0], [lane, _MAX_ROWS - 1]], "lineStyle": {**look, "width": 1, "opacity": 0.5}}
 
 
-def _border(row: int, lanes: int) -> dict[str, Any]:
+def _draw_partition(row: int, lane_count: int) -> dict[str, Any]:
     """Return the line across all lifelines that marks the beginning or the end of a partition."""
     look = {"color": ORANGE, "width": 2, "opacity": 1}
-    return {"coords": [[0, row], [lanes - 1, row]], "lineStyle": look}
+    return {"coords": [[0, row], [lane_count - 1, row]], "lineStyle": look}
 
 
-def _marks(line: Line, lanes: Mapping[int, int], colour: str) -> Iterator[tuple[int, dict[str, Any]]]:
+def _generate_marks(
+    line: Line, lanes: Mapping[int, int], colour: str
+) -> Iterator[tuple[int, dict[str, Any]]]:
     """Yield the marks of a line with their lifelines: the labelled start of an arrow, or a symbol for each party."""
     if line.kind == "partition":
-        label = {**_label(line.text, {"right": _WIDE + _BESIDE}), "offset": [0, -7]}
+        label = {**_place_label(line.text, {"right": _CHART_LETTERS + _MARGIN_LETTERS}), "offset": [0, -7]}
         yield 0, {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
         return
 
-    columns = [lanes[party] for party in line.parties if party in lanes]
-    before = {lane: _WIDE * lane // len(lanes) for lane in lanes.values()}  # letters that fit on this side
-    after = {lane: _WIDE * (len(lanes) - 1 - lane) // len(lanes) + _BESIDE for lane in lanes.values()}
+    event_lanes = [lanes[party] for party in line.parties if party in lanes]
+    # the numbers of letters that fit to the left and to the right of each lifeline
+    room_left = {lane: _CHART_LETTERS * lane // len(lanes) for lane in lanes.values()}
+    room_right = {
+        lane: _CHART_LETTERS * (len(lanes) - 1 - lane) // len(lanes) + _MARGIN_LETTERS
+        for lane in lanes.values()
+    }
     if line.sender is not None:
-        start = lanes[line.sender]
+        sender_lane = lanes[line.sender]
         rooms = {}
-        if max(columns) > start:
-            rooms["right"] = after[start]
-        if min(columns) < start:
-            rooms["left"] = before[start]
-        label = {**_label(line.text, rooms), "offset": [0, -7]}
-        yield start, {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
+        if max(event_lanes) > sender_lane:
+            rooms["right"] = room_right[sender_lane]
+        if min(event_lanes) < sender_lane:
+            rooms["left"] = room_left[sender_lane]
+        label = {**_place_label(line.text, rooms), "offset": [0, -7]}
+        yield sender_lane, {"symbolSize": 5, "itemStyle": {"color": colour}, "label": label}
         return
 
-    for lane, following in zip(columns, [*columns[1:], None], strict=True):
-        if len(columns) == 1:
-            rooms = {"right": after[lane], "left": before[lane]}
-        else:
-            rooms = {"right": after[lane] - (0 if following is None else after[following] + 3)}
+    for lane, next_lane in zip(event_lanes, [*event_lanes[1:], None], strict=True):
+        if len(event_lanes) == 1:
+            rooms = {"right": room_right[lane], "left": room_left[lane]}
+        elif next_lane is None:
+            rooms = {"right": room_right[lane]}
+        else:  # the label ends three letters before the next symbol
+            rooms = {"right": room_right[lane] - room_right[next_lane] - 3}
         look = {"symbol": _SHAPES[line.kind], "symbolSize": 9, "itemStyle": {"color": colour}}
-        yield lane, {**look, "label": _label(line.brief or line.text, rooms)}
+        yield lane, {**look, "label": _place_label(line.brief or line.text, rooms)}
 
 
-def _label(text: str, rooms: Mapping[str, int]) -> dict[str, Any]:
-    """Return a label on the first side where the text fits. Otherwise shorten it on the side with the most room."""
+def _place_label(text: str, rooms: Mapping[str, int]) -> dict[str, Any]:
+    """Return a label on the first side where the text fits. Otherwise shorten it on the side with the most room.
+
+    `rooms` has the number of letters that fit on each possible side, "left" or "right".
+    """
     fitting = [side for side in rooms if len(text) <= rooms[side]]
     side = fitting[0] if fitting else max(rooms, key=lambda side: rooms[side])
     return {"show": True, "fontSize": 10, "position": side, "formatter": shortened(text, max(rooms[side], 1))}
 
 
-def _colour(line: Line, traitors: set[int]) -> str:
-    if line.sender in traitors or line.kind in FALLS:
+def _choose_colour(line: Line, traitors: set[int]) -> str:
+    if line.sender in traitors or line.kind in FALLS:  # `FALLS` are the kinds of crashes
         return VERMILION
-    return {"leader": GREEN, "partition": ORANGE}.get(line.kind, BLUE if line.kind in CAME else GREY)
+    if line.kind in CAME:  # a decision, an entry in a ledger, or an answer to a client
+        return BLUE
+    return {"leader": GREEN, "partition": ORANGE}.get(line.kind, GREY)
 
 
 # Texts -------------------------------------------------------------------------------------------
 
 
-def _heading(model: AgreementModel, party: int, lanes: int, *, lies: bool) -> dict[str, Any]:
+def _build_lane_heading(model: AgreementModel, party: int, lane_count: int, *, lies: bool) -> dict[str, Any]:
     name = party_name(model.label(party), "traitor" if lies else "party")
     look = {"color": VERMILION} if lies else {}
     return {
-        "value": "\n".join(stacked(name, _WIDE // lanes)),
+        "value": "\n".join(stacked(name, _CHART_LETTERS // lane_count)),
         "textStyle": {"lineHeight": 14, "fontSize": 11, **look},
     }
 
 
-def _tooltip(line: Line, model: AgreementModel) -> dict[str, Any]:
+def _build_tooltip(line: Line, model: AgreementModel) -> dict[str, Any]:
     """Return the tooltip of a line and its step. Step k contains the events after time k - 1 and up to time k."""
-    names = ", ".join(party_name(model.label(party)) for party in line.parties[:_NAMED])
-    if len(line.parties) > _NAMED:
-        names += f" and {len(line.parties) - _NAMED} more"
+    names = ", ".join(party_name(model.label(party)) for party in line.parties[:_MAX_NAMED_PARTIES])
+    if len(line.parties) > _MAX_NAMED_PARTIES:
+        names += f" and {len(line.parties) - _MAX_NAMED_PARTIES} more"
     if not line.parties:
-        whole = line.text
+        description = line.text
     elif line.sender is None:
-        whole = f"{names}: {line.text}"
+        description = f"{names}: {line.text}"
     else:
-        whole = f"{party_name(model.label(line.sender))} → {names}: {line.text}"
+        description = f"{party_name(model.label(line.sender))} → {names}: {line.text}"
     step = max(ceil(line.time), 1)
-    return {"name": f"time {number(line.time)}, step {step}\n{whole}", "step": step}
+    return {"name": f"time {number(line.time)}, step {step}\n{description}", "step": step}
